@@ -58,7 +58,7 @@ public final class ClusterCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Where each node keeps its data and its node.log, in node-N"
-              + " (default: data/cluster-of-3, or of as many as there are).")
+              + " (default: data/cluster-of-3-at-7101, by the number of nodes and the base port).")
   private @Nullable Path dataDirectory;
 
   @Override
@@ -76,8 +76,13 @@ public final class ClusterCommand implements Callable<Integer> {
   }
 
   private ClusterPlan plan() {
-    // Who the members are is on record: a cluster of five would wait for two that nobody starts.
-    Path directory = dataDirectory == null ? Path.of("data", "cluster-of-" + nodes) : dataDirectory;
+    // Who the members are, and where, is on record: a cluster of five would wait for two that
+    // nobody
+    // starts, and one on other ports would show the old ones.
+    Path directory =
+        dataDirectory == null
+            ? Path.of("data", "cluster-of-" + nodes + "-at-" + basePort)
+            : dataDirectory;
     try {
       return new ClusterPlan(nodes, basePort, storage, directory);
     } catch (IllegalArgumentException exception) {
