@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>election-bom</module>
     <module>election-api</module>
     <module>election-test</module>
     <module>election-engine</module>
@@ -78,90 +79,13 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- The modules of this project. -->
       <dependency>
         <groupId>io.election</groupId>
-        <artifactId>election-api</artifactId>
+        <artifactId>election-bom</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>election-cli</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>election-client</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>election-engine</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>election-http</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>election-quarkus</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>election-simulator</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>election-test</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>engine-jdbc</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>engine-etcd</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>engine-kubernetes</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>quarkus-election</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>quarkus-election-deployment</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>storage-file</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>storage-h2</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>storage-tck</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.election</groupId>
-        <artifactId>transport-rest</artifactId>
-        <version>${project.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>
