@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a client does when, on a clock and a network that are the test. */
-@Timeout(30)
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SessionKeeperTest {
 
   private static final Duration LEASE = Duration.ofMillis(ScriptedLeader.LEASE_MILLIS);

@@ -51,9 +51,8 @@ public final class ApplicationThreads implements AutoCloseable {
     works.add(work);
   }
 
-  void forget(ApplicationWork work, Watch.Duty duty) {
+  void forget(ApplicationWork work) {
     works.remove(work);
-    watch.forget(duty);
   }
 
   /** Listeners that threw or hung, and leader tasks that failed. */

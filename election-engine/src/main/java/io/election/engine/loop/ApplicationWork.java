@@ -149,7 +149,7 @@ public final class ApplicationWork {
     waits.stop();
     tasks.withdrawAll();
     CompletableFuture<Void> ended = tasks.ended(Long.MAX_VALUE);
-    ended.thenRun(() -> threads.forget(this, tasks));
+    ended.thenRun(() -> threads.forget(this));
     return ended;
   }
 

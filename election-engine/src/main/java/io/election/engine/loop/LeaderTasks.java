@@ -28,6 +28,7 @@ final class LeaderTasks implements Watch.Duty {
   private final Queue<SupervisedTask> tasks = new ConcurrentLinkedQueue<>();
   private final Queue<AwaitedEnd> awaitedEnds = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean watched = new AtomicBoolean();
+  private volatile boolean areWithdrawn;
 
   /** Somebody waits until no run of this leadership, or of an earlier one, is left. */
   private record AwaitedEnd(long term, CompletableFuture<Void> ended) {}
@@ -79,6 +80,7 @@ final class LeaderTasks implements Watch.Duty {
   /** Interrupts all of them and starts none again. */
   void withdrawAll() {
     tasks.forEach(SupervisedTask::withdraw);
+    areWithdrawn = true;
     watch.look();
   }
 
@@ -88,13 +90,16 @@ final class LeaderTasks implements Watch.Duty {
    * @return completes when no run of this term or an earlier one is left
    */
   CompletableFuture<Void> ended(long term) {
+    AwaitedEnd awaited = new AwaitedEnd(term, new CompletableFuture<>());
+    // Added first: once no task is left, the watch may never look again.
+    awaitedEnds.add(awaited);
     if (tasks.isEmpty()) {
-      return CompletableFuture.completedFuture(null);
+      awaitedEnds.remove(awaited);
+      awaited.ended().complete(null);
+    } else {
+      watch.look();
     }
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    awaitedEnds.add(new AwaitedEnd(term, ended));
-    watch.look();
-    return ended;
+    return awaited.ended();
   }
 
   @Override
@@ -110,6 +115,10 @@ final class LeaderTasks implements Watch.Duty {
       }
     }
     awaitedEnds.removeIf(this::completeIfEnded);
+    if (areWithdrawn && tasks.isEmpty()) {
+      // Not earlier: a run may end between two of those who wait, and the first needs another look.
+      watch.forget(this);
+    }
     return mayRun && !tasks.isEmpty()
         ? Math.min(next, glance.leaseUntilNanos() - nanosToEndIn)
         : Watch.ON_NEWS;
