@@ -39,6 +39,7 @@
     <!-- Where modules are built side by side, the one that takes longest comes first. -->
     <module>distribution</module>
     <module>election-verification</module>
+    <module>engine-verification</module>
     <module>election-fuzzing</module>
     <module>examples/scheduled-job</module>
   </modules>

@@ -24,10 +24,6 @@
       <groupId>io.election</groupId>
       <artifactId>engine-jdbc</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.election</groupId>
-      <artifactId>engine-etcd</artifactId>
-    </dependency>
     <!-- What the service itself needs. -->
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -112,4 +108,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The engines whose clients make the build longer, and metrics to watch them by. -->
+    <profile>
+      <id>engines</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.election</groupId>
+          <artifactId>engine-etcd</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.election</groupId>
+          <artifactId>engine-kubernetes</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-micrometer-registry-prometheus</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1041,7 +1041,7 @@ components:
           description: What keeps this node from taking part in elections; null if nothing does.
           required: [kind, detail]
           properties:
-            kind: {type: string, enum: [TOLD_TO_STOP, OTHER_DIRECTORY, LEARNING, NO_MEMBER, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY]}
+            kind: {type: string, enum: [TOLD_TO_STOP, OTHER_DIRECTORY, LEARNING, NO_MEMBER, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE]}
             detail: {type: string}
         members:
           type: array

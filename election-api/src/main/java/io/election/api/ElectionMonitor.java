@@ -13,4 +13,9 @@ public interface ElectionMonitor {
 
   /** The last 100 events of this node, oldest first, from memory. */
   List<ElectionEvent> history();
+
+  /** What decides who leads. It never changes. */
+  default Engine engine() {
+    return Engine.RAFT;
+  }
 }

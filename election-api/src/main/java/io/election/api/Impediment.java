@@ -36,7 +36,9 @@ public record Impediment(Kind kind, String detail) {
     /**
      * It has not heard a majority of the members for a while, so it can neither lead nor follow.
      */
-    NO_MAJORITY("this node hears no majority of the members", "this node hears a majority again");
+    NO_MAJORITY("this node hears no majority of the members", "this node hears a majority again"),
+    /** The server of another {@link Engine} than ours does not answer, or refuses. */
+    ENGINE("this replica cannot lead without the server that decides", "the server answers again");
 
     private final String meaning;
     private final String whenOver;

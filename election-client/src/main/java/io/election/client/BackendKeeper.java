@@ -29,6 +29,7 @@ final class BackendKeeper extends LeaseKeeper {
   /** Guarded by itself. */
   private final LeaseSession session;
 
+  private volatile @Nullable String trouble;
   private @Nullable CompletableFuture<Void> releasedAll;
 
   /**
@@ -92,6 +93,11 @@ final class BackendKeeper extends LeaseKeeper {
     }
   }
 
+  /** Why the latest call failed; empty if it did not. For any thread. */
+  Optional<String> trouble() {
+    return Optional.ofNullable(trouble);
+  }
+
   /** Completes when nothing is left that has to be given back. On the keeper's thread. */
   CompletableFuture<Void> releasedAll() {
     CompletableFuture<Void> released = new CompletableFuture<>();
@@ -111,6 +117,9 @@ final class BackendKeeper extends LeaseKeeper {
       }
     }
     calls.forEach(this::make);
+    if (!calls.isEmpty()) {
+      elections().forEach(LeasedElection::observe);
+    }
     tellChanges();
     return wakeUp;
   }
@@ -134,13 +143,16 @@ final class BackendKeeper extends LeaseKeeper {
   }
 
   private void failed(Call call, Throwable failure) {
-    hasTrouble(String.valueOf(failure.getMessage()));
+    String cause = String.valueOf(failure.getMessage());
+    trouble = cause;
+    hasTrouble(cause);
     synchronized (session) {
       call.failed(clock.getAsLong());
     }
   }
 
   private void answered(Answer answer) {
+    trouble = null;
     hasNoTrouble();
     synchronized (session) {
       answer.tell(clock.getAsLong());

@@ -1,6 +1,5 @@
 package io.election.client;
 
-import io.election.api.Election;
 import io.election.api.LossReason;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
@@ -63,7 +62,7 @@ final class ClientElections {
   }
 
   /** See {@link io.election.api.Elections#election}. */
-  Election election(String name) {
+  LeasedElection election(String name) {
     ElectionName.check(name);
     synchronized (elections) {
       if (closed) {

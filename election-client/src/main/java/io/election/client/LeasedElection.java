@@ -47,6 +47,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   /** Shows no leadership, whatever the keeper still holds: that is being given up. */
   private volatile boolean isGivenUp;
 
+  private volatile boolean isObserved;
   private volatile @Nullable Leader other;
   private volatile long lookedUpNanos = System.nanoTime() - KNOWLEDGE_NANOS;
   private volatile @Nullable Leader self;
@@ -103,6 +104,18 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
       keeper.lookUp(this);
     }
     return Optional.ofNullable(other);
+  }
+
+  /** From now on it knows who leads before anybody asks. For any thread. */
+  void keepObserving() {
+    isObserved = true;
+  }
+
+  /** Looks who leads, if that is to be known at all times. */
+  void observe() {
+    if (isObserved) {
+      leader();
+    }
   }
 
   private Leader asLeader(long token) {

@@ -1,7 +1,7 @@
 package io.election.client;
 
 import io.election.api.Election;
-import io.election.api.Elections;
+import io.election.api.lease.BackendElections;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
@@ -12,6 +12,7 @@ import io.election.engine.loop.SuspensionAwareClock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * time, {@link Election#isLeader} is false before anybody else leads, and its tasks are interrupted
  * before that. Its threads keep no process alive. Safe for use by any thread.
  */
-public final class LeasedElections implements Elections, AutoCloseable {
+public final class LeasedElections implements BackendElections, AutoCloseable {
 
   /** In less, a leader that only pauses would be replaced all the time. */
   public static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
@@ -154,6 +155,23 @@ public final class LeasedElections implements Elections, AutoCloseable {
   @Override
   public Election election(String name) {
     return participation.election(name);
+  }
+
+  @Override
+  public Election observedElection(String name) {
+    LeasedElection election = participation.election(name);
+    election.keepObserving();
+    return election;
+  }
+
+  @Override
+  public String description() {
+    return backend.description();
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return keeper.trouble();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.client;
 
+import io.election.api.Engine;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -69,6 +70,18 @@ public record Survey(List<NodeReply> replies) {
     Thread thread = new Thread(asking, "ask");
     thread.setDaemon(true);
     return thread;
+  }
+
+  /**
+   * The {@code election.engine} of those that answered, if they are replicas of an application and
+   * no nodes.
+   */
+  public Optional<String> otherEngine() {
+    return replies.stream()
+        .filter(Answered.class::isInstance)
+        .map(reply -> ((Answered) reply).json().path("engine").asText(Engine.RAFT.name()))
+        .filter(engine -> !engine.equals(Engine.RAFT.name()))
+        .findFirst();
   }
 
   /** What those said that answered. */

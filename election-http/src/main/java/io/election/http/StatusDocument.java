@@ -1,27 +1,28 @@
 package io.election.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.election.api.Configuration;
 import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
+import io.election.api.Engine;
 import io.election.api.Impediment;
 import io.election.api.Leader;
 import io.election.api.Member;
 import io.election.api.Version;
 import io.election.http.json.Json;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The body of {@code GET /election}. Its names and their order are promised to scripts. */
 final class StatusDocument {
 
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
   private StatusDocument() {}
 
-  static ObjectNode of(ElectionStatus status) {
+  static ObjectNode of(ElectionStatus status, Engine engine) {
     ObjectNode json =
         Json.object()
             .put("clusterId", status.clusterId())
@@ -35,7 +36,10 @@ final class StatusDocument {
         .put("paused", status.paused())
         .put("storage", status.storage())
         .put("version", Version.built())
-        .put("engine", "raft");
+        .put("engine", engine.name());
+    if (!engine.equals(Engine.RAFT)) {
+      json.put("engineDescription", engine.description());
+    }
     json.set("configuration", configuration(status.configuration()));
     Impediment impediment = status.impediment();
     if (impediment == null) {
@@ -49,20 +53,20 @@ final class StatusDocument {
     return json;
   }
 
-  /** Who leads, as far as the node knows; both fields are null if it knows nobody. */
+  /**
+   * Who leads, as far as the node knows; both fields are null if it knows nobody. Members have
+   * numbers. Where another engine decides, a leader may have a name instead.
+   */
   static ObjectNode putLeader(ObjectNode json, @Nullable Leader leader) {
-    return json.<ObjectNode>set("leaderId", idOf(leader))
-        .put("leaderAddress", leader == null ? null : leader.address());
-  }
-
-  /** Members have numbers. Where another engine decides, a leader has the name of its process. */
-  private static @Nullable JsonNode idOf(@Nullable Leader leader) {
     if (leader == null) {
-      return null;
+      return json.putNull("leaderId").putNull("leaderAddress");
     }
-    return leader.id().matches("\\d{1,9}")
-        ? IntNode.valueOf(Integer.parseInt(leader.id()))
-        : TextNode.valueOf(leader.id());
+    if (NUMBER.matcher(leader.id()).matches()) {
+      json.put("leaderId", Integer.parseInt(leader.id()));
+    } else {
+      json.putNull("leaderId").put("leaderName", leader.id());
+    }
+    return json.put("leaderAddress", leader.address().isEmpty() ? null : leader.address());
   }
 
   /** Which list of members it is. */

@@ -5,9 +5,12 @@ import io.election.api.Election;
 import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
+import io.election.api.Engine;
+import io.election.api.Impediment;
 import io.election.api.Leader;
 import io.election.api.Leadership;
 import io.election.api.Role;
+import io.election.api.lease.BackendElections;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,7 +25,8 @@ final class EngineMonitor implements ElectionMonitor {
 
   private static final int MOST_EVENTS = 100;
 
-  private final String engine;
+  private final Engine engine;
+  private final BackendElections elections;
   private final String clusterId;
   private final int nodeId;
   private final Election election;
@@ -32,13 +36,16 @@ final class EngineMonitor implements ElectionMonitor {
   private final Deque<ElectionEvent> events = new ArrayDeque<>();
 
   /**
+   * @param engine as in {@code election.engine}
+   * @param clusterId the name of the election between the replicas
    * @param nodeId what {@code node.id} says, or 0
    */
-  EngineMonitor(String engine, String clusterId, int nodeId, Election election) {
-    this.engine = engine;
+  EngineMonitor(String engine, String clusterId, int nodeId, BackendElections elections) {
+    this.engine = new Engine(engine, elections.description());
+    this.elections = elections;
     this.clusterId = clusterId;
     this.nodeId = nodeId;
-    this.election = election;
+    this.election = elections.observedElection(clusterId);
     election.subscribe(this::add);
   }
 
@@ -67,8 +74,11 @@ final class EngineMonitor implements ElectionMonitor {
         leadership.map(Leadership::remaining).orElse(Duration.ZERO),
         !leads && leader.isPresent(),
         false,
-        engine,
-        null,
+        engine.name(),
+        elections
+            .trouble()
+            .map(cause -> new Impediment(Impediment.Kind.ENGINE, cause))
+            .orElse(null),
         Configuration.NONE,
         List.of(),
         Duration.ofNanos(System.nanoTime() - beganNanos));
@@ -79,5 +89,10 @@ final class EngineMonitor implements ElectionMonitor {
     synchronized (events) {
       return List.copyOf(events);
     }
+  }
+
+  @Override
+  public Engine engine() {
+    return engine;
   }
 }

@@ -25,6 +25,7 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
 
   private final Instance<ElectionMonitor> monitor;
   private final boolean hasNode;
+  private final boolean isOnOtherEngine;
 
   /**
    * @param monitor is not there in an application without a node
@@ -32,13 +33,20 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
   ImpedimentHealthCheck(Instance<ElectionMonitor> monitor, Config config) {
     this.monitor = monitor;
     this.hasNode = KeyValues.haveNode(config);
+    this.isOnOtherEngine = KeyValues.otherEngine(config).isPresent();
   }
 
   /** Answers from memory, on the event loop. */
   @Override
   public Uni<HealthCheckResponse> call() {
-    return Uni.createFrom()
-        .item(() -> describe(hasNode ? impediment(monitor.get().status()) : null));
+    return Uni.createFrom().item(() -> describe(impediment()));
+  }
+
+  private @Nullable Impediment impediment() {
+    if (isOnOtherEngine) {
+      return monitor.get().status().impediment();
+    }
+    return hasNode ? impediment(monitor.get().status()) : null;
   }
 
   /**
@@ -54,9 +62,14 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
         : status.impediment();
   }
 
+  /**
+   * The server of another engine is away for all replicas at once. They say so and stay ready, or
+   * nobody would serve any request.
+   */
   static HealthCheckResponse describe(@Nullable Impediment impediment) {
     HealthCheckResponseBuilder response =
-        HealthCheckResponse.named(NAME).status(impediment == null);
+        HealthCheckResponse.named(NAME)
+            .status(impediment == null || impediment.kind() == Impediment.Kind.ENGINE);
     return impediment == null
         ? response.build()
         : response

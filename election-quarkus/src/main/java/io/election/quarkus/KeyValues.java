@@ -1,5 +1,6 @@
 package io.election.quarkus;
 
+import io.election.api.Engine;
 import io.election.api.transport.SharedSecret;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigMappings;
@@ -26,7 +27,7 @@ public final class KeyValues {
   static final Map<String, String> DEFAULTS = new TreeMap<>(MAPPING.getProperties());
 
   /** The engine that is nobody else's: nodes decide. */
-  public static final String RAFT = "raft";
+  public static final String RAFT = Engine.RAFT.name();
 
   private static final String ENGINE = "election.engine";
 

@@ -1,6 +1,8 @@
 package io.election.quarkus;
 
 import io.election.api.Election;
+import io.election.api.ElectionMonitor;
+import io.election.quarkus.metrics.Measures;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -35,6 +37,8 @@ class NodeLifecycle {
   private final Instance<Election> elections;
   private final Instance<Election> namedElections;
   private final Instance<ElectionNode> nodes;
+  private final Instance<ElectionMonitor> monitor;
+  private final Instance<Measures.Factory> measures;
   private final BeanManager container;
   private final ApplicationContainer application;
   private final Instance<SmallRyeHealthReporter> health;
@@ -47,6 +51,8 @@ class NodeLifecycle {
       Instance<Election> elections,
       @Any Instance<Election> namedElections,
       Instance<ElectionNode> nodes,
+      Instance<ElectionMonitor> monitor,
+      Instance<Measures.Factory> measures,
       BeanManager container,
       ApplicationContainer application,
       Instance<SmallRyeHealthReporter> health) {
@@ -55,6 +61,8 @@ class NodeLifecycle {
     this.elections = elections;
     this.namedElections = namedElections;
     this.nodes = nodes;
+    this.monitor = monitor;
+    this.measures = measures;
     this.container = container;
     this.application = application;
     this.health = health;
@@ -74,6 +82,10 @@ class NodeLifecycle {
       LOG.info("the application brings an Election of its own: no node is started");
       elections.get().subscribe(events(null, LOG::warn));
     } else if (isOnOtherEngine) {
+      ElectionMonitor replica = monitor.get();
+      if (measures.isResolvable()) {
+        measures.get().showReplica(replica);
+      }
       elections.get().subscribe(events(null, LOG::warn));
     }
     namedElections.handles().forEach(this::takePart);

@@ -5,6 +5,7 @@ import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.MembersControl;
+import io.election.api.lease.BackendElections;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.transport.PeerRequestHandler;
@@ -20,6 +21,7 @@ import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
@@ -75,16 +77,18 @@ class NodeProducer {
   @Produces
   @DefaultBean
   @Singleton
-  ElectionMonitor monitor(Config config, Instance<ElectionNode> node, Instance<Election> election) {
-    return KeyValues.otherEngine(config)
-        .<ElectionMonitor>map(
-            engine ->
-                new EngineMonitor(
-                    engine,
-                    KeyValues.applicationName(config),
-                    NodeConfiguration.givenId(config).orElse(0),
-                    election.get()))
-        .orElseGet(() -> node.get().monitor());
+  ElectionMonitor monitor(
+      Config config, Instance<ElectionNode> node, Instance<Elections> elections) {
+    Optional<String> engine = KeyValues.otherEngine(config);
+    return engine.isPresent()
+            && elections.isResolvable()
+            && elections.get() instanceof BackendElections decided
+        ? new EngineMonitor(
+            engine.get(),
+            KeyValues.applicationName(config),
+            NodeConfiguration.givenId(config).orElse(0),
+            decided)
+        : node.get().monitor();
   }
 
   @Produces

@@ -26,8 +26,17 @@ class ImpedimentHealthCheckTest {
     assertThat(ready.getData()).isEmpty();
   }
 
+  @Test
+  void aReplicaWhoseServerIsAwayStaysReadyAndSaysSo() {
+    HealthCheckResponse ready =
+        ImpedimentHealthCheck.describe(new Impediment(Impediment.Kind.ENGINE, "etcd is away"));
+
+    assertThat(ready.getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
+    assertThat(ready.getData()).hasValue(Map.of("kind", "ENGINE", "detail", "etcd is away"));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ENGINE")
   void anyImpedimentIsNotReadyAndSaysWhy(Impediment.Kind kind) {
     HealthCheckResponse impeded =
         ImpedimentHealthCheck.describe(new Impediment(kind, "the disk is full"));

@@ -6,6 +6,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.client.lease.LeaseBackendContract;
 import io.election.client.lease.LeaseServer;
 import io.election.client.lease.Network;
+import io.election.client.servers.EtcdServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -27,7 +28,8 @@ class EtcdLeaseTest extends LeaseBackendContract {
     @Override
     public LeaseBackend connect(LongSupplier clock, Network network) {
       return new EtcdLeases(
-          new DistantEtcd(new EtcdConnection(servers.cluster(), PATIENCE), network),
+          new DistantEtcd(
+              new EtcdConnection(EtcdCluster.at(servers.addresses()), PATIENCE), network),
           Duration.ofSeconds(1));
     }
 

@@ -8,6 +8,8 @@ import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.client.servers.EtcdServers;
+import io.election.client.servers.Wires;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthUserAddRequest;
@@ -100,7 +102,7 @@ class EtcdLeasesTest {
 
   @Test
   void allNamesOfAProcessHaveOneLeaseSoon() throws Exception {
-    CountingEtcd etcd = new CountingEtcd(servers.cluster());
+    CountingEtcd etcd = new CountingEtcd(EtcdCluster.at(servers.addresses()));
     try (EtcdLeases leases = new EtcdLeases(etcd, TTL)) {
       List<String> shards = IntStream.range(0, 120).mapToObj(shard -> "shards/" + shard).toList();
       List<Grant> grants = new ArrayList<>(leases.acquire(shards, ada, TTL));
@@ -121,7 +123,7 @@ class EtcdLeasesTest {
   @Test
   void leaseThatAFormerLeaderOfEtcdKeepsAliveIsNotRenewed() throws Exception {
     CountingEtcd replaced =
-        new CountingEtcd(servers.cluster()) {
+        new CountingEtcd(EtcdCluster.at(servers.addresses())) {
           @Override
           public LeaseKeepAliveResponse keepAlive(long lease) throws LeaseException {
             LeaseKeepAliveResponse.Builder answer = super.keepAlive(lease).toBuilder();
@@ -141,8 +143,8 @@ class EtcdLeasesTest {
   @Test
   void othersHearThatANameIsFree() throws Exception {
     CountDownLatch heard = new CountDownLatch(1);
-    try (EtcdLeases first = new EtcdLeases(servers.cluster(), TTL);
-        EtcdLeases second = new EtcdLeases(servers.cluster(), TTL)) {
+    try (EtcdLeases first = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL);
+        EtcdLeases second = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
       second.onChange(heard::countDown);
       List<Grant> grants = first.acquire(List.of("billing"), ada, TTL);
       // The watch begins at some time after its first answer.
@@ -157,11 +159,13 @@ class EtcdLeasesTest {
   @Test
   void whoHasAPasswordLogsIn() throws Exception {
     protect("election", "secret");
-    try (EtcdLeases stranger = new EtcdLeases(servers.cluster(), TTL);
+    try (EtcdLeases stranger = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL);
         EtcdLeases wrong =
-            new EtcdLeases(servers.cluster().withPassword("election", "guess"), TTL);
+            new EtcdLeases(
+                EtcdCluster.at(servers.addresses()).withPassword("election", "guess"), TTL);
         EtcdLeases known =
-            new EtcdLeases(servers.cluster().withPassword("election", "secret"), TTL)) {
+            new EtcdLeases(
+                EtcdCluster.at(servers.addresses()).withPassword("election", "secret"), TTL)) {
       assertThatThrownBy(() -> stranger.observe("billing"))
           .hasMessage("etcd refuses: etcdserver: user name is empty");
       assertThatThrownBy(() -> wrong.observe("billing"))
@@ -195,7 +199,8 @@ class EtcdLeasesTest {
 
   @Test
   void etcdThatIsAwayIsToldOfInOneWayAndFoundAgain() throws Exception {
-    try (EtcdLeases leases = new EtcdLeases(servers.cluster(), Duration.ofSeconds(4))) {
+    try (EtcdLeases leases =
+        new EtcdLeases(EtcdCluster.at(servers.addresses()), Duration.ofSeconds(4))) {
       List<Grant> grants = leases.acquire(List.of("billing"), ada, TTL);
       servers.signal("STOP", 0);
       assertThatThrownBy(() -> leases.renew(grants)).hasMessage("etcd does not answer");

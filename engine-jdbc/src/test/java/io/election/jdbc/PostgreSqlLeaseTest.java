@@ -9,6 +9,7 @@ import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplie
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseBackendContract;
 import io.election.client.lease.LeaseServer;
+import io.election.client.servers.PostgreSql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

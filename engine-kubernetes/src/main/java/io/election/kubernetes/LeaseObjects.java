@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -81,23 +82,40 @@ public final class LeaseObjects implements LeaseRecords {
       }
       return true;
     } catch (KubernetesClientException failure) {
-      if (failure.getCode() == HttpURLConnection.HTTP_CONFLICT
-          || failure.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+      boolean isDeleted =
+          failure.getCode() == HttpURLConnection.HTTP_NOT_FOUND && !version.equals(NO_VERSION);
+      if (failure.getCode() == HttpURLConnection.HTTP_CONFLICT || isDeleted) {
         return false;
       }
       throw failed(failure);
     }
   }
 
-  private static LeaseException failed(KubernetesClientException failure) {
+  private LeaseException failed(KubernetesClientException failure) {
+    return new LeaseException(cause(failure), failure);
+  }
+
+  private String cause(KubernetesClientException failure) {
     int status = failure.getCode();
-    return status >= 400 && status < 500 && status != 429
-        ? new LeaseException(
-            "Kubernetes refuses to read or write Lease objects, with status "
-                + status
-                + "; the service account needs get, create and update on leases",
-            failure)
-        : new LeaseException("Kubernetes does not answer", failure);
+    if (status == HttpURLConnection.HTTP_NOT_FOUND) {
+      return "Kubernetes has no namespace "
+          + namespace
+          + "; name one with quarkus.kubernetes-client.namespace";
+    }
+    if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+      return "Kubernetes does not accept the login; the token of the service account is missing, wrong or expired";
+    }
+    if (status >= 400 && status < 500 && status != 429) {
+      return "Kubernetes refuses to read or write Lease objects, with status "
+          + status
+          + "; the service account needs get, create and update on leases";
+    }
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateException) {
+        return "the certificate of Kubernetes is not trusted; name its authority with quarkus.kubernetes-client.ca-cert-file";
+      }
+    }
+    return "Kubernetes does not answer";
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.election.client.Survey;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -37,6 +38,14 @@ public final class CommandFailure extends RuntimeException {
    * @throws CommandFailure if no node answered, or none to whoever asked
    */
   public static void requireAnswer(Survey survey) {
+    Optional<String> engine = survey.otherEngine();
+    if (engine.isPresent()) {
+      throw new CommandFailure(
+          ExitCode.ERROR,
+          "this command needs nodes, and an application with election.engine="
+              + engine.get()
+              + " has none; 'election status' shows who leads and what is wrong");
+    }
     if (!survey.statuses().isEmpty()) {
       return;
     }

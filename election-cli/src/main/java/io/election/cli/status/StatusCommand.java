@@ -54,6 +54,8 @@ public final class StatusCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     if (asJson) {
       out.println(json(survey));
+    } else if (survey.otherEngine().isPresent()) {
+      new ReplicaTable(survey).render(Palette.ofStandardOutput()).forEach(out::println);
     } else {
       new StatusTable(Palette.ofStandardOutput()).render(survey).forEach(out::println);
     }
@@ -76,6 +78,9 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private static ExitCode verdict(Survey survey) {
+    if (survey.otherEngine().isPresent()) {
+      return new ReplicaTable(survey).leader().isPresent() ? ExitCode.DONE : ExitCode.NO_LEADER;
+    }
     CommandFailure.requireAnswer(survey);
     return survey.leader().isPresent() || survey.followerOfOther().isPresent()
         ? ExitCode.DONE

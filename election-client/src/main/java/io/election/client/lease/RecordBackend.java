@@ -31,6 +31,9 @@ public final class RecordBackend implements LeaseBackend {
 
   private static final int MOST_TRIES = 5;
 
+  /** Stands for the version of a record that was just written. No server gives it. */
+  private static final String WRITTEN_HERE = "written here";
+
   private final LeaseRecords records;
   private final LongSupplier clock;
 
@@ -71,6 +74,8 @@ public final class RecordBackend implements LeaseBackend {
         Grant grant = new Grant(name, owner, ttl, sighting.token() + 1);
         LeaseRecord record = new LeaseRecord(name, owner, grant.token(), ttl, "");
         if (records.write(record, sighting.version())) {
+          // G4: its own token counts as seen, should somebody delete the record.
+          see(name, new Stored(record, WRITTEN_HERE), now);
           grants.add(grant);
         }
       }

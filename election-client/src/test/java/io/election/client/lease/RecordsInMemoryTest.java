@@ -64,4 +64,14 @@ class RecordsInMemoryTest extends LeaseBackendContract {
         .extracting(Grant::token)
         .matches(next -> next > token);
   }
+
+  @Test
+  void g4HolderWhoseRecordIsDeletedDoesNotTakeItsOwnTokenAgain() throws LeaseException {
+    long token = acquire(backend, ADA, SHORT).get(0).token();
+    records.delete("billing");
+
+    assertThat(acquire(backend, ADA, SHORT)).isEmpty();
+    clock.addAndGet(SHORT.toNanos());
+    assertThat(acquire(backend, ADA, SHORT)).extracting(Grant::token).containsExactly(token + 1);
+  }
 }

@@ -89,7 +89,7 @@ final class ElectionLog {
     return switch (kind) {
       case LEARNING -> Level.INFO;
       case NO_MEMBER, OTHER_DIRECTORY -> Level.WARNING;
-      case TOLD_TO_STOP, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY -> Level.ERROR;
+      case TOLD_TO_STOP, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE -> Level.ERROR;
     };
   }
 

@@ -1,5 +1,6 @@
 package io.election.http.access;
 
+import io.election.api.Engine;
 import io.election.http.json.Problem;
 import io.quarkus.runtime.LaunchMode;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,7 +34,7 @@ public class NodePresence {
 
   private static boolean isOnOtherEngine(Config config) {
     return isSet(config, "election.engine")
-        && !"raft".equals(config.getConfigValue("election.engine").getValue());
+        && !Engine.RAFT.name().equals(config.getConfigValue("election.engine").getValue());
   }
 
   private static boolean isSet(Config config, String key) {

@@ -69,7 +69,9 @@ final class RemoteTask implements LeaderTask {
             .filter(MemberStatus::self)
             .map(MemberStatus::address)
             .findFirst()
-            .orElseThrow();
+
+            // Where another engine decides there are no members.
+            .orElse("");
     return Json.object()
         .put("term", term)
         .put("nodeId", status.nodeId())

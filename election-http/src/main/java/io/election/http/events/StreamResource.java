@@ -41,7 +41,7 @@ public class StreamResource {
   /** When a program beside this node may work, and when it has to stop. */
   @GET
   @Path("/work")
-  @Takes(Demand.WORK)
+  @Takes(value = Demand.WORK, withoutNode = true)
   public Uni<Response> work(@Context RoutingContext request) {
     return answer(request, work::add);
   }

@@ -57,5 +57,11 @@ public interface Measures extends AutoCloseable {
      * @param peers the other members
      */
     Measures measure(int nodeId, List<Member> peers);
+
+    /**
+     * Shows who leads where another engine decides and there is no node, as long as the application
+     * runs.
+     */
+    default void showReplica(ElectionMonitor monitor) {}
   }
 }

@@ -1,5 +1,6 @@
 package io.election.quarkus.metrics;
 
+import io.election.api.ElectionMonitor;
 import io.election.api.Member;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.Instance;
@@ -21,5 +22,12 @@ class MicrometerMeasures implements Measures.Factory {
     return registries.isResolvable()
         ? new NodeMetrics(registries.get(), nodeId, peers)
         : NONE.measure(nodeId, peers);
+  }
+
+  @Override
+  public void showReplica(ElectionMonitor monitor) {
+    if (registries.isResolvable()) {
+      StateMeters.register(new NodeMeters(registries.get(), monitor.status().nodeId()), monitor);
+    }
   }
 }

@@ -14,12 +14,8 @@ final class StateMeters {
 
   private StateMeters() {}
 
-  static void register(
-      NodeMeters meters,
-      List<Member> peers,
-      ElectionMonitor monitor,
-      LongSupplier listenerFailures,
-      LongSupplier missingTasks) {
+  /** Registers what every engine can say. */
+  static void register(NodeMeters meters, ElectionMonitor monitor) {
     meters.gauge(
         "election.leader",
         "1 while this node leads with a valid lease, else 0",
@@ -46,6 +42,15 @@ final class StateMeters {
           Tags.of("kind", NodeMeters.tagValue(kind)),
           () -> number(isImpededBy(kind, monitor.status())));
     }
+  }
+
+  static void register(
+      NodeMeters meters,
+      List<Member> peers,
+      ElectionMonitor monitor,
+      LongSupplier listenerFailures,
+      LongSupplier missingTasks) {
+    register(meters, monitor);
     peers.forEach(peer -> register(meters, peer.id(), monitor));
     meters.count(
         "election.listener.failures",

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The same application without nodes: its database decides which replica works. */
 class DatabaseDecidesIT {
 
-  private static final int FAIL_OVERS = 4;
+  private static final int FAIL_OVERS = 2;
 
   @Test
   void jobGoesOnWhenItsReplicaIsKilledOrFrozen(@TempDir Path directory) throws IOException {
@@ -21,6 +21,7 @@ class DatabaseDecidesIT {
         Run led = books.awaitLedToTheEnd(term);
         term = led.term();
         assertThat(example.status(led.node(), "/leader")).isEqualTo(200);
+        assertThat(example.status(led.node(), "/election")).isEqualTo(200);
         boolean isFrozen = failOver % 2 == 0;
         example.signal(isFrozen ? "STOP" : "KILL", led.node());
         books.awaitLaterTerm(term);

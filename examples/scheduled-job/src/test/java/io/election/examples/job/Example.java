@@ -40,10 +40,16 @@ final class Example implements AutoCloseable {
     this.basePort = freePorts(4);
     ProcessBuilder command =
         new ProcessBuilder(
-                "./run", "--base-port", basePort + "", "--data-dir", directory.resolve("data") + "")
+                "./run",
+                "--engine",
+                engine,
+                "--base-port",
+                basePort + "",
+                "--data-dir",
+                directory.resolve("data") + "")
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-    command.environment().put("ELECTION_ENGINE", engine);
+
     this.process = command.start();
   }
 

@@ -1,9 +1,7 @@
-package io.election.jdbc;
+package io.election.client.servers;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +14,7 @@ import java.util.stream.Stream;
  * A PostgreSQL server of the tests' own, on the loopback interface and in a temporary directory. It
  * refuses to run as root, so root starts it as another user.
  */
-final class PostgreSql implements AutoCloseable {
+public final class PostgreSql implements AutoCloseable {
 
   private static final List<Path> INSTALLED =
       List.of(Path.of("/usr/lib/postgresql"), Path.of("/usr/pgsql"), Path.of("/opt/postgresql"));
@@ -28,18 +26,14 @@ final class PostgreSql implements AutoCloseable {
   private PostgreSql(Path programs) throws IOException {
     this.programs = programs;
     this.directory = Files.createTempDirectory("election-postgresql-");
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      this.port = free.getLocalPort();
-    }
+    this.port = LocalHost.freePorts(1).get(0);
     if (isRoot()) {
       run("chown", "postgres", directory.toString());
     }
-    runAsUser("initdb", "-D", data(), "-U", "election", "--auth=trust", "--no-sync");
-    start();
   }
 
   /** Where its programs are; empty where it is not installed. */
-  static Optional<Path> programs() {
+  public static Optional<Path> programs() {
     for (Path installed : INSTALLED) {
       try (Stream<Path> versions = Files.list(installed)) {
         Optional<Path> newest =
@@ -57,8 +51,48 @@ final class PostgreSql implements AutoCloseable {
     return Optional.empty();
   }
 
-  static PostgreSql start(Path programs) throws IOException {
-    return new PostgreSql(programs);
+  public static PostgreSql start(Path programs) throws IOException {
+    PostgreSql server = new PostgreSql(programs);
+    server.runAsUser("initdb", "-D", server.data(), "-U", "election", "--auth=trust", "--no-sync");
+    server.start();
+    return server;
+  }
+
+  /** Starts a copy that has each change before this one confirms it. */
+  public PostgreSql synchronousStandby() throws IOException {
+    PostgreSql standby = new PostgreSql(programs);
+    standby.runAsUser(
+        "pg_basebackup",
+        "-d",
+        address(),
+        "-D",
+        standby.data(),
+        "-R",
+        "--checkpoint=fast",
+        "--no-sync");
+    standby.start();
+    ask("ALTER SYSTEM SET synchronous_standby_names = '*'");
+    ask("SELECT pg_reload_conf()");
+    LocalHost.await(() -> ask("SELECT sync_state FROM pg_stat_replication").equals("sync"));
+    return standby;
+  }
+
+  /** Makes a standby the primary. */
+  public void promote() {
+    runAsUser("pg_ctl", "-D", data(), "-w", "promote");
+  }
+
+  /** The result of one statement. */
+  public String ask(String statement) {
+    return runAsUser("psql", "-XAt", "-d", address(), "-c", statement).strip();
+  }
+
+  private String address() {
+    return "postgresql://election@127.0.0.1:" + port + "/postgres";
+  }
+
+  public int port() {
+    return port;
   }
 
   private static boolean isRoot() {
@@ -69,7 +103,7 @@ final class PostgreSql implements AutoCloseable {
     return directory.resolve("data").toString();
   }
 
-  private void start() {
+  public void start() {
     runAsUser(
         "pg_ctl",
         "-D",
@@ -82,31 +116,32 @@ final class PostgreSql implements AutoCloseable {
         "start");
   }
 
-  private void stop() {
+  /** As in a crash. */
+  public void stop() {
     runAsUser("pg_ctl", "-D", data(), "-w", "-m", "immediate", "stop");
   }
 
   /** As after a crash. */
-  void restart() {
+  public void restart() {
     stop();
     start();
   }
 
-  String url(String database) {
+  public String url(String database) {
     return "jdbc:postgresql://127.0.0.1:%d/%s?user=election".formatted(port, database);
   }
 
-  private void runAsUser(String program, String... arguments) {
+  private String runAsUser(String program, String... arguments) {
     List<String> command = new ArrayList<>();
     if (isRoot()) {
       command.addAll(List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"));
     }
     command.add(programs.resolve(program).toString());
     command.addAll(List.of(arguments));
-    run(command.toArray(String[]::new));
+    return run(command.toArray(String[]::new));
   }
 
-  private void run(String... command) {
+  private String run(String... command) {
     try {
       Path output = directory.resolveSibling(directory.getFileName() + ".txt");
       Process process =
@@ -121,6 +156,7 @@ final class PostgreSql implements AutoCloseable {
       if (status != 0) {
         throw new IllegalStateException(String.join(" ", command) + ": " + said);
       }
+      return said;
     } catch (IOException unusable) {
       throw new UncheckedIOException(unusable);
     } catch (InterruptedException interrupted) {
@@ -130,12 +166,10 @@ final class PostgreSql implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    stop();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+  public void close() {
+    if (Files.exists(Path.of(data(), "postmaster.pid"))) {
+      stop();
     }
+    LocalHost.delete(directory);
   }
 }

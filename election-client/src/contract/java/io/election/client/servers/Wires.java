@@ -1,4 +1,4 @@
-package io.election.etcd;
+package io.election.client.servers;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,10 +6,12 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
@@ -17,20 +19,22 @@ import javax.net.ssl.SSLServerSocket;
 /**
  * Wires from one client to servers on this machine, which can be cut: then nothing comes through.
  */
-final class Wires implements AutoCloseable {
+public final class Wires implements AutoCloseable {
 
   private final List<ServerSocket> ends = new ArrayList<>();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-  private volatile boolean areCut;
 
-  Wires(List<Integer> ports) throws IOException {
+  /** Is asked about the first words on a connection. */
+  private volatile Predicate<String> isCut = words -> false;
+
+  public Wires(List<Integer> ports) throws IOException {
     this(ports, ServerSocketFactory.getDefault());
   }
 
   /**
    * @param listening makes the clients' ends, which may speak TLS
    */
-  Wires(List<Integer> ports, ServerSocketFactory listening) throws IOException {
+  public Wires(List<Integer> ports, ServerSocketFactory listening) throws IOException {
     for (int port : ports) {
       ServerSocket end = listening.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
       if (end instanceof SSLServerSocket tls) {
@@ -44,21 +48,26 @@ final class Wires implements AutoCloseable {
   }
 
   /** Where the client finds the servers. */
-  List<Integer> ports() {
+  public List<Integer> ports() {
     return ends.stream().map(ServerSocket::getLocalPort).toList();
   }
 
   /** What is sent from now on is lost, without a word. */
-  void cut() {
-    areCut = true;
+  public void cut() {
+    isCut = words -> true;
   }
 
-  void mend() throws IOException {
-    areCut = false;
+  /** Cuts only the connections whose first words contain this. */
+  public void cutThoseThatSay(String text) {
+    isCut = words -> words.contains(text);
+  }
+
+  public void mend() throws IOException {
+    isCut = words -> false;
     for (Socket socket : sockets) {
       socket.close();
+      sockets.remove(socket);
     }
-    sockets.clear();
   }
 
   private interface Work {
@@ -88,21 +97,26 @@ final class Wires implements AutoCloseable {
             try (client;
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port)) {
               sockets.add(server);
-              inBackground(() -> copy(server, client));
-              copy(client, server);
+              StringBuffer firstWords = new StringBuffer();
+              inBackground(() -> copy(server, client, firstWords));
+              copy(client, server, firstWords);
             }
           });
     }
   }
 
-  private void copy(Socket from, Socket to) throws IOException {
+  private void copy(Socket from, Socket to, StringBuffer firstWords) throws IOException {
     try (from;
         to) {
+      to.setTcpNoDelay(true);
       InputStream input = from.getInputStream();
       OutputStream output = to.getOutputStream();
       byte[] bytes = new byte[8192];
       for (int count = input.read(bytes); count >= 0; count = input.read(bytes)) {
-        if (!areCut) {
+        if (firstWords.isEmpty()) {
+          firstWords.append(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
+        }
+        if (!isCut.test(firstWords.toString())) {
           output.write(bytes, 0, count);
         }
       }

@@ -1,27 +1,29 @@
-package io.election.client.lease;
+package io.election.engines;
 
-import io.election.api.Election;
-import io.election.api.Leadership;
+import io.election.client.servers.LocalHost;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Semaphore;
 
 /**
  * Processes that want to lead. Each says when it finds that it does, by the clock that all
  * processes of a machine share, and so it is known from outside whether there were ever two.
  */
-public final class Candidates implements AutoCloseable {
+final class Candidates implements AutoCloseable {
 
-  private static final long PAUSE_NANOS = 1_000_000;
+  /** What a candidate prints once it has reached the server. */
+  static final String TAKES_PART = "takes part";
 
+  private final String engine;
+  private final Duration ttl;
   private final List<Process> processes = new ArrayList<>();
+  private final Semaphore takesPart = new Semaphore(0);
 
   /** By token. Guarded by this. */
   private final SortedMap<Long, Reign> reigns = new TreeMap<>();
@@ -35,45 +37,46 @@ public final class Candidates implements AutoCloseable {
    * @param fromNanos the process led at this time at the latest
    * @param untilNanos and still at this time at the earliest
    */
-  public record Reign(Process leader, long token, long fromNanos, long untilNanos) {}
+  record Reign(Process leader, long token, long fromNanos, long untilNanos) {}
 
-  /** What the main method of a candidate does. It never ends. */
-  public static void sayWhenLeading(Election election) {
-    while (true) {
-      long before = System.nanoTime();
-      Optional<Leadership> leadership = election.leadership();
-      long after = System.nanoTime();
-      leadership.ifPresent(led -> System.out.printf("%d %d %d%n", led.term(), before, after));
-      LockSupport.parkNanos(PAUSE_NANOS);
-    }
+  Candidates(String engine, Duration ttl) {
+    this.engine = engine;
+    this.ttl = ttl;
   }
 
-  /**
-   * Starts one more. What it logs is in {@code target/candidate-NUMBER.txt}.
-   *
-   * @param main calls {@link #sayWhenLeading}
-   */
-  public void start(Class<?> main, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));
-    command.add(
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
-    command.add(main.getName());
-    command.addAll(List.of(arguments));
+  /** Starts one more, and waits until it knows who leads. */
+  Process start(List<Integer> ports) throws IOException, InterruptedException {
+    List<String> command =
+        LocalHost.java(
+            "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n",
+            "-cp",
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+            Candidate.class.getName(),
+            engine,
+            ttl.toString());
+    ports.forEach(port -> command.add(port.toString()));
     Process process =
-        new ProcessBuilder(command)
-            .redirectError(new File("target/candidate-%d.txt".formatted(processes.size())))
-            .start();
+        new ProcessBuilder(command).redirectError(log(processes.size()).toFile()).start();
     processes.add(process);
     Thread thread = new Thread(() -> hear(process));
     thread.setDaemon(true);
     thread.start();
+    takesPart.acquire();
+    return process;
+  }
+
+  /** Of the one that was started with this number, from 0. */
+  Path log(int number) {
+    return Path.of("target", "candidate-" + engine + "-" + number + ".txt");
   }
 
   private void hear(Process process) {
     try (BufferedReader output = process.inputReader()) {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
+        if (line.equals(TAKES_PART)) {
+          takesPart.release();
+          continue;
+        }
         String[] words = line.split(" ");
         add(process, Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
       }
@@ -92,7 +95,7 @@ public final class Candidates implements AutoCloseable {
   }
 
   /** Waits until somebody leads by a higher token than this. */
-  public synchronized Reign awaitLaterThan(long token) throws InterruptedException {
+  synchronized Reign awaitLaterThan(long token) throws InterruptedException {
     while (reigns.tailMap(token + 1).isEmpty()) {
       wait();
     }
@@ -100,25 +103,31 @@ public final class Candidates implements AutoCloseable {
   }
 
   /** Waits until somebody is known to lead after this moment, by whatever token. */
-  public synchronized Reign awaitLeaderAt(long nanos) throws InterruptedException {
+  synchronized Reign awaitLeaderAt(long nanos) throws InterruptedException {
     while (reigns.isEmpty() || reigns.get(reigns.lastKey()).untilNanos() < nanos) {
       wait();
     }
     return reigns.get(reigns.lastKey());
   }
 
-  /** Freezes a process with {@code STOP}, and thaws it with {@code CONT}. */
-  public static void signal(String name, Process process) throws IOException, InterruptedException {
-    Process kill = new ProcessBuilder("kill", "-" + name, process.pid() + "").start();
-    if (kill.waitFor() != 0) {
-      throw new IOException("cannot signal " + process);
-    }
+  /** Waits until somebody leads by a lease that the server gives from now on. */
+  Reign awaitRenewal() throws InterruptedException {
+    return awaitLeaderAt(System.nanoTime() + ttl.toNanos());
+  }
+
+  /** As far as it is known now. */
+  synchronized Reign reign(long token) {
+    return reigns.get(token);
+  }
+
+  synchronized Reign latest() {
+    return reigns.get(reigns.lastKey());
   }
 
   /**
    * @throws AssertionError if two led at one time, or tokens did not rise
    */
-  public synchronized void requireNeverTwo() {
+  synchronized void requireNeverTwo() {
     if (!violation.isEmpty()) {
       throw new AssertionError(violation);
     }

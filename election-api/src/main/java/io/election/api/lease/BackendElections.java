@@ -1,0 +1,23 @@
+package io.election.api.lease;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import java.util.Optional;
+
+/**
+ * Elections that a {@link LeaseBackend} decides. No method blocks, and any thread may call them.
+ */
+public interface BackendElections extends Elections {
+
+  /**
+   * Like {@link #election}, and keeps {@link Election#leader} up to date even if nobody asks. That
+   * costs one more request a second at most while another process leads.
+   */
+  Election observedElection(String name);
+
+  /** See {@link LeaseBackend#description}. */
+  String description();
+
+  /** Why the latest request to the server failed, in one line; empty if it did not. */
+  Optional<String> trouble();
+}

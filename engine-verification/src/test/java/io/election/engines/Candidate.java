@@ -1,0 +1,93 @@
+package io.election.engines;
+
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
+import io.agroal.api.exceptionsorter.PostgreSQLExceptionSorter;
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.Leadership;
+import io.election.api.lease.LeaseBackend;
+import io.election.client.ElectionClient;
+import io.election.client.LeasedElections;
+import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.RecordBackend;
+import io.election.client.servers.EtcdServers;
+import io.election.etcd.EtcdCluster;
+import io.election.etcd.EtcdLeases;
+import io.election.jdbc.LeaseTable;
+import io.election.kubernetes.LeaseObjects;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/**
+ * A process that wants to lead, and prints its token and the time whenever it finds that it does.
+ */
+final class Candidate {
+
+  private static final long PAUSE_NANOS = 1_000_000;
+
+  private Candidate() {}
+
+  /** Takes the engine, the ttl, and the ports of the server. */
+  public static void main(String... arguments) throws SQLException {
+    List<Integer> ports = Stream.of(arguments).skip(2).map(Integer::valueOf).toList();
+    Election election = open(arguments[0], Duration.parse(arguments[1]), ports).election("billing");
+    boolean knowsLeader = false;
+    while (true) {
+      long before = System.nanoTime();
+      Optional<Leadership> leadership = election.leadership();
+      long after = System.nanoTime();
+      leadership.ifPresent(led -> System.out.println(led.term() + " " + before + " " + after));
+      if (!knowsLeader && election.leader().isPresent()) {
+        knowsLeader = true;
+        System.out.println(Candidates.TAKES_PART);
+      }
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
+  }
+
+  private static Elections open(String engine, Duration ttl, List<Integer> ports)
+      throws SQLException {
+    String urls = EtcdServers.addresses(ports);
+    if (engine.equals("raft")) {
+      ElectionClient client = ElectionClient.connect(urls).ttl(ttl).open();
+      Runtime.getRuntime().addShutdownHook(new Thread(client::close));
+      return client;
+    }
+    Function<LongSupplier, LeaseBackend> backend =
+        switch (engine) {
+          case "etcd" -> clock -> new EtcdLeases(EtcdCluster.at(urls), ttl);
+          case "jdbc" -> on(new LeaseTable(pool(urls.replace("http://", "")), ttl));
+          case "kubernetes" ->
+              on(new LeaseObjects(Kubernetes.access(ports.get(0), Kubernetes.POD), ttl));
+          default -> throw new IllegalArgumentException(engine);
+        };
+    LeasedElections elections = LeasedElections.on(backend).ttl(ttl).open();
+    Runtime.getRuntime().addShutdownHook(new Thread(elections::close));
+    return elections;
+  }
+
+  private static Function<LongSupplier, LeaseBackend> on(LeaseRecords records) {
+    return clock -> new RecordBackend(records, clock);
+  }
+
+  /** As Quarkus makes one. */
+  private static DataSource pool(String hosts) throws SQLException {
+    String url = "jdbc:postgresql://" + hosts + "/postgres?user=election&targetServerType=primary";
+    return AgroalDataSource.from(
+        new AgroalDataSourceConfigurationSupplier()
+            .connectionPoolConfiguration(
+                pool ->
+                    pool.maxSize(3)
+                        .acquisitionTimeout(Duration.ofSeconds(5))
+                        .exceptionSorter(new PostgreSQLExceptionSorter())
+                        .connectionFactoryConfiguration(connection -> connection.jdbcUrl(url))));
+  }
+}

@@ -1,0 +1,115 @@
+package io.election.engines;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.election.client.servers.EtcdServers;
+import io.election.client.servers.PostgreSql;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
+
+/** The running server of one engine. */
+interface Server extends AutoCloseable {
+
+  /** Starts that of an engine. The test is skipped if its program is missing. */
+  static Server of(String engine) throws Exception {
+    return switch (engine) {
+      case "raft" -> new Nodes();
+      case "etcd" -> new Etcd();
+      case "jdbc" -> new Database();
+      case "kubernetes" -> new Kubernetes();
+      default -> throw new IllegalArgumentException(engine);
+    };
+  }
+
+  /** Where clients find it. */
+  List<Integer> ports();
+
+  /** Ends all its processes as in a crash. */
+  void kill();
+
+  /** Starts them again, and waits until they work. */
+  void start();
+
+  /** How many requests about leases it has counted. */
+  long requests();
+
+  @Override
+  void close();
+
+  /** Three members of etcd. */
+  record Etcd(EtcdServers members) implements Server {
+    Etcd() throws IOException {
+      this(started(3));
+    }
+
+    static EtcdServers started(int members) throws IOException {
+      assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
+      return EtcdServers.of(members);
+    }
+
+    @Override
+    public List<Integer> ports() {
+      return members.ports();
+    }
+
+    @Override
+    public void kill() {
+      IntStream.range(0, 3).forEach(members::kill);
+    }
+
+    @Override
+    public void start() {
+      IntStream.range(0, 3).forEach(members::start);
+      members.awaitLeader();
+    }
+
+    @Override
+    public long requests() {
+      return members.requests();
+    }
+
+    @Override
+    public void close() {
+      members.close();
+    }
+  }
+
+  /** One PostgreSQL. */
+  record Database(PostgreSql primary) implements Server {
+    Database() throws IOException {
+      this(
+          PostgreSql.start(
+              PostgreSql.programs()
+                  .orElseGet(() -> Assumptions.abort("PostgreSQL is not installed here"))));
+    }
+
+    @Override
+    public List<Integer> ports() {
+      return List.of(primary.port());
+    }
+
+    @Override
+    public void kill() {
+      primary.stop();
+    }
+
+    @Override
+    public void start() {
+      primary.start();
+    }
+
+    /** Each statement is a transaction. */
+    @Override
+    public long requests() {
+      return Long.parseLong(
+          primary.ask("SELECT xact_commit FROM pg_stat_database WHERE datname = 'postgres'"));
+    }
+
+    @Override
+    public void close() {
+      primary.close();
+    }
+  }
+}
