@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /**
  * The classes of the jar under test as a JVM lays them out in memory: a node that maps them is up
@@ -29,17 +24,6 @@ public final class ClassDataArchive {
 
   /** Several JVMs test at the same time. */
   private static final Path LOCK = Path.of(ARCHIVE + ".lock");
-
-  private static final List<String> PATHS =
-      List.of(
-          "/",
-          "/election",
-          "/election/history",
-          "/leader",
-          "/follower",
-          "/q/metrics",
-          "/q/health",
-          "/q/openapi");
 
   private ClassDataArchive() {}
 
@@ -63,38 +47,13 @@ public final class ClassDataArchive {
     }
   }
 
-  /** One of two nodes that hand over to each other and are asked loads what all need. */
-  private static void make() throws IOException {
-    Path directory = Files.createTempDirectory(ARCHIVE.getParent(), "class-data-archive");
-    Path unfinished = directory.resolve("node.jsa");
-    List<Integer> ports = Ports.consecutive(2);
-    try (JavaProcess node = start(directory, 1, ports, "-XX:ArchiveClassesAtExit=" + unfinished);
-        JavaProcess peer = start(directory, 2, ports, "-Xshare:auto")) {
-      ClusterObserver observer = new ClusterObserver(ports);
-      int leader = observer.awaitAgreement(List.of(1, 2)).nodeId();
-      for (int next : List.of(3 - leader, leader)) {
-        HandOver.to(
-            next, HttpClient.newHttpClient(), "http://127.0.0.1:" + observer.port(3 - next));
-        observer.awaitAgreement(List.of(1, 2));
-        for (String path : PATHS) {
-          Awaitility.await("an answer to " + path)
-              .atMost(JavaProcess.PATIENCE)
-              .ignoreExceptions()
-              .until(() -> NodeAnswer.get(observer.port(1), path).statusCode() > 0);
-        }
-      }
-      node.signal("TERM");
-      node.exitCode();
-      assertThat(unfinished).as(node.output() + node.errors() + peer.errors()).exists();
+  private static void make() {
+    try (JavaProcess command =
+        JavaProcess.start(
+            ARCHIVE.getParent(),
+            Map.of(),
+            NodeJar.withoutArchive(List.of(), "class-data", "--to=" + ARCHIVE))) {
+      assertThat(command.exitCode()).as(command.errors()).isZero();
     }
-    Files.move(unfinished, ARCHIVE, StandardCopyOption.ATOMIC_MOVE);
-    try (Stream<Path> left = Files.walk(directory)) {
-      left.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    }
-  }
-
-  private static JavaProcess start(Path directory, int id, List<Integer> ports, String option) {
-    return JavaProcess.start(
-        directory, Map.of(), NodeJar.withoutArchive(List.of(option), NodeJar.node(id, ports)));
   }
 }

@@ -1,6 +1,7 @@
 package io.election.cli;
 
 import io.election.api.Version;
+import io.election.cli.cluster.ClassDataCommand;
 import io.election.cli.cluster.ClusterCommand;
 import io.election.cli.completion.CompletionCommand;
 import io.election.cli.control.CandidacyCommand;
@@ -57,6 +58,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       RunCommand.class,
       DoctorCommand.class,
       SimulateCommand.class,
+      ClassDataCommand.class,
       CompletionCommand.class,
       HelpCommand.class
     })

@@ -143,6 +143,6 @@ class ElectionCommandLineTest {
     assertThat(Ran.election("elect").err())
         .isEqualToIgnoringNewLines(
             "election: unknown command elect; the commands are cluster, status, watch,"
-                + " transfer, resign, pause, resume, members, elections, run, doctor, simulate, completion, help");
+                + " transfer, resign, pause, resume, members, elections, run, doctor, simulate, class-data, completion, help");
   }
 }

@@ -65,10 +65,24 @@ final class NodeLauncher {
     return NodeProcess.start(commandFor(id), log);
   }
 
+  /** The program that runs this process. */
+  static String java() {
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  }
+
+  /** Where {@link ClassDataCommand} leaves the archive of a jar. */
+  static Path classDataOf(Path jar) {
+    return jar.resolveSibling("node.jsa");
+  }
+
   List<String> commandFor(int id) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(java());
     command.addAll(jvmArguments());
+    // An archive that is older than the jar does not fit it.
+    if (classDataOf(jar).toFile().lastModified() > jar.toFile().lastModified()) {
+      command.add("-XX:SharedArchiveFile=" + classDataOf(jar));
+    }
     command.add("-jar");
     command.add(jar.toString());
     command.add("-Dnode.id=" + id);
