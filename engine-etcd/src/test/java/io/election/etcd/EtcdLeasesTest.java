@@ -9,6 +9,7 @@ import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.client.servers.EtcdServers;
+import io.election.client.servers.LocalHost;
 import io.election.client.servers.Wires;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
@@ -200,16 +201,27 @@ class EtcdLeasesTest {
   @Test
   void etcdThatIsAwayIsToldOfInOneWayAndFoundAgain() throws Exception {
     try (EtcdLeases leases =
-        new EtcdLeases(EtcdCluster.at(servers.addresses()), Duration.ofSeconds(4))) {
+        new EtcdLeases(EtcdCluster.at(servers.addresses()), Duration.ofSeconds(16))) {
+      LocalHost.await(() -> answers(leases));
       List<Grant> grants = leases.acquire(List.of("billing"), ada, TTL);
       servers.signal("STOP", 0);
       assertThatThrownBy(() -> leases.renew(grants)).hasMessage("etcd does not answer");
       servers.kill(0);
       assertThatThrownBy(() -> leases.renew(grants)).hasMessage("etcd does not answer");
       servers.start(0);
-      servers.awaitLeader();
+      LocalHost.await(() -> answers(leases));
 
       assertThat(leases.renew(grants)).containsValue(Renewal.RENEWED);
+    }
+  }
+
+  /** On a busy machine, to connect takes longer than a call may. */
+  private static boolean answers(EtcdLeases leases) {
+    try {
+      leases.observe("billing");
+      return true;
+    } catch (LeaseException notYet) {
+      return false;
     }
   }
 

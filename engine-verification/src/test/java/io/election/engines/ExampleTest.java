@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,9 @@ class ExampleTest {
     int frozen = awaitLeaderOtherThan(0);
     long process =
         Long.parseLong(Files.readString(directory.resolve("node-" + frozen + ".pid")).strip());
+    awaitInvoiceOf(frozen);
+    // Into the middle of the next one.
+    TimeUnit.MILLISECONDS.sleep(500);
     LocalHost.signal("STOP", process);
     int next = awaitLeaderOtherThan(frozen);
     awaitInvoiceOf(next);
