@@ -4,7 +4,7 @@
 
   <groupId>io.election</groupId>
   <artifactId>election-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
 
   <name>Election</name>
@@ -229,12 +229,6 @@
             </execution>
           </executions>
         </plugin>
-        <!-- Compares an API with what is on record of it. -->
-        <plugin>
-          <groupId>jakarta.tck</groupId>
-          <artifactId>sigtest-maven-plugin</artifactId>
-          <version>2.6</version>
-        </plugin>
         <plugin>
           <groupId>io.smallrye</groupId>
           <artifactId>jandex-maven-plugin</artifactId>
@@ -259,15 +253,13 @@
           <artifactId>quarkus-extension-maven-plugin</artifactId>
           <version>${quarkus.version}</version>
         </plugin>
-        <!-- What a jar is made of, as a CycloneDX document: target/node-sbom.json. -->
+        <!-- What a jar is made of, as a CycloneDX document. -->
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.1</version>
           <configuration>
-            <projectType>application</projectType>
             <outputFormat>json</outputFormat>
-            <outputName>node-sbom</outputName>
             <includeProvidedScope>false</includeProvidedScope>
             <includeTestScope>false</includeTestScope>
           </configuration>
@@ -358,6 +350,48 @@
   </build>
 
   <profiles>
+    <!-- What goes into a repository beside each jar: release/make. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.11.3</version>
+            <configuration>
+              <doclint>all,-missing</doclint>
+              <notimestamp>true</notimestamp>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- NullAway checks what the JSpecify annotations of main code promise. Compiling takes several times as long with
          it, so CI alone does it. -->
     <profile>

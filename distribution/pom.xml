@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.election</groupId>
     <artifactId>election-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>election-distribution</artifactId>
@@ -14,6 +14,8 @@
 
   <properties>
     <contract.module>transport-rest</contract.module>
+    <!-- It is in the bundle and in the image; nobody depends on it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
     <classes.at.a.time>3</classes.at.a.time>
     <!-- For the nodes under faults, who tests them and the command line beside them: CI takes the newest that it has. -->
     <java.under.faults>${java.home}/bin/java</java.under.faults>
@@ -193,6 +195,11 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
+        <configuration>
+          <projectType>application</projectType>
+          <outputName>node-sbom</outputName>
+          <skipNotDeployed>false</skipNotDeployed>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -202,6 +209,7 @@
             <fileset>
               <directory>${project.basedir}</directory>
               <includes>
+                <include>node.jsa</include>
                 <include>node.jar</include>
               </includes>
             </fileset>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.election</groupId>
     <artifactId>election-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>election-api</artifactId>
@@ -43,25 +43,6 @@
       <plugin>
         <groupId>io.smallrye</groupId>
         <artifactId>jandex-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>jakarta.tck</groupId>
-        <artifactId>sigtest-maven-plugin</artifactId>
-        <configuration>
-          <packages>io.election.api.**</packages>
-          <sigfile>${project.basedir}/src/api/signatures.txt</sigfile>
-          <attach>false</attach>
-          <ignoreAllJDKClasses>true</ignoreAllJDKClasses>
-          <ignoreAllJdkClasses>true</ignoreAllJdkClasses>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>verify</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.election</groupId>
     <artifactId>election-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>engine-kubernetes</artifactId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.election</groupId>
     <artifactId>election-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>engine-verification</artifactId>
@@ -39,6 +39,13 @@
       <groupId>io.election</groupId>
       <artifactId>engine-kubernetes</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <!-- Outside Quarkus it complains at each start. -->
+        <exclusion>
+          <groupId>org.jboss.logmanager</groupId>
+          <artifactId>jboss-logmanager</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.agroal</groupId>

@@ -29,6 +29,7 @@ final class Node {
   private final int host;
   private final Network network;
   private NodeOptions options;
+  private Path jar = NodeJar.PATH;
   private final Path directory;
   private final Path output;
   private final Disk disk;
@@ -55,6 +56,11 @@ final class Node {
   /** From its next start on. */
   void configure(NodeOptions options) {
     this.options = options;
+  }
+
+  /** From its next start on. */
+  void install(Path jar) {
+    this.jar = jar;
   }
 
   void start() {
@@ -94,6 +100,7 @@ final class Node {
     command.addAll(List.of("env", "--chdir=" + directory));
     options.environment().forEach((name, value) -> command.add(name + "=" + value));
     command.addAll(NodeJar.command(List.of(), "-Dnode.id=" + id));
+    command.set(command.indexOf("-jar") + 1, jar.toString());
     settings().forEach((key, value) -> command.add("-D" + key + "=" + value));
     return command;
   }
