@@ -4,8 +4,8 @@
  * server as it likes.
  *
  * <p>HTTP servers bound what is read; this bounds how slowly. A connection has a {@link
- * io.election.node.connections.RequestDeadline} from the moment it is accepted, before any TLS, and
- * {@link io.election.node.connections.OpenConnections} knows all of them.
+ * io.election.http.connections.RequestDeadline} from the moment it is accepted, before any TLS, and
+ * {@link io.election.http.connections.OpenConnections} knows all of them.
  */
 @NullMarked
 package io.election.http.connections;
