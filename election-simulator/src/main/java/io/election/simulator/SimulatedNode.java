@@ -40,6 +40,10 @@ public final class SimulatedNode {
 
   private static final Duration LONGEST_TTL = Duration.ofSeconds(15);
 
+  /** Two names a step: what takes many steps with many names does so here with a few. */
+  private static final NamedSettings.Limits LIMITS =
+      new NamedSettings.Limits(100_000, 20_000, 20_000, 2, 0xFFFF_FFFFL);
+
   final int id;
   private final String name;
   Configuration files;
@@ -156,8 +160,7 @@ public final class SimulatedNode {
 
   /** How it holds named elections. */
   NamedSettings named() {
-    return new NamedSettings(
-        LONGEST_TTL, timings.maxClockDrift(), List.of(), NamedSettings.Limits.DEFAULT);
+    return new NamedSettings(LONGEST_TTL, timings.maxClockDrift(), List.of(), LIMITS);
   }
 
   /** Its next process has these timings. */

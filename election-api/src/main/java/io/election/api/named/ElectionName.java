@@ -24,8 +24,10 @@ public final class ElectionName {
       throw new IllegalArgumentException(
           "the name of an election has 1 to " + LONGEST + " bytes of UTF-8");
     }
-    if (name.codePoints().anyMatch(Character::isISOControl)) {
-      throw new IllegalArgumentException("the name of an election has no control characters");
+    for (int index = 0; index < name.length(); index++) {
+      if (Character.isISOControl(name.charAt(index))) {
+        throw new IllegalArgumentException("the name of an election has no control characters");
+      }
     }
     if (name.equals(".") || name.equals("..")) {
       throw new IllegalArgumentException(

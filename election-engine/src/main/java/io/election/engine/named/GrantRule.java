@@ -17,7 +17,7 @@ final class GrantRule {
 
   GrantRule(Reign reign) {
     this.reign = reign;
-    this.servedUpTo = reign.inherits() || !reign.elections.isEmpty() ? "" : null;
+    this.servedUpTo = reign.inherits() || reign.readsTable() ? "" : null;
   }
 
   /** N13: while holders of an earlier leader may still come, a name that seems free may not be. */

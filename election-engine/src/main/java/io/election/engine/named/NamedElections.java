@@ -85,6 +85,21 @@ public final class NamedElections {
     }
     Office present = office == null ? open(valid, input) : office;
     present.reign.advanceTo(nowNanos, valid);
+    if (!(input instanceof NamedInput.Asked)) {
+      try {
+        // Who hands over at once has to know all that it passes on.
+        present.reign.readTable(
+            input instanceof NamedInput.TableWanted
+                ? Long.MAX_VALUE
+                : settings.limits().namesAStep());
+      } catch (IllegalArgumentException unreadable) {
+        // Nothing was decided yet, so it can begin again as after a crash.
+        present.close(NOT_LEADING);
+        effects.addAll(present.reign.takeEffects());
+        present = new Office(settings, valid, null);
+        present.reign.advanceTo(nowNanos, valid);
+      }
+    }
     office = present;
     return present;
   }

@@ -22,15 +22,15 @@ public record NamedSettings(
    * @param names how many names are led or wanted at a time
    * @param sessions how many sessions live at a time
    * @param namesOfASession how many names a session leads or wants
-   * @param namesAStep how many names become free, or are granted after a change of leader, in one
-   *     step
+   * @param namesAStep how many names become free, or are read or granted after a change of leader,
+   *     in one step
    * @param grantsATerm how many grants there are in one term (rule N19)
    */
   public record Limits(
       int names, int sessions, int namesOfASession, int namesAStep, long grantsATerm) {
 
     /** Those of the product. */
-    public static final Limits DEFAULT = new Limits(100_000, 20_000, 20_000, 5_000, 0xFFFF_FFFFL);
+    public static final Limits DEFAULT = new Limits(100_000, 20_000, 20_000, 500, 0xFFFF_FFFFL);
   }
 
   public NamedSettings {

@@ -18,12 +18,11 @@ final class Office {
   private final QuestionRule questionRule;
   private final TtlRule ttlRule;
 
-  /** Who asks for a longer lease than there may be yet. */
+  /** Who asks for a longer lease than there may be yet, or before the table is read. */
   private List<NamedInput.Asked> early = new ArrayList<>();
 
   /**
    * @param table what the last leader knew; null if it handed nothing over
-   * @throws IllegalArgumentException if the table cannot be read
    */
   Office(NamedSettings settings, Mandate mandate, @Nullable Table table) {
     reign = new Reign(settings, mandate, table);
@@ -38,7 +37,9 @@ final class Office {
 
   void hear(NamedInput.Asked asked) {
     String principal = asked.principal();
-    if (asked.request() instanceof NamedRequest.KeepAlive request) {
+    if (reign.readsTable()) {
+      early.add(asked);
+    } else if (asked.request() instanceof NamedRequest.KeepAlive request) {
       sessionRule.keepAlive(asked.exchange(), principal, request);
     } else if (asked.request() instanceof NamedRequest.Attach request) {
       withLease(asked, request.ttlMillis(), ttl -> sessionRule.attach(principal, request, ttl));
@@ -74,6 +75,9 @@ final class Office {
 
   /** What time brings about, and what has become possible. */
   void act() {
+    if (reign.readsTable()) {
+      return;
+    }
     List<NamedInput.Asked> waited = early;
     early = new ArrayList<>();
     waited.forEach(this::hear);
@@ -100,6 +104,9 @@ final class Office {
   }
 
   long nextNanos() {
+    if (reign.readsTable()) {
+      return reign.now();
+    }
     return Math.min(sessionRule.nextNanos(), Math.min(grantRule.nextNanos(), ttlRule.nextNanos()));
   }
 }

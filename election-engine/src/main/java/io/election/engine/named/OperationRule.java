@@ -55,7 +55,8 @@ final class OperationRule {
     if (!wished.isEmpty() && names + wished.size() > limits.namesOfASession()) {
       return tooMany(limits.namesOfASession() + " names, the most of a session");
     }
-    long unknown = wished.stream().filter(name -> !reign.elections.containsKey(name)).count();
+    long unknown =
+        wished.stream().filter(name -> !reign.elections.containsKey(name)).distinct().count();
     if (unknown > 0 && reign.elections.size() + unknown > limits.names()) {
       return tooMany(limits.names() + " names, the most of a cluster");
     }

@@ -6,9 +6,11 @@ import io.election.api.named.SessionEvent;
 import io.election.engine.Mandate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,13 @@ final class Reign {
   final long inheritsUntilNanos;
 
   private final TreeSet<Session> alarms = new TreeSet<>();
-  private final List<Session> told = new ArrayList<>();
+  private final Set<Session> told = new LinkedHashSet<>();
+
+  /** Of the last leader's table, and how far this leader's clock is ahead of that one's. */
+  private final NavigableMap<Long, String> unread;
+
+  private final long aheadNanos;
+
   private List<NamedEffect> effects = new ArrayList<>();
   private Mandate mandate;
   private long nowNanos;
@@ -38,7 +46,6 @@ final class Reign {
 
   /**
    * @param table what the last leader knew; null if it handed nothing over
-   * @throws IllegalArgumentException if the table cannot be read
    */
   Reign(NamedSettings settings, Mandate mandate, @Nullable Table table) {
     this.settings = settings;
@@ -51,10 +58,25 @@ final class Reign {
             + (table == null
                 ? mandate.inheritedLeaseCapMillis() * 1_000_000
                 : settings.atLeastNanos(table.inheritingNanos()));
-    if (table != null) {
-      long ahead = nowNanos - table.atNanos();
-      table.sessions().forEach((life, words) -> SessionText.read(words, life, ahead, this));
+    this.unread = table == null ? new TreeMap<>() : table.sessions();
+    this.aheadNanos = table == null ? 0 : nowNanos - table.atNanos();
+  }
+
+  /**
+   * N20: takes in sessions of the last leader's table, until they have so many names.
+   *
+   * @throws IllegalArgumentException if one cannot be read
+   */
+  void readTable(long names) {
+    for (long left = names; left > 0 && !unread.isEmpty(); ) {
+      Map.Entry<Long, String> next = unread.pollFirstEntry();
+      left -= 1 + SessionText.read(next.getValue(), next.getKey(), aheadNanos, this).names();
     }
+  }
+
+  /** N17: until all of it is read, a name that seems free may not be. */
+  boolean readsTable() {
+    return !unread.isEmpty();
   }
 
   void advanceTo(long nanos, Mandate present) {

@@ -55,11 +55,26 @@ final class Session implements Comparable<Session> {
   /** Who speaks. */
   sealed interface Key {
 
+    /**
+     * What a ticket is signed over, with the name. A leader of another version has to say the same.
+     */
+    String text();
+
     /** A client with a session of its own. */
-    record OfClient(UUID session) implements Key {}
+    record OfClient(UUID session) implements Key {
+      @Override
+      public String text() {
+        return session.toString();
+      }
+    }
 
     /** A script that wants one name; of one id there is one at a time. */
-    record OfScript(String name, String id) implements Key {}
+    record OfScript(String name, String id) implements Key {
+      @Override
+      public String text() {
+        return "script " + id;
+      }
+    }
   }
 
   /** A request that waits for an event. */

@@ -76,7 +76,7 @@ final class SessionText {
    *
    * @param aheadNanos how far this leader's clock is ahead of the one that has written this
    */
-  static void read(String text, long incarnation, long aheadNanos, Reign reign) {
+  static Session read(String text, long incarnation, long aheadNanos, Reign reign) {
     WordReader words = new WordReader(text);
     Session session =
         new Session(
@@ -116,6 +116,7 @@ final class SessionText {
     }
     reign.sessions.put(session.key, session);
     reign.watch(session);
+    return session;
   }
 
   private static Session.Key key(WordReader words) {

@@ -5,7 +5,6 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -48,13 +47,12 @@ final class Tickets {
   }
 
   private static String sign(Mac mac, Session session, String name, long token) {
-    Stream.of(session.principal, session.key.toString(), name, String.valueOf(token))
-        .forEach(
-            part -> {
-              mac.update(part.getBytes(StandardCharsets.UTF_8));
-              // No text has such a byte: nothing of one part can pass for the next one's.
-              mac.update((byte) 0xFF);
-            });
+    for (String part :
+        List.of(session.principal, session.key.text(), name, String.valueOf(token))) {
+      mac.update(part.getBytes(StandardCharsets.UTF_8));
+      // No text has such a byte: nothing of one part can pass for the next one's.
+      mac.update((byte) 0xFF);
+    }
     byte[] code = Arrays.copyOf(mac.doFinal(), LENGTH);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(code);
   }

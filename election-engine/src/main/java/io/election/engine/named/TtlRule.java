@@ -50,7 +50,8 @@ final class TtlRule {
 
   private void judgeAfter(long nanos) {
     judgedAtNanos = nanos + reign.leaseCapMillis() * 1_000_000;
-    longestMillis = 0;
+    // Sessions of a table that is not read yet may have any lease that is on record.
+    longestMillis = reign.readsTable() ? reign.leaseCapMillis() : 0;
     for (Session session : reign.sessions.values()) {
       longestMillis = Math.max(longestMillis, session.ttlNanos / 1_000_000);
     }

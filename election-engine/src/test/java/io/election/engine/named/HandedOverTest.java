@@ -174,4 +174,40 @@ class HandedOverTest {
       assertThat(other.show("billing").state()).as(damaged).isEqualTo(State.UNKNOWN);
     }
   }
+
+  /** N20: in one step, a hundred thousand names cost the heir its lease. */
+  @Test
+  void tableIsReadInStepsAndNothingIsDecidedBefore() {
+    leader.attach(ALICE);
+    leader.attach(BOB);
+    leader.say(BOB, want(1, "billing"));
+    write();
+    Leading slow = new Leading(new NamedSettings.Limits(9, 9, 9, 1, 9));
+    slow.elected(8, 5_000);
+    slow.knows(leader);
+    slow.step(new NamedInput.TableInherited(parts));
+
+    assertThat(slow.ask("", slow.keeping(ALICE, 0, 0, want(1, "billing")))).isNull();
+    slow.after(0);
+
+    assertThat(slow.answers).hasSize(1);
+    assertThat(slow.holder("billing")).isEqualTo(BOB.toString());
+  }
+
+  /** N4: or else the leader after the heir would wait for nobody. */
+  @Test
+  void inheritedSessionsKeepTheLongestLeaseOnRecord() {
+    leader.attach(ALICE);
+    write();
+    inherit(8);
+
+    for (int renewal = 0; renewal < 10; renewal++) {
+      heir.after(TTL / 2);
+      heir.say(ALICE);
+    }
+
+    assertThat(heir.effects)
+        .filteredOn(NamedEffect.LeaseCapWanted.class::isInstance)
+        .containsOnly(new NamedEffect.LeaseCapWanted(TTL));
+  }
 }
