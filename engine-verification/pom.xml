@@ -40,10 +40,14 @@
       <artifactId>engine-kubernetes</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- Outside Quarkus it complains at each start. -->
+        <!-- Outside Quarkus they complain at each start. -->
         <exclusion>
           <groupId>org.jboss.logmanager</groupId>
           <artifactId>jboss-logmanager</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.jboss.slf4j</groupId>
+          <artifactId>slf4j-jboss-logmanager</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -26,6 +26,8 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,8 +57,10 @@ import java.util.stream.Stream;
  * uses, and {@code etcd} on the path:
  *
  * <pre>
- * java -cp distribution/node.jar distribution/src/benchmark/java/NamedElectionsBenchmark.java \
- *     [--names 1000,10000,100000] [--sessions 1000] [--seconds 10] [--changes 3] [--only election|etcd]
+ * java -XX:TieredStopAtLevel=1 -Xms1g -cp distribution/node.jar \
+ *     distribution/src/benchmark/java/NamedElectionsBenchmark.java \
+ *     [--names 1000,10000,100000] [--sessions 1000] [--seconds 10] [--changes 3] [--only election|etcd] \
+ *     [--hold MINUTES]
  * </pre>
  *
  * <p>Both sides do the same: each of the sessions, which etcd calls leases, has a connection of its
@@ -81,8 +85,9 @@ public final class NamedElectionsBenchmark {
   /** What a young JVM still compiles is not what is asked for; etcd rests as long. */
   private static final Duration BEFORE_IDLE = Duration.ofSeconds(8);
 
-  /** Those of the systemd unit, with room for 100,000 names. */
-  private static final List<String> NODE_FLAGS = List.of("-Xms16m", "-Xmx128m", "-XX:+UseSerialGC");
+  /** Those of the systemd unit. */
+  private static final List<String> NODE_FLAGS =
+      List.of("-Xms16m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
   /** So many names each session asks for one after the other, and the rest together. */
   private static final int ONE_BY_ONE = 10;
@@ -122,11 +127,18 @@ public final class NamedElectionsBenchmark {
     Map<String, String> options =
         new HashMap<>(
             Map.of(
-                "--names", "1000,10000,100000",
-                "--sessions", "1000",
-                "--seconds", "10",
-                "--changes", "3",
-                "--only", ""));
+                "--names",
+                "1000,10000,100000",
+                "--sessions",
+                "1000",
+                "--seconds",
+                "10",
+                "--changes",
+                "3",
+                "--hold",
+                "0",
+                "--only",
+                ""));
     for (int i = 0; i < arguments.length; i += 2) {
       if (i + 1 == arguments.length || options.put(arguments[i], arguments[i + 1]) == null) {
         throw new IllegalArgumentException("there is no " + arguments[i] + " VALUE");
@@ -142,7 +154,7 @@ public final class NamedElectionsBenchmark {
               Integer.parseInt(options.get("--sessions")),
               Integer.parseInt(options.get("--seconds")),
               Integer.parseInt(options.get("--changes")))
-          .run(options.get("--only"));
+          .run(options.get("--only"), Integer.parseInt(options.get("--hold")));
     } catch (IllegalStateException failure) {
       // The clients would go on for ever.
       giveUp(failure);
@@ -150,19 +162,25 @@ public final class NamedElectionsBenchmark {
     System.exit(0);
   }
 
-  private void run(String only) throws Exception {
+  private void run(String only, int minutesToHold) throws Exception {
+    if (minutesToHold > 0) {
+      try (Nodes nodes = new Nodes()) {
+        hold(nodes, names.get(names.size() - 1), minutesToHold);
+      }
+      return;
+    }
     long begin = System.nanoTime();
     long busy = busyTicks();
     for (int count : names) {
-      boolean isLast = count == names.get(names.size() - 1);
+
       if (!only.equals("etcd")) {
         try (Cluster cluster = new Nodes()) {
-          measure(cluster, count, isLast);
+          measure(cluster, count);
         }
       }
       if (!only.equals("election")) {
         try (Cluster cluster = new Etcd()) {
-          measure(cluster, count, isLast);
+          measure(cluster, count);
         }
       }
     }
@@ -209,7 +227,7 @@ public final class NamedElectionsBenchmark {
     System.out.println();
   }
 
-  private void measure(Cluster cluster, int count, boolean isLast) throws Exception {
+  private void measure(Cluster cluster, int count) throws Exception {
     progress(cluster, count + " names");
     cluster.startAll();
     int leader = cluster.awaitSettled();
@@ -257,13 +275,55 @@ public final class NamedElectionsBenchmark {
             hurrying.keepAlives() * each,
             hurrying.cpu(),
             hurrying.keepAlives() / hurrying.cpu() * 100));
-    if (isLast) {
-      for (int i = 0; i < changes; i++) {
-        change(cluster, count, "hand-over");
-        change(cluster, count, "SIGKILL");
-      }
+
+    for (int i = 0; i < changes; i++) {
+      change(cluster, count, "hand-over");
+      change(cluster, count, "SIGKILL");
     }
     cluster.isDone = true;
+  }
+
+  /** Whether so many names disturb the cluster's own election, or pile anything up. */
+  private void hold(Nodes nodes, int count, int minutes) throws Exception {
+    nodes.startAll();
+    int leader = nodes.awaitSettled();
+    nodes.attach(leader);
+    nodes.lead(count / sessions, MOST_TOGETHER);
+    System.out.println(
+        "| minute | term | names lost | longest time between two heartbeats | CPU of the leader | its old generation | resident |");
+    System.out.println("|---|---|---|---|---|---|---|");
+    for (int minute = 1; minute <= minutes; minute++) {
+      Observation observation = new Observation(nodes, leader);
+      long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+      long longest = 0;
+      JsonNode follower;
+      do {
+        follower = JSON.readTree(nodes.page(leader % 3 + 1, "/election"));
+        longest =
+            Math.max(
+                longest, follower.path("members").path(leader - 1).path("lastContactMs").asLong());
+        Thread.sleep(10);
+      } while (System.nanoTime() < end);
+      observation.end();
+      double old =
+          nodes
+              .page(leader, "/q/metrics")
+              .lines()
+              .filter(line -> line.startsWith("jvm_memory_used_bytes") && line.contains("Tenured"))
+              .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+              .sum();
+      System.out.printf(
+          Locale.ROOT,
+          "| %d | %s | %d | %d ms | %.1f %% | %.0f MiB | %.0f MiB |%n",
+          minute,
+          follower.path("term"),
+          nodes.lost,
+          longest,
+          observation.cpu(),
+          old / (1 << 20),
+          residentMebibytes(nodes.pid(leader)));
+    }
+    nodes.isDone = true;
   }
 
   private void ask(Cluster cluster, int each, int together, int leader) throws Exception {
@@ -646,6 +706,7 @@ public final class NamedElectionsBenchmark {
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.addAll(NODE_FLAGS);
+      command.add("-XX:SharedArchiveFile=" + JAR.resolveSibling("node.jsa"));
       command.addAll(List.of("-jar", JAR.toString(), "-Dnode.id=" + node));
       for (int member = 1; member <= 3; member++) {
         command.add("-Delection.members." + member + "=127.0.0.1:" + port(member));
@@ -678,6 +739,13 @@ public final class NamedElectionsBenchmark {
           "/election/transfer",
           JSON.createObjectNode().put("to", next),
           30_000);
+    }
+
+    String page(int node, String path) throws IOException {
+      try (InputStream page =
+          URI.create("http://127.0.0.1:" + port(node) + path).toURL().openStream()) {
+        return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+      }
     }
 
     Future<HttpClientResponse> send(
@@ -752,6 +820,7 @@ public final class NamedElectionsBenchmark {
           leads--;
           nodes.lost++;
         } else if (change instanceof Change.Refused refused) {
+          names--;
           // What an ended session led counts until it is cleared away.
           vertx.setTimer(PAUSE_MILLIS, now -> ask(List.of(refused.name())));
         }
