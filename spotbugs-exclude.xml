@@ -56,7 +56,7 @@
   </Match>
   <!-- Only looks whether a port is free, and talks to nobody. -->
   <Match>
-    <Class name="~io\.election\.(quarkus\.ListenAddress|test\.RealNode|cli\.cluster\.ClusterPlan)"/>
+    <Class name="~io\.election\.(quarkus\.ListenAddress|test\.RealNode|cli\.cluster\.(ClusterPlan|TrainingRun))"/>
     <Bug pattern="UNENCRYPTED_SERVER_SOCKET"/>
   </Match>
   <!-- The command line runs what the person who calls it asks for, as that person, and without a shell. -->

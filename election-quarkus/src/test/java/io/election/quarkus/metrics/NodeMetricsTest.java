@@ -229,7 +229,8 @@ class NodeMetricsTest {
             "store 0",
             "stall 0",
             "other-members 0",
-            "no-majority 0");
+            "no-majority 0",
+            "engine 0");
 
     impediment.set(new Impediment(Impediment.Kind.OTHER_MEMBERS, "node 2 counts 1 to 5"));
     assertThat(impediments())
@@ -241,7 +242,8 @@ class NodeMetricsTest {
             "store 0",
             "stall 0",
             "other-members 1",
-            "no-majority 0");
+            "no-majority 0",
+            "engine 0");
   }
 
   private List<String> impediments() {
