@@ -34,7 +34,7 @@ public final class JavaProcess implements AutoCloseable {
   public static final List<String> SMALL_JVM =
       List.of(
           JAVA,
-          "-Xms48m",
+          "-Xms32m",
           "-Xmx48m",
           "-Xss256k",
           "-XX:+UseSerialGC",
