@@ -40,6 +40,8 @@ final class TtlRule {
   /** What nobody has needed for a whole lease no later leader has to wait for. */
   void act() {
     if (reign.leaseCapMillis() > 0 && reign.now() >= judgedAtNanos) {
+      // Those of the last leader's table came without asking.
+      countSessions();
       if (longestMillis < reign.leaseCapMillis()) {
         awaitedMillis = longestMillis;
         reign.add(new NamedEffect.LeaseCapWanted(longestMillis));
@@ -50,8 +52,11 @@ final class TtlRule {
 
   private void judgeAfter(long nanos) {
     judgedAtNanos = nanos + reign.leaseCapMillis() * 1_000_000;
-    // Sessions of a table that is not read yet may have any lease that is on record.
-    longestMillis = reign.readsTable() ? reign.leaseCapMillis() : 0;
+    longestMillis = 0;
+    countSessions();
+  }
+
+  private void countSessions() {
     for (Session session : reign.sessions.values()) {
       longestMillis = Math.max(longestMillis, session.ttlNanos / 1_000_000);
     }

@@ -14,6 +14,7 @@ import io.election.api.named.NamedResponse.Election.State;
 import io.election.api.named.Numbered;
 import io.election.api.named.SessionEvent;
 import io.election.api.transport.TableRequest;
+import io.election.engine.Mandate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -199,7 +200,11 @@ class HandedOverTest {
   void inheritedSessionsKeepTheLongestLeaseOnRecord() {
     leader.attach(ALICE);
     write();
-    inherit(8);
+    // Its list of members is not committed yet, so it may give no lease at first.
+    heir.mandate = new Mandate(42, 8, 0, Long.MAX_VALUE, 5_000, 0);
+    heir.step(new NamedInput.TableInherited(parts));
+    heir.knows(leader);
+    heir.elected(8, 5_000);
 
     for (int renewal = 0; renewal < 10; renewal++) {
       heir.after(TTL / 2);
