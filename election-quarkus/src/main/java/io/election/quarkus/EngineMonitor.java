@@ -10,12 +10,13 @@ import io.election.api.Impediment;
 import io.election.api.Leader;
 import io.election.api.Leadership;
 import io.election.api.Role;
-import io.election.api.lease.BackendElections;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Shows an election that is decided by an engine of others. There are no members to be seen, no
@@ -26,26 +27,36 @@ final class EngineMonitor implements ElectionMonitor {
   private static final int MOST_EVENTS = 100;
 
   private final Engine engine;
-  private final BackendElections elections;
+  private final Supplier<Optional<String>> trouble;
   private final String clusterId;
   private final int nodeId;
   private final Election election;
   private final long beganNanos = System.nanoTime();
 
+  /**
+   * Stays while nobody leads: a program that is told to stop takes another term to mean that it is
+   * too late.
+   */
+  private final AtomicLong lastToken = new AtomicLong();
+
   /** The latest. Guarded by itself. */
   private final Deque<ElectionEvent> events = new ArrayDeque<>();
 
   /**
-   * @param engine as in {@code election.engine}
-   * @param clusterId the name of the election between the replicas
+   * @param trouble why its server fails
    * @param nodeId what {@code node.id} says, or 0
    */
-  EngineMonitor(String engine, String clusterId, int nodeId, BackendElections elections) {
-    this.engine = new Engine(engine, elections.description());
-    this.elections = elections;
+  EngineMonitor(
+      Engine engine,
+      Supplier<Optional<String>> trouble,
+      String clusterId,
+      int nodeId,
+      Election election) {
+    this.engine = engine;
+    this.trouble = trouble;
     this.clusterId = clusterId;
     this.nodeId = nodeId;
-    this.election = elections.observedElection(clusterId);
+    this.election = election;
     election.subscribe(this::add);
   }
 
@@ -62,12 +73,13 @@ final class EngineMonitor implements ElectionMonitor {
   public ElectionStatus status() {
     Optional<Leadership> leadership = election.leadership();
     Optional<Leader> leader = election.leader();
+    Optional<Long> token = leadership.map(Leadership::term).or(() -> leader.map(Leader::term));
     boolean leads = leadership.isPresent();
     return new ElectionStatus(
         clusterId,
         nodeId,
         leads ? Role.LEADER : Role.FOLLOWER,
-        leadership.map(Leadership::term).or(() -> leader.map(Leader::term)).orElse(0L),
+        lastToken.updateAndGet(token::orElse),
         null,
         leader.orElse(null),
         leads,
@@ -75,10 +87,7 @@ final class EngineMonitor implements ElectionMonitor {
         !leads && leader.isPresent(),
         false,
         engine.name(),
-        elections
-            .trouble()
-            .map(cause -> new Impediment(Impediment.Kind.ENGINE, cause))
-            .orElse(null),
+        trouble.get().map(cause -> new Impediment(Impediment.Kind.ENGINE, cause)).orElse(null),
         Configuration.NONE,
         List.of(),
         Duration.ofNanos(System.nanoTime() - beganNanos));

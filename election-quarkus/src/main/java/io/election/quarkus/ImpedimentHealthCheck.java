@@ -44,7 +44,12 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
 
   private @Nullable Impediment impediment() {
     if (isOnOtherEngine) {
-      return monitor.get().status().impediment();
+      // What a driver says may name hosts and users, and everybody may read this.
+      return monitor.get().status().impediment() == null
+          ? null
+          : new Impediment(
+              Impediment.Kind.ENGINE,
+              "the server that decides who leads fails; the log and /election say why");
     }
     return hasNode ? impediment(monitor.get().status()) : null;
   }

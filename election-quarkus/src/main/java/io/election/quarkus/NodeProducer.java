@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.api.Engine;
 import io.election.api.MembersControl;
 import io.election.api.lease.BackendElections;
 import io.election.api.named.NamedRequestHandler;
@@ -78,17 +79,32 @@ class NodeProducer {
   @DefaultBean
   @Singleton
   ElectionMonitor monitor(
-      Config config, Instance<ElectionNode> node, Instance<Elections> elections) {
+      Config config,
+      Instance<ElectionNode> node,
+      Instance<Election> election,
+      Instance<Elections> elections) {
     Optional<String> engine = KeyValues.otherEngine(config);
-    return engine.isPresent()
-            && elections.isResolvable()
-            && elections.get() instanceof BackendElections decided
-        ? new EngineMonitor(
-            engine.get(),
-            KeyValues.applicationName(config),
-            NodeConfiguration.givenId(config).orElse(0),
-            decided)
-        : node.get().monitor();
+    if (engine.isEmpty()) {
+      return node.get().monitor();
+    }
+    String name = KeyValues.applicationName(config);
+    int id = NodeConfiguration.givenId(config).orElse(0);
+    if (offers(election)
+        && elections.isResolvable()
+        && elections.get() instanceof BackendElections server) {
+      return new EngineMonitor(
+          new Engine(engine.get(), server.description()),
+          server::trouble,
+          name,
+          id,
+          server.observedElection(name));
+    }
+    return new EngineMonitor(
+        new Engine(engine.get(), "a bean of the application decides in its place"),
+        Optional::empty,
+        name,
+        id,
+        election.get());
   }
 
   @Produces

@@ -120,7 +120,7 @@ class ExampleTest {
     LocalHost.await(() -> page(leader, "/election").contains("\"isLeader\":false"));
 
     assertThat(election(4, "status", leader)).contains("nobody leads", cause);
-    assertThat(page(leader, "/q/health/ready")).contains(cause).doesNotContain("DOWN");
+    assertThat(page(leader, "/q/health/ready")).contains("ENGINE").doesNotContain("DOWN");
     assertThat(LocalHost.sum(page(leader, "/q/metrics"), "election_impediment.kind=.engine"))
         .isOne();
     server.start();
