@@ -27,6 +27,7 @@
             <workingDirectory>/var/lib/election</workingDirectory>
             <volumes>/var/lib/election</volumes>
             <environment>
+              <LANG>C.UTF-8</LANG>
               <PATH>/opt/java/bin</PATH>
               <ELECTION_DATA_DIR>/var/lib/election</ELECTION_DATA_DIR>
             </environment>

@@ -371,6 +371,26 @@ tests:
               description: The network loses or delays packets, or the peer stands still now and then.
               runbook: docs/howto/monitor.md#electionpeercallslost
 
+  - name: A twin was told to stop; a node that is being admitted is no alarm
+    interval: 15s
+    input_series:
+      - series: 'election_impediment{job="election", instance="a", node="1", kind="told-to-stop"}'
+        values: "1x20"
+      - series: 'election_impediment{job="election", instance="b", node="2", kind="learning"}'
+        values: "1x20"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ElectionNodeTakesNoPart
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: ElectionNodeTakesNoPart
+        exp_alerts:
+          - exp_labels: {job: election, node: "1", kind: told-to-stop, severity: warning}
+            exp_annotations:
+              summary: "Node 1 of election takes no part in elections: told-to-stop"
+              description: It runs, but cannot lead. Its status says why, and what to do.
+              runbook: docs/howto/monitor.md#electionnodetakesnopart
+
   - name: Messages with an id that two processes use; a busy node is no alarm
     interval: 15s
     input_series:

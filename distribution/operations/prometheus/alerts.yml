@@ -164,6 +164,17 @@ groups:
           description: "The network loses or delays packets, or the peer stands still now and then."
           runbook: docs/howto/monitor.md#electionpeercallslost
 
+      - alert: ElectionNodeTakesNoPart
+        # To be admitted is no fault.
+        expr: max by (job, node, kind) (election_impediment{kind!="learning"}) == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} of {{ $labels.job }} takes no part in elections: {{ $labels.kind }}"
+          description: "It runs, but cannot lead. Its status says why, and what to do."
+          runbook: docs/howto/monitor.md#electionnodetakesnopart
+
       - alert: ElectionMessagesRefused
         expr: sum by (job, node, reason) (increase(election_messages_refused_total{reason!="unavailable"}[5m])) > 0
         for: 1m

@@ -2,10 +2,12 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +69,29 @@ class NodeJarIT {
       assertThat(node.output())
           .containsPattern(
               "node 2 restored term \\d+, vote for node 2 from store file in data/node-2");
+    }
+  }
+
+  @Test
+  void logsJsonWithDateAndZoneOnRequest() throws IOException {
+    int port = Ports.consecutive(1).get(0);
+    try (JavaProcess node =
+        quickJava(
+            "-jar",
+            "distribution/node.jar",
+            "-Dnode.id=1",
+            "-Delection.members.1=127.0.0.1:" + port,
+            "-Dquarkus.log.console.json.enabled=true")) {
+      awaitLeader(port);
+
+      String line =
+          node.output()
+              .lines()
+              .filter(each -> each.contains("starts fresh"))
+              .findFirst()
+              .orElseThrow();
+      assertThat(OffsetDateTime.parse(new ObjectMapper().readTree(line).path("timestamp").asText()))
+          .isNotNull();
     }
   }
 

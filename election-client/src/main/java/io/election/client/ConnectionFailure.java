@@ -43,7 +43,8 @@ final class ConnectionFailure {
           : access.untrusted(message);
     }
     return "http".equals(url.getScheme()) && isNoHttp(message)
-        ? "it does not answer in HTTP; if it speaks TLS, ask it at https://" + url.getRawAuthority()
+        ? "the connection ended without an answer in HTTP: the node has just stopped, or it wants https://"
+            + url.getRawAuthority()
         : message;
   }
 

@@ -103,7 +103,8 @@ class NodeClientTest {
       for (ThrowingCallable request : List.<ThrowingCallable>of(stranger::status, stranger::work)) {
         assertThat(catchThrowableOfType(NodeException.class, request).reason())
             .isEqualTo(
-                "it does not answer in HTTP; if it speaks TLS, ask it at https://" + address);
+                "the connection ended without an answer in HTTP: the node has just stopped, or it wants https://"
+                    + address);
       }
     }
   }
