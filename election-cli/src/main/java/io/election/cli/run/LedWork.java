@@ -67,6 +67,8 @@ final class LedWork {
     while (true) {
       try (WorkStream stream = NodeClient.of(url, access).work()) {
         notices.say("waiting until the node at " + url + " leads");
+        // The first question loads classes for a good part of a lease.
+        NodeClient.of(url, access).ask();
         if (stream.next() instanceof Start start) {
           OptionalInt exitCode = underLease(stream, start);
           if (exitCode.isPresent()) {

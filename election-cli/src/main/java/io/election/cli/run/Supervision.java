@@ -83,7 +83,9 @@ final class Supervision implements AutoCloseable {
   }
 
   private void renewGuard(Stream<Long> processIds) {
-    if (!guard.renew(permit.nanosToLastResort(clock.getAsLong()), processIds)) {
+    // When the work ends, so does its guard.
+    if (!guard.renew(permit.nanosToLastResort(clock.getAsLong()), processIds)
+        && permit.whyItEnds().isEmpty()) {
       notices.say(
           String.format(
               Locale.ROOT,
@@ -176,6 +178,7 @@ final class Supervision implements AutoCloseable {
 
   @Override
   public void close() {
+    permit.end(clock.getAsLong(), "the work is over");
     lease.close();
     guard.close();
   }

@@ -176,9 +176,12 @@ final class WorkPermit {
     return (long) (leaseNanos * part);
   }
 
-  /** Whether there is enough certainty to start work. */
+  /**
+   * Whether there is enough certainty to start work: half of what the best answer gives before the
+   * work would have to end. To start takes a moment, and it must not be stopped in the next.
+   */
   synchronized boolean mayStart(long nowNanos) {
-    return whyItEnds == null && nanosToEnd(nowNanos) > 0;
+    return whyItEnds == null && nanosToEnd(nowNanos) > share(1 - maxClockDrift - END_BELOW) / 2;
   }
 
   /** What is to be done at this instant. The first order to end stays. */

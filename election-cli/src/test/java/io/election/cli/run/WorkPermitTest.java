@@ -33,8 +33,8 @@ class WorkPermitTest {
   void nothingMayStartOnTheRestOfALease() {
     permit.answered(leading(1000), at(0), at(1));
 
-    assertThat(permit.mayStart(at(499))).isTrue();
-    assertThat(permit.mayStart(at(500))).isFalse();
+    assertThat(permit.mayStart(at(249))).isTrue();
+    assertThat(permit.mayStart(at(250))).isFalse();
   }
 
   @Test
