@@ -101,7 +101,14 @@ public final class NodeClient {
       HttpRefusal refusal = new HttpRefusal(url, "/election", answer.httpStatus(), json);
       throw refusal.isOfLogin() && refusal.hasWords()
           ? refusal.explained(access)
-          : noAnswer(NO_NODE + " (HTTP " + answer.httpStatus() + ")");
+          : noAnswer(
+              NO_NODE
+                  + " (HTTP "
+                  + answer.httpStatus()
+                  + ")"
+                  + (answer.httpStatus() == HttpURLConnection.HTTP_NOT_FOUND
+                      ? "; if the application has a path, add it to the URL"
+                      : ""));
     }
     try {
       NodeStatus status = NodeJson.MAPPER.treeToValue(json, NodeStatus.class);
