@@ -18,7 +18,7 @@ public final class Reports {
   private Reports() {}
 
   public static void main(String... arguments) throws InterruptedException {
-    ElectionClient client = ElectionClient.connect(CLUSTER).open();
+    ElectionClient client = ElectionClient.connect(CLUSTER).onTrouble(System.err::println).open();
     // Without this, the others would wait for the ttl after Ctrl-C, too.
     Runtime.getRuntime().addShutdownHook(new Thread(client::close));
     System.out.println("waiting for tenants");

@@ -85,9 +85,11 @@ public final class NamedElectionsBenchmark {
   /** What a young JVM still compiles is not what is asked for; etcd rests as long. */
   private static final Duration BEFORE_IDLE = Duration.ofSeconds(8);
 
-  /** Those of the systemd unit. */
+  /** Those of the systemd unit, unless {@code -Dflags} has others. */
   private static final List<String> NODE_FLAGS =
-      List.of("-Xms16m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+      List.of(
+          System.getProperty("flags", "-Xms16m -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1")
+              .split(" "));
 
   /** So many names each session asks for one after the other, and the rest together. */
   private static final int ONE_BY_ONE = 10;
