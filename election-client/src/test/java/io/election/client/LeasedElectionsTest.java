@@ -33,9 +33,13 @@ class LeasedElectionsTest extends ElectionContract {
 
   /** Nobody leads, and this one is to. */
   private void keepFor(String candidate) {
-    LeaseRecords.Stored stored = server.read(List.of("billing")).get("billing");
-    LeaseRecord record = new LeaseRecord("billing", null, stored.record().token(), TTL, candidate);
-    assertThat(server.write(record, stored.version())).isTrue();
+    // No renewal comes between the two steps.
+    synchronized (server) {
+      LeaseRecords.Stored stored = server.read(List.of("billing")).get("billing");
+      LeaseRecord record =
+          new LeaseRecord("billing", null, stored.record().token(), TTL, candidate);
+      assertThat(server.write(record, stored.version())).isTrue();
+    }
   }
 
   @Override
