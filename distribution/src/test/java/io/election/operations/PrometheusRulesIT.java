@@ -37,6 +37,7 @@ class PrometheusRulesIT {
           "election_store_write_seconds_(count|sum|max)",
           "election_listener_failures_total",
           "election_tasks_missing",
+          "election_impediment",
           "election_messages_refused_total",
           "election_named_sessions",
           "election_named_names",
