@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,7 @@ final class PeerClient implements AutoCloseable {
    * @throws IllegalArgumentException if the peer's host cannot stand in a URL
    */
   PeerClient(Vertx vertx, Member peer, TransportSettings settings, Optional<TlsConfiguration> tls) {
-    eventLoop = task -> vertx.runOnContext(now -> task.run());
+    eventLoop = task -> runOn(vertx, task);
     timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
     URI address = address(peer, tls.isPresent());
     HttpClientOptions options =
@@ -66,6 +67,18 @@ final class PeerClient implements AutoCloseable {
             // A call that finds no connection free fails at once: queueing sends it out of turn.
             .setMaxWaitQueueSize(0);
     http = vertx.createHttpClient(options, pool);
+  }
+
+  /**
+   * The loop ends some time after the transport was closed; a call still has to learn why it
+   * failed.
+   */
+  private static void runOn(Vertx vertx, Runnable task) {
+    try {
+      vertx.runOnContext(now -> task.run());
+    } catch (RejectedExecutionException ended) {
+      task.run();
+    }
   }
 
   private static HttpClientOptions connections(TransportSettings settings) {

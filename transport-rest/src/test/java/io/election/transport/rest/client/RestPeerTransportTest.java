@@ -25,6 +25,8 @@ import io.election.transport.rest.Nodes;
 import io.election.transport.rest.server.RecordingHandler;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.vertx.core.Vertx;
+import io.vertx.core.impl.VertxInternal;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URI;
@@ -78,6 +80,7 @@ class RestPeerTransportTest {
   URI thisServer;
 
   @Inject PeerTransportFactory factory;
+  @Inject MemberTls tls;
   @Inject RecordingHandler election;
   @Inject ExecutorService workers;
 
@@ -444,6 +447,22 @@ class RestPeerTransportTest {
     open(NEVER, NEVER, server.asMember(2));
     transport.close();
     transport.close();
+    assertThat(failureOf(heartbeatTo(server))).isNotInstanceOf(RejectedExecutionException.class);
+  }
+
+  /** It ends in the background, before or after such a call. */
+  @Test
+  void soItDoesWhenItsEventLoopHasEnded() throws Exception {
+    Vertx vertx = new PeerEventLoop().start();
+    transport =
+        new RestPeerTransport(
+            vertx,
+            new TransportSettings(
+                1, List.of(server.asMember(2)), NEVER, NEVER, PeerSecurity.NONE, LastWords.OFF),
+            tls);
+    transport.close();
+    ((VertxInternal) vertx).getEventLoopGroup().terminationFuture().sync();
+
     assertThat(failureOf(heartbeatTo(server))).isNotInstanceOf(RejectedExecutionException.class);
   }
 
