@@ -51,4 +51,11 @@ class FileCrashStateTest extends CrashStateContract {
   void aRecordOverwrittenInPlaceIsNoticed() throws Exception {
     assertThat(violationAtPowerCuts(disk -> new OverwritingStoreFactory())).isNotEmpty();
   }
+
+  /** A slot that was damaged later looks like one whose write was torn, so a vote is forgotten. */
+  @Test
+  void twoSlotsOutlastPowerCutsButNotAFlippedBit() throws Exception {
+    assertThat(violationAtPowerCuts(disk -> new TwoSlotStoreFactory())).isEmpty();
+    assertThat(violationOverFlippedBits(disk -> new TwoSlotStoreFactory())).isNotEmpty();
+  }
 }
