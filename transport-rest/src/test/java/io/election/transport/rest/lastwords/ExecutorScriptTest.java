@@ -1,8 +1,8 @@
 package io.election.transport.rest.lastwords;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,7 +51,7 @@ class ExecutorScriptTest {
     executor.destroyForcibly();
   }
 
-  private static Process execute(String shell, long pid) throws IOException {
+  private static ProcessBuilder script(String shell, long pid) throws IOException {
     try (InputStream script = ExecutorProcess.class.getResourceAsStream("executor.sh")) {
       List<String> command = new ArrayList<>(List.of(shell.split(" ")));
       command.addAll(
@@ -59,12 +60,18 @@ class ExecutorScriptTest {
               new String(script.readAllBytes(), StandardCharsets.UTF_8),
               "last-words",
               String.valueOf(pid)));
-      Process process =
-          new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      BufferedReader answer = process.inputReader();
-      assertThat(answer.readLine()).startsWith("started ");
-      return process;
+      return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
     }
+  }
+
+  private static Process execute(String shell, long pid) throws IOException {
+    Process process = script(shell, pid).start();
+    assertThat(process.inputReader().readLine()).startsWith("started ");
+    return process;
+  }
+
+  private static boolean works(String command) throws IOException, InterruptedException {
+    return new ProcessBuilder("sh", "-c", command).start().waitFor() == 0;
   }
 
   private void write(String text) throws IOException {
@@ -203,5 +210,49 @@ class ExecutorScriptTest {
     kill(node);
 
     assertThat(heardAtTheEnd()).isEqualTo(told("{}"));
+  }
+
+  @Test
+  void saysThatThereIsNoCurl(@TempDir Path empty) throws Exception {
+    ProcessBuilder script = script("sh", node.pid());
+    script.environment().put("PATH", empty.toString());
+
+    assertThat(script.start().inputReader().readLine()).isEqualTo("there is no curl");
+  }
+
+  /** From there every node would look dead. */
+  @Test
+  void refusesToWatchFromAnotherPidNamespace() throws Exception {
+    String elsewhere = "unshare --pid --fork --mount-proc ";
+    assumeTrue(works(elsewhere + "true"), "needs root and unshare");
+
+    assertThat(script(elsewhere + "sh", node.pid()).start().inputReader().readLine())
+        .isEqualTo("/proc does not show this node");
+  }
+
+  /** The system shows it as a zombie. */
+  @Test
+  void aNodeLivesWhoseFirstThreadIsGone(@TempDir Path directory) throws Exception {
+    assumeTrue(works("gcc --version"), "needs gcc");
+    Files.writeString(
+        directory.resolve("node.c"),
+        """
+      #include <pthread.h>
+      #include <unistd.h>
+      static void *work(void *nothing) { sleep(600); return 0; }
+      int main(void) { pthread_t other; pthread_create(&other, 0, work, 0); pthread_exit(0); }
+      """);
+    assertThat(works("cd '" + directory + "' && gcc -pthread -o node node.c")).isTrue();
+    kill(node);
+    kill(executor);
+    node = new ProcessBuilder(directory.resolve("node").toString()).start();
+    while (!Files.readString(Path.of("/proc/" + node.pid() + "/stat")).contains(") Z ")) {
+      Thread.yield();
+    }
+    executor = execute("sh", node.pid());
+    write(will(SOON, "{}", heir.url()));
+
+    assertThat(heardAtTheEnd()).isEqualTo(SILENT);
+    assertThat(executor.exitValue()).as("it saw the node live").isEqualTo(1);
   }
 }
