@@ -60,7 +60,7 @@
     <axe.version>4.10.1</axe.version>
     <selenium.version>4.52.0</selenium.version>
     <!-- Tests run for a moment: what a second compiler makes of them comes too late, and so does a collector with threads of its own. -->
-    <short.runs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.runs>
+    <short.runs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</short.runs>
     <!-- Tests that draw the pictures of the documentation, and those of .ci/long. -->
     <excluded.tests>pictures,long</excluded.tests>
     <spotbugs.version>4.9.8</spotbugs.version>
@@ -157,6 +157,8 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-try</arg>
               <arg>-Werror</arg>
+              <!-- Otherwise the JVM makes classes for each "a" + b when it first runs, which is in a fail-over. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -346,7 +346,7 @@
                     </pathconvert>
                     <java classname="edu.umd.cs.findbugs.FindBugs2" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
                       <!-- A short run: what a second compiler makes of it comes too late. -->
-                      <jvmarg line="-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                      <jvmarg line="-Xms1g -Xmx1g ${short.runs}"/>
                       <arg line="-effort:default -medium"/>
                       <arg line="-pluginList '${settings.localRepository}/com/h3xstream/findsecbugs/findsecbugs-plugin/${findsecbugs.version}/findsecbugs-plugin-${findsecbugs.version}.jar'"/>
                       <arg line="-exclude '${maven.multiModuleProjectDirectory}/spotbugs-exclude.xml'"/>

@@ -72,7 +72,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-XX:+UseSerialGC</argLine>
+          <argLine>${short.runs} -XX:TieredStopAtLevel=4</argLine>
         </configuration>
         <executions>
           <execution>

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -151,28 +152,24 @@ public record Configuration(
 
   /** One line that {@link #parse} reads, for records and messages. */
   public String toText() {
-    return String.format(
-        Locale.ROOT,
-        "birth %016x term %d version %d %s%s members%s",
-        birth,
-        term,
-        version,
-        settled ? "settled" : "tentative",
-        leaseCapMillis == 0 ? "" : LEASE_CAP + leaseCapMillis,
-        members.stream().map(member -> " " + text(member)).collect(Collectors.joining()));
+    // Every message has it, and a format string would be parsed each time.
+    StringBuilder text = new StringBuilder(256);
+    text.append("birth ").append(HexFormat.of().toHexDigits(birth));
+    text.append(" term ").append(term).append(" version ").append(version);
+    text.append(settled ? " settled" : " tentative");
+    text.append(leaseCapMillis == 0 ? "" : LEASE_CAP + leaseCapMillis).append(" members");
+    members.forEach(member -> text.append(' ').append(text(member)));
+    return text.toString();
   }
 
   private static String text(Member member) {
-    return String.format(
-        Locale.ROOT,
-        "%d/%s/%s/%s/%s",
-        member.id(),
+    return String.join(
+        "/",
+        String.valueOf(member.id()),
         member.address(),
         text(member.kind()),
         member.becomes() == null ? NOTHING : text(member.becomes()),
-        member.directory() == null
-            ? NOTHING
-            : String.format(Locale.ROOT, "%016x", member.directory()));
+        member.directory() == null ? NOTHING : HexFormat.of().toHexDigits(member.directory()));
   }
 
   private static String text(Member.Kind kind) {
