@@ -20,7 +20,6 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import jakarta.ws.rs.core.MediaType;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -33,6 +32,11 @@ final class PeerClient implements AutoCloseable {
 
   /** A vote, a pre-vote and a hand-over may be under way beside the heartbeats. */
   private static final int CONNECTIONS_BESIDE_HEARTBEATS = 3;
+
+  /**
+   * Longer than followers are silent to each other, and shorter than a node waits for a request.
+   */
+  private static final int UNUSED_SECONDS = 45;
 
   private final Executor eventLoop;
   private final HttpClient http;
@@ -56,7 +60,8 @@ final class PeerClient implements AutoCloseable {
     timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
     URI address = address(peer, tls.isPresent());
     HttpClientOptions options =
-        connections(settings)
+        new HttpClientOptions()
+            .setKeepAliveTimeout(UNUSED_SECONDS)
             .setDefaultHost(address.getHost())
             .setDefaultPort(address.getPort())
             .setSsl(tls.isPresent());
@@ -79,17 +84,6 @@ final class PeerClient implements AutoCloseable {
     } catch (RejectedExecutionException ended) {
       task.run();
     }
-  }
-
-  private static HttpClientOptions connections(TransportSettings settings) {
-    // The timeout of a call ends with the first byte of an answer. A peer that vanishes in the
-    // middle of one would keep its connection for ever; beating connections are never silent for
-    // this long.
-    Duration silence =
-        settings.rpcTimeout().plus(settings.heartbeatInterval()).plus(settings.heartbeatInterval());
-    return new HttpClientOptions()
-        .setIdleTimeout(Math.toIntExact(silence.toMillis()))
-        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -137,18 +131,22 @@ final class PeerClient implements AutoCloseable {
         .emitOn(eventLoop);
   }
 
-  private static Future<Answer> send(
-      HttpClientRequest request, @Nullable String signature, Buffer body) {
+  private Future<Answer> send(HttpClientRequest request, @Nullable String signature, Buffer body) {
     request.putHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON);
     if (signature != null) {
       request.putHeader(RequestSignature.HEADER, signature);
     }
-    return request.send(body).compose(PeerClient::read);
+    return request.send(body).compose(this::read);
   }
 
-  private static Future<Answer> read(HttpClientResponse response) {
+  /**
+   * The timeout of a request ends with the head of its answer, and a peer may vanish after that.
+   */
+  private Future<Answer> read(HttpClientResponse response) {
     return response
         .body()
+        .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+        .onFailure(failure -> response.request().connection().close())
         .map(
             body ->
                 new Answer(
