@@ -27,14 +27,22 @@ import java.util.stream.Stream;
  *
  * <pre>
  * java distribution/src/benchmark/java/BesideEtcdBenchmark.java [TRIALS]
+ * java -Dshort=true distribution/src/benchmark/java/BesideEtcdBenchmark.java [TRIALS]
+ * java -Dauto=MINUTES distribution/src/benchmark/java/BesideEtcdBenchmark.java [TRIALS]
  * </pre>
  *
  * <p>Both have a heartbeat of 100 ms and timeouts from 500 to 1000 ms. Times are read from the
  * logs, so that no questions disturb what is measured.
+ *
+ * <p>{@code short} only kills leaders, with a heartbeat of 30 ms, timeouts from 150 to 300 ms and
+ * no last words. {@code auto} lets our nodes tune their timings for so long, and then freezes the
+ * leader; etcd has nothing like it.
  */
 public final class BesideEtcdBenchmark {
 
   private static final List<Integer> NODES = List.of(0, 1, 2);
+  private static final boolean SHORT = Boolean.getBoolean("short");
+  private static final int MINUTES_TO_TUNE = Integer.getInteger("auto", 0);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T][\\d:]{8}\\.\\d{3}");
   private static final HttpClient HTTP =
@@ -51,13 +59,34 @@ public final class BesideEtcdBenchmark {
         .addShutdownHook(
             new Thread(
                 () -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
-    List<Cluster> both = List.of(new Ours(), new Etcd());
+    List<Cluster> clusters =
+        MINUTES_TO_TUNE > 0 ? List.of(new Ours()) : List.of(new Ours(), new Etcd());
     for (int trial = 1; trial <= trials; trial++) {
       System.err.println("trial " + trial + " of " + trials);
-      for (Cluster cluster : both) {
-        cluster.trial();
+      for (Cluster cluster : clusters) {
+        if (MINUTES_TO_TUNE > 0) {
+          cluster.tunedTrial();
+        } else if (SHORT) {
+          cluster.shortTrial();
+        } else {
+          cluster.trial();
+        }
       }
     }
+    if (MINUTES_TO_TUNE == 0 && !SHORT) {
+      rest(clusters);
+    }
+    System.out.printf(
+        "%d cores, Java %s, %d trials%n%n| | Election | etcd |%n|---|---|---|%n",
+        Runtime.getRuntime().availableProcessors(), System.getProperty("java.version"), trials);
+    for (String row : clusters.get(0).figures.keySet()) {
+      System.out.printf(
+          "| %s | %s |%n",
+          row, String.join(" | ", clusters.stream().map(cluster -> cluster.cell(row)).toList()));
+    }
+  }
+
+  private static void rest(List<Cluster> both) throws Exception {
     System.err.println("three minutes of rest");
     for (Cluster cluster : both) {
       cluster.boot();
@@ -69,12 +98,7 @@ public final class BesideEtcdBenchmark {
     Thread.sleep(60_000);
     for (Cluster cluster : both) {
       cluster.endRest(60);
-    }
-    System.out.printf(
-        "%d cores, Java %s, %d trials%n%n| | Election | etcd |%n|---|---|---|%n",
-        Runtime.getRuntime().availableProcessors(), System.getProperty("java.version"), trials);
-    for (String row : both.get(0).figures.keySet()) {
-      System.out.printf("| %s | %s | %s |%n", row, both.get(0).cell(row), both.get(1).cell(row));
+      cluster.end();
     }
   }
 
@@ -125,6 +149,40 @@ public final class BesideEtcdBenchmark {
           "SIGTERM, nobody leads for (ms)",
           millis(logged(former, handsOver), logged(leader, leads)));
       end();
+    }
+
+    void shortTrial() throws Exception {
+      boot();
+      add("SIGKILL, until another leads (ms)", signal("KILL"));
+      end();
+    }
+
+    void tunedTrial() throws Exception {
+      boot();
+      Thread.sleep(MINUTES_TO_TUNE * 60_000L - 20_000);
+      beginRest();
+      Thread.sleep(20_000);
+      findLeader();
+      endRest(20);
+      long leaderships = 0;
+      for (int node : NODES) {
+        leaderships +=
+            Files.readAllLines(directory.resolve(node + ".log")).stream()
+                .filter(line -> line.contains(leads))
+                .count();
+      }
+      add("false elections", leaderships - 1);
+      add("SIGSTOP, until another leads (ms)", signal("STOP"));
+      end();
+    }
+
+    /** With short timeouts it may have changed unasked. */
+    private void findLeader() throws IOException {
+      for (int node : NODES) {
+        if (logged(node, leads).isAfter(logged(leader, leads))) {
+          leader = node;
+        }
+      }
     }
 
     double boot() throws Exception {
@@ -186,8 +244,10 @@ public final class BesideEtcdBenchmark {
       Instant begin = Instant.now();
       while (!NODES.stream().allMatch(node -> node == leader || follows(node))) {
         pause(begin);
+        findLeader();
       }
       Thread.sleep(1_000 + RANDOM.nextInt(100));
+      findLeader();
     }
 
     private void pause(Instant waitsSince) throws InterruptedException {
@@ -222,7 +282,6 @@ public final class BesideEtcdBenchmark {
         add(role + ", resident (MiB)", mebibytes(node, "VmRSS:"));
         add(role + ", resident without mapped files (MiB)", mebibytes(node, "RssAnon:"));
       }
-      end();
     }
 
     private long ticks(int node) throws IOException {
@@ -287,6 +346,16 @@ public final class BesideEtcdBenchmark {
       NODES.forEach(
           member ->
               command.add("-Delection.members." + (member + 1) + "=127.0.0.1:" + (PORT + member)));
+      if (MINUTES_TO_TUNE > 0) {
+        command.add("-Delection.timings=auto");
+      } else if (SHORT) {
+        command.addAll(
+            List.of(
+                "-Delection.heartbeat-interval=30ms",
+                "-Delection.timeout.min=150ms",
+                "-Delection.timeout.max=300ms",
+                "-Delection.last-words=off"));
+      }
       return command;
     }
 
@@ -325,8 +394,8 @@ public final class BesideEtcdBenchmark {
                   NODES.stream()
                       .map(member -> "n" + member + "=" + url(PEER_PORT + member))
                       .toList()),
-          "--heartbeat-interval=100",
-          "--election-timeout=500",
+          "--heartbeat-interval=" + (SHORT ? 30 : 100),
+          "--election-timeout=" + (SHORT ? 150 : 500),
           "--pre-vote",
           "--logger=zap",
           "--log-outputs=stderr");

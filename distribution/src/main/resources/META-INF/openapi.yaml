@@ -1436,6 +1436,7 @@ components:
             lengthNanos: {type: integer, format: int64, minimum: 1, maximum: 10000000000, description: "So long is the follower to help nobody else to lead."}
             spreadNanos: {type: integer, format: int64, minimum: 1, maximum: 86400000000000, description: "Within this time after the end of its promise a follower stands."}
             intervalNanos: {type: integer, format: int64, minimum: 1, maximum: 86400000000000, description: "The time to the leader's next heartbeat."}
+        heir: {type: boolean, default: false, description: "Whether this follower is the first who should lead if the leader dies."}
     HeartbeatResponse:
       type: object
       required: [clusterId, protocolVersion, senderId, incarnation, configuration, term, accepted, priority, promisedNanos]
@@ -1449,6 +1450,7 @@ components:
         accepted: {type: boolean}
         priority: {type: integer, minimum: 0, maximum: 100}
         promisedNanos: {type: integer, format: int64, minimum: 0, description: "So long the follower helps nobody else to lead; 0 if it did not accept."}
+        neededNanos: {type: integer, format: int64, minimum: 0, description: "With election.timings=auto: how long a promise the follower should be asked for."}
     TableRequest:
       type: object
       required: [clusterId, protocolVersion, senderId, incarnation, configuration, term, round, part, last, text]

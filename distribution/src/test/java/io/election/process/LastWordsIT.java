@@ -2,7 +2,10 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +17,7 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +43,7 @@ class LastWordsIT {
     List<String> command = new ArrayList<>(List.of("setsid"));
     command.addAll(
         NodeJar.command(
-            List.of(),
+            List.of("-XX:+ExitOnOutOfMemoryError"),
             NodeJar.node(node, PORTS, "-Delection.timeout.min=8s", "-Delection.timeout.max=12s")));
     RUNNING.put(node, JavaProcess.start(directory, Map.of(), command));
   }
@@ -69,7 +73,7 @@ class LastWordsIT {
   }
 
   private String died() {
-    return "node %d died, and".formatted(leader.nodeId());
+    return "in term %d: node %d died, and".formatted(leader.term(), leader.nodeId());
   }
 
   @ParameterizedTest(name = "kill -KILL {0}PID")
@@ -81,6 +85,39 @@ class LastWordsIT {
         .exitCode();
     node.exitCode();
 
+    assertThat(sayOthers()).contains(died());
+  }
+
+  /**
+   * The JVM takes the first for a fatal error of its own and writes a report; the system answers
+   * the second with a core dump.
+   */
+  @Tag("long")
+  @ParameterizedTest(name = "kill {0}")
+  @ValueSource(strings = {"-SEGV", "-ABRT"})
+  void anotherStandsAtOnceWhenTheLeaderCrashes(String signal) {
+    JavaProcess node = RUNNING.remove(leader.nodeId());
+    String crash = "prlimit --core=unlimited --pid $0 && kill $1 $0";
+
+    assertThat(
+            JavaProcess.start(
+                    directory, Map.of(), List.of("sh", "-c", crash, "" + node.pid(), signal))
+                .exitCode())
+        .isZero();
+
+    assertThat(node.exitCode()).as("128 + SIGABRT").isEqualTo(134);
+    assertThat(sayOthers()).contains(died());
+  }
+
+  @Tag("long")
+  @Test
+  void anotherStandsAtOnceWhenTheLeaderIsOutOfMemory() throws Exception {
+    JavaProcess node = RUNNING.remove(leader.nodeId());
+
+    MemoryLeak.loadInto(node.pid(), directory);
+
+    node.exitCode();
+    assertThat(node.output()).contains("OutOfMemoryError");
     assertThat(sayOthers()).contains(died());
   }
 
@@ -120,6 +157,14 @@ class LastWordsIT {
     for (int port : PORTS) {
       PeerMessage message = new PeerMessage("/raft/v1/last-words", lastWords, null);
       assertThat(message.send(client, "http://127.0.0.1:" + port).status()).isEqualTo(409);
+      HttpRequest metrics =
+          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/q/metrics")).build();
+      Awaitility.await("it is counted")
+          .atMost(JavaProcess.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(client.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
+                      .containsPattern("election_last_words_total\\{.*refused.* [1-9]"));
     }
 
     assertThat(observer.awaitAgreement(ALL)).isEqualTo(leader);

@@ -95,10 +95,13 @@ final class DurableState {
    * under way or wanted, makes this node forget how long it has to be quiet.
    */
   boolean coversPromise(long lengthNanos) {
-    long millis = PromiseCap.millisFor(lengthNanos);
-    return millis <= durable.promiseCapMillis()
-        && millis <= latest.promiseCapMillis()
-        && (underWay == null || millis <= underWay.promiseCapMillis());
+    return PromiseCap.millisFor(lengthNanos) * 1_000_000 <= coveredNanos();
+  }
+
+  /** The longest promise that it {@linkplain #coversPromise covers}. */
+  long coveredNanos() {
+    long millis = Math.min(durable.promiseCapMillis(), latest.promiseCapMillis());
+    return 1_000_000 * (underWay == null ? millis : Math.min(millis, underWay.promiseCapMillis()));
   }
 
   void raisePromiseCap(long lengthNanos) {

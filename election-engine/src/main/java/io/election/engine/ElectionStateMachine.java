@@ -106,6 +106,9 @@ public final class ElectionStateMachine {
    */
   public List<Effect> step(long nowNanos, Input input) {
     node.advanceTime(nowNanos);
+    if (node.now() > wakeUpAtNanos) {
+      node.pace.stalled(node.now() - wakeUpAtNanos, node.now());
+    }
     boolean gaveStoreUp = deadlineRule.enforceLimits(hasOverslept());
     handle(input);
     if (gaveStoreUp) {
@@ -130,6 +133,14 @@ public final class ElectionStateMachine {
     return leader != null && leader.isAnnounced()
         ? leader.mandate(node.membership().configuration().birth())
         : null;
+  }
+
+  /**
+   * The length of a lease that was just renewed, in nanoseconds; at most what the configured
+   * timings give.
+   */
+  public long leaseNanos() {
+    return node.pace.leaseNanos();
   }
 
   private boolean hasOverslept() {
@@ -166,6 +177,11 @@ public final class ElectionStateMachine {
       deadlineRule.leaseSeenOver(seen.term());
     } else if (input instanceof Input.LeaseCapWanted wish) {
       leaseCapRule.wanted(wish.millis());
+    } else if (input instanceof Input.ConnectionClosed closed) {
+      heirsRule.connectionClosed(closed.peer());
+    } else if (input instanceof Input.WorkElsewhereExpected) {
+      node.pace.neverShorten();
+      node.slowDown();
     } else if (input instanceof Input.Pause) {
       node.pause();
     } else if (input instanceof Input.Resume) {
@@ -227,6 +243,7 @@ public final class ElectionStateMachine {
       waitingHeartbeats.add(arrived);
     } else {
       reply(arrived, heartbeatRule.hear(heartbeat));
+      greetingRule.rehearse(heartbeat);
     }
   }
 

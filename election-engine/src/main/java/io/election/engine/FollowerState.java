@@ -23,8 +23,10 @@ record FollowerState(@Nullable Heard leader) implements RoleState {
    * @param atNanos when it was taken in
    * @param silentAtNanos when every follower of this leader would have stood
    * @param reachable whom the leader says it reaches
+   * @param heir whether this node is its first heir
    */
-  record Heard(int leaderId, long atNanos, long silentAtNanos, Set<Integer> reachable) {
+  record Heard(
+      int leaderId, long atNanos, long silentAtNanos, Set<Integer> reachable, boolean heir) {
 
     static Heard of(HeartbeatRequest heartbeat, long nowNanos) {
       PromiseRequest asked = heartbeat.promise();
@@ -32,7 +34,8 @@ record FollowerState(@Nullable Heard leader) implements RoleState {
           heartbeat.sender().nodeId(),
           nowNanos,
           nowNanos + asked.lengthNanos() + asked.spreadNanos(),
-          heartbeat.reachable());
+          heartbeat.reachable(),
+          heartbeat.heir());
     }
   }
 

@@ -92,6 +92,7 @@ final class HandOverRule {
             untilNanos,
             untilNanos);
     isPreparing = true;
+    node.slowDown();
     shippingRule.begin(target, leader.intervalNanos());
     beginIfPrepared();
   }
@@ -196,6 +197,8 @@ final class HandOverRule {
       shippingRule.act();
       if (shippingRule.isDone() || node.now() >= handOver.workUntilNanos()) {
         dropLease(handOver, handingOver.leader());
+        // A tuned lease may outlast a stall that has used up the target's time, too.
+        act();
       }
     } else if (node.now() >= handOver.untilNanos()) {
       giveUp(String.format(Locale.ROOT, "node %d was not elected in time", handOver.target()));

@@ -32,12 +32,12 @@ final class HeartbeatRule {
     node.promise.make(heartbeat, promisedNanos, node.now());
     node.promiseCap.needs(promisedNanos);
     node.follow(heartbeat);
-    return answer(true, promisedNanos);
+    return answer(true, promisedNanos, node.pace.heard(heartbeat, node.now()));
   }
 
   /** The answer to a leader of an earlier term, which tells it the present one. */
   HeartbeatResponse refuse() {
-    return answer(false, 0);
+    return answer(false, 0, 0);
   }
 
   /**
@@ -49,12 +49,13 @@ final class HeartbeatRule {
     return node.leading() != null || known != null && known != leader;
   }
 
-  private HeartbeatResponse answer(boolean accepted, long promisedNanos) {
+  private HeartbeatResponse answer(boolean accepted, long promisedNanos, long neededNanos) {
     return new HeartbeatResponse(
         node.answering(),
         node.record.durable().term(),
         accepted,
         node.priorityNow(),
-        promisedNanos);
+        promisedNanos,
+        neededNanos);
   }
 }

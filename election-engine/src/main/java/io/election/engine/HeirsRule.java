@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Names heirs while this node leads, and only then (rule H5). */
+/**
+ * Who should lead when the leader dies: a leader names them (rule H5), and the first stands soonest
+ * (rule H6).
+ */
 final class HeirsRule {
 
   private final NodeState node;
@@ -20,6 +23,15 @@ final class HeirsRule {
     if (!Objects.equals(present, named)) {
       named = present;
       node.outbox.add(new Effect.HeirsNamed(present));
+    }
+  }
+
+  /** The leader may live, and a proxy may have closed it: so the promise stands to its end. */
+  void connectionClosed(int peer) {
+    FollowerState.Heard leader =
+        node.role() instanceof FollowerState follower ? follower.leader() : null;
+    if (leader != null && leader.leaderId() == peer && leader.heir()) {
+      node.timer.expireAt(node.promise.endNanos());
     }
   }
 

@@ -96,6 +96,15 @@ public sealed interface Input {
    */
   record TableWritten(String text, boolean last) implements Input {}
 
+  /** A connection is closed over which this peer has sent heartbeats (rule H6). */
+  record ConnectionClosed(int peer) implements Input {}
+
+  /**
+   * Work in another process is going to rely on this node's leases, and needs time to stop (rule
+   * A3).
+   */
+  record WorkElsewhereExpected() implements Input {}
+
   /** This node is not to stand for election. */
   record Pause() implements Input {}
 

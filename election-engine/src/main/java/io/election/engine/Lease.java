@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class Lease {
 
   private final int self;
-  private final long askedNanos;
   private final double shareOfAPromise;
   private final long electedAtNanos;
   private final NavigableMap<Long, Long> sentAtByRound = new TreeMap<>();
   private final Map<Integer, Long> promisedNanos = new HashMap<>();
   private final Map<Integer, Long> endNanos = new HashMap<>();
+  private long askedNanos;
   private Quorum quorum;
   private long untilNanos = View.NO_LEASE;
 
@@ -38,6 +38,11 @@ final class Lease {
     this.askedNanos = askedNanos;
     this.shareOfAPromise = 1 - timings.maxClockDrift();
     this.electedAtNanos = electedAtNanos;
+  }
+
+  /** From now on no follower is asked for more than this. */
+  void asksFor(long lengthNanos) {
+    askedNanos = lengthNanos;
   }
 
   void sent(long round, long nowNanos) {

@@ -11,6 +11,7 @@ import io.election.api.transport.Recipient;
 import io.election.api.transport.Sender;
 import io.election.api.transport.TransferToken;
 import io.election.api.transport.VoteRequest;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -25,6 +26,7 @@ final class NodeState {
 
   final Sender self;
   final Timings timings;
+  final Pace pace;
   final DurableState record;
   final ElectionTimer timer;
   final Promise promise;
@@ -56,6 +58,7 @@ final class NodeState {
     this.outbox = new Outbox();
     this.members = new MemberList(self, restored.state().configuration());
     this.timings = timings;
+    this.pace = Pace.of(self.nodeId(), timings);
     this.nowNanos = nowNanos;
     this.record = new DurableState(restored.state(), timings, nowNanos);
     this.priority = priority;
@@ -314,20 +317,53 @@ final class NodeState {
 
   void sendHeartbeats(LeaderState leader) {
     long round = nextRound();
-    long intervalNanos = Math.min(timings.heartbeatNanos(), leader.lease().longestIntervalNanos());
+    long longestNanos = pace.lengthNanos(self.nodeId(), nowNanos);
+    for (int peer : membership().peers()) {
+      longestNanos = Math.max(longestNanos, pace.lengthNanos(peer, nowNanos));
+    }
+    long askedNanos = onRecord(longestNanos);
+    leader.lease().asksFor(askedNanos);
+    long intervalNanos = Math.min(pace.intervalNanos(), leader.lease().longestIntervalNanos());
     leader.lease().sent(round, nowNanos);
     leader.sent(nowNanos, intervalNanos);
-    promiseCap.needs(timings.askedNanos());
-    HeartbeatRequest heartbeat =
-        new HeartbeatRequest(
-            asking(),
-            record.term(),
-            round,
-            contacts.heardSince(nowNanos - timings.timeoutMaxNanos()),
-            leader.seal(),
-            new PromiseRequest(timings.askedNanos(), timings.spreadNanos(), intervalNanos));
-    membership().peers().forEach(peer -> send(peer, heartbeat));
+    pace.sent(round, nowNanos);
+    Set<Integer> reachable = contacts.heardSince(nowNanos - timings.timeoutMaxNanos());
+    List<Integer> heirs = leader.successors().all(nowNanos);
+    for (int peer : membership().peers()) {
+      boolean heir = heirs.indexOf(peer) == 0;
+      PromiseRequest asked =
+          new PromiseRequest(
+              Math.min(askedNanos, pace.lengthNanos(peer, nowNanos)),
+              pace.spreadNanos(heir),
+              intervalNanos);
+      send(
+          peer,
+          new HeartbeatRequest(
+              asking(),
+              record.term(),
+              round,
+              reachable,
+              leader.seal(),
+              asked,
+              heir,
+              Recipient.UNKNOWN));
+    }
     announceLeaseIfNew();
+  }
+
+  /** D3: how much of this a leader may ask for now. The rest is being written. */
+  private long onRecord(long wantedNanos) {
+    promiseCap.needs(wantedNanos);
+    record.raisePromiseCap(wantedNanos);
+    return Math.min(wantedNanos, Math.max(timings.askedNanos(), record.coveredNanos()));
+  }
+
+  /** Something is about to take longer than a tuned lease may last (rule A3). */
+  void slowDown() {
+    LeaderState leader = leading();
+    if (leader != null && pace.slowDown(nowNanos)) {
+      sendHeartbeats(leader);
+    }
   }
 
   /** A majority may have answered: the first time, leadership begins. */

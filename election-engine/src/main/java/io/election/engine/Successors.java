@@ -1,11 +1,13 @@
 package io.election.engine;
 
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Whom a leader could hand over to (rule H2): what its followers said in their latest answers. Who
@@ -14,7 +16,7 @@ import java.util.Optional;
 final class Successors {
 
   private final Lease lease;
-  private final Map<Integer, Answer> answers = new HashMap<>();
+  private final Map<Integer, Answer> answers = new TreeMap<>();
 
   /** The round that a follower answered last, and how much it is preferred as a leader. */
   private record Answer(int member, int priority, long round) {}
@@ -43,11 +45,19 @@ final class Successors {
 
   /** All who could lead, by priority and then by id, so that the order rarely changes. */
   List<Integer> all(long nowNanos) {
-    return answers.values().stream()
-        .filter(answer -> isAble(answer, nowNanos))
-        .sorted(Comparator.comparingInt(Answer::priority).reversed().thenComparing(Answer::member))
-        .map(Answer::member)
-        .toList();
+    // Asked in every step of a leader.
+    List<Integer> able = new ArrayList<>();
+    for (Answer answer : answers.values()) {
+      if (isAble(answer, nowNanos)) {
+        able.add(answer.member());
+      }
+    }
+    able.sort((one, other) -> priorityOf(other) - priorityOf(one));
+    return List.copyOf(able);
+  }
+
+  private int priorityOf(int member) {
+    return Objects.requireNonNull(answers.get(member)).priority();
   }
 
   /** Why this member must not be told to stand; empty if it may be. */

@@ -4,6 +4,7 @@ import static io.election.api.DurationFormat.milliseconds;
 
 import io.election.api.transport.PromiseRequest;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timings of an election. Members may have different ones: each promises what its leader asks
@@ -19,6 +20,8 @@ import java.time.Duration;
  *     allows for (rule L1)
  * @param timeoutCeiling the longest promise that this node makes, whatever a leader asks for (rule
  *     D2)
+ * @param timeoutFloor null if these timings are fixed. Otherwise a leader begins with them and then
+ *     goes by what is measured, and this is the shortest promise that it asks for (rule A1)
  */
 public record Timings(
     Duration heartbeatInterval,
@@ -26,7 +29,8 @@ public record Timings(
     Duration timeoutMax,
     Duration rpcTimeout,
     double maxClockDrift,
-    Duration timeoutCeiling) {
+    Duration timeoutCeiling,
+    @Nullable Duration timeoutFloor) {
 
   private static final Duration LONGEST = Duration.ofDays(1);
 
@@ -73,9 +77,29 @@ public record Timings(
           "election.timeout.ceiling <= " + milliseconds(PromiseRequest.LONGEST),
           milliseconds(timeoutCeiling) + " > " + milliseconds(PromiseRequest.LONGEST));
     }
+    if (timeoutFloor != null) {
+      check(timeoutFloor, "election.timeout.floor");
+      if (timeoutFloor.compareTo(timeoutCeiling) > 0) {
+        throw broken(
+            "election.timeout.floor <= election.timeout.ceiling",
+            milliseconds(timeoutFloor) + " > " + milliseconds(timeoutCeiling));
+      }
+    }
   }
 
-  /** Timings of a node that promises whatever it is asked for. */
+  /** Fixed timings. */
+  public Timings(
+      Duration heartbeatInterval,
+      Duration timeoutMin,
+      Duration timeoutMax,
+      Duration rpcTimeout,
+      double maxClockDrift,
+      Duration timeoutCeiling) {
+    this(
+        heartbeatInterval, timeoutMin, timeoutMax, rpcTimeout, maxClockDrift, timeoutCeiling, null);
+  }
+
+  /** Fixed timings of a node that promises whatever it is asked for. */
   public Timings(
       Duration heartbeatInterval,
       Duration timeoutMin,
@@ -89,6 +113,12 @@ public record Timings(
         rpcTimeout,
         maxClockDrift,
         PromiseRequest.LONGEST);
+  }
+
+  /** The same to begin with, and then tuned between these bounds. */
+  public Timings tuned(Duration floor, Duration ceiling) {
+    return new Timings(
+        heartbeatInterval, timeoutMin, timeoutMax, rpcTimeout, maxClockDrift, ceiling, floor);
   }
 
   long heartbeatNanos() {

@@ -69,7 +69,7 @@ final class VoteRequestRule {
     if (node.role() instanceof PreCandidateState) {
       node.giveUpStanding();
     }
-    if (node.role().equals(FollowerState.OF_NOBODY)) {
+    if (node.role() instanceof FollowerState follower && follower.leader() == null) {
       node.restartTimer();
     }
   }

@@ -43,6 +43,7 @@ final class WinningRule {
       return;
     }
     if (node.role() instanceof CandidateState) {
+      node.pace.elected(ballot.request().transfer() == null, node.now());
       node.lead(ballot.voters());
     } else {
       termRule.moveToNextTerm();

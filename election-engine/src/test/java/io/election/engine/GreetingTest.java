@@ -9,6 +9,9 @@ import io.election.api.Configuration;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.transport.VoteRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,6 +52,22 @@ class GreetingTest {
     assertThat(node.greeted()).containsExactly(3);
     node.at(500).receives(NODE_2.heartbeat(4));
     assertThat(node.greeted()).isEmpty();
+  }
+
+  @Test
+  void followerGreetsSoonAfterAChangeOfLeaderAndThenNowAndThen() {
+    Node node = Node.following(NODE_2, 4);
+    node.greeted();
+    List<Integer> seconds = new ArrayList<>();
+
+    for (int second = 1; second < 50; second++) {
+      node.at(second * 1000L).receives(NODE_2.heartbeat(4, second, Set.of(1, 3)));
+      if (node.greeted().contains(3)) {
+        seconds.add(second);
+      }
+    }
+
+    assertThat(seconds).containsExactly(1, 21, 41);
   }
 
   @Test

@@ -44,6 +44,14 @@ public interface ElectionKeys {
    */
   ConfigValue join();
 
+  /**
+   * {@code auto}: a leader begins with the configured timings, and then chooses timeout and
+   * heartbeat interval from what it measures, between {@code election.timeout.floor} and {@code
+   * election.timeout.ceiling}.
+   */
+  @WithDefault("fixed")
+  ConfigValue timings();
+
   /** Between two rounds of heartbeats. */
   @WithDefault("100ms")
   ConfigValue heartbeatInterval();
@@ -131,6 +139,10 @@ public interface ElectionKeys {
     /** The longest election timeout. */
     @WithDefault("1s")
     ConfigValue max();
+
+    /** With {@code election.timings=auto}: the shortest timeout that is chosen, 10 ms or more. */
+    @WithDefault("30ms")
+    ConfigValue floor();
 
     /** The longest promise that this node makes, whatever a leader asks for; 10 s at most. */
     @WithDefault("10s")

@@ -78,6 +78,11 @@ final class KeyFormat {
         .orElseThrow(() -> new IllegalArgumentException("write auto, on or off"));
   }
 
+  static boolean isTuned(String text) {
+    require(text.equals("auto") || text.equals("fixed"), "write fixed or auto");
+    return text.equals("auto");
+  }
+
   static double drift(String text) {
     require(text.matches("[0-9]*\\.?[0-9]+"), "write a number like 0.05");
     return Double.parseDouble(text);

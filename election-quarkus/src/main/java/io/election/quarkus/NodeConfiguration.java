@@ -222,6 +222,7 @@ record NodeConfiguration(
 
   private static Timings timings(ElectionKeys keys) {
     Duration timeoutMin = value(keys.timeout().min(), KeyFormat::shortestTimeout);
+    Duration floor = value(keys.timeout().floor(), KeyFormat::shortestTimeout);
     try {
       return new Timings(
           value(keys.heartbeatInterval(), DurationFormat::parse),
@@ -229,7 +230,8 @@ record NodeConfiguration(
           value(keys.timeout().max(), DurationFormat::parse),
           optional(keys.rpcTimeout(), DurationFormat::parse).orElse(timeoutMin.dividedBy(2)),
           value(keys.maxClockDrift(), KeyFormat::drift),
-          value(keys.timeout().ceiling(), DurationFormat::parse));
+          value(keys.timeout().ceiling(), DurationFormat::parse),
+          value(keys.timings(), KeyFormat::isTuned) ? floor : null);
     } catch (IllegalArgumentException broken) {
       throw new StartRefused(broken, "%s", broken.getMessage());
     }

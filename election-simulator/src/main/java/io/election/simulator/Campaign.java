@@ -64,6 +64,7 @@ public final class Campaign {
                     new PartialNetworkTrial(),
                     new RollingRestartTrial(),
                     new RollingRetimeTrial(),
+                    new TunedTimingsTrial(),
                     new ForgetfulNodesTrial(),
                     new ForgetfulVotersTrial(),
                     new LongerPromiseTrial(),

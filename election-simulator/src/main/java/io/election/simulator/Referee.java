@@ -62,8 +62,7 @@ public final class Referee implements Watcher {
 
   @Override
   public void started(SimulatedNode node) {
-    WatchedCluster asItTakesIt =
-        cluster.withTimeouts(node.timings().timeoutMin(), node.timings().timeoutMax());
+    WatchedCluster asItTakesIt = cluster.withTimeout(node.timings().timeoutMax());
     aboutRecords.computeIfAbsent(node, first -> about(Subject.RECORD, cluster));
     aboutProcesses.put(node, about(Subject.PROCESS, asItTakesIt));
     show(node, invariant -> invariant.started(node.id()));

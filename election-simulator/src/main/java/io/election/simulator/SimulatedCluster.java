@@ -84,9 +84,9 @@ public final class SimulatedCluster {
     address = receiver;
   }
 
-  /** Starts all nodes. */
+  /** Starts all nodes that do not run. */
   public void start() {
-    nodes.forEach(SimulatedNode::start);
+    nodes.forEach(SimulatedNode::startIfDown);
   }
 
   /** Lets time pass. */

@@ -3,9 +3,12 @@ package io.election.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.engine.Input;
 import io.election.engine.Timings;
 import io.election.simulator.invariant.Violation;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,25 @@ class LastWordsTest {
       cluster.run(cluster.setting().timings().timeoutMin().toNanos() / 10);
 
       assertThat(cluster.leader()).as("leader with seed %d", seed).isPresent();
+    }
+  }
+
+  /** H6. A timeout drawn from 500 to 1000 ms would mostly be longer. */
+  @Test
+  void afterAClosedConnectionTheHeirStandsAtTheEndOfItsPromise() {
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      SimulatedCluster cluster = clusterWithLeader(seed);
+      cluster.run(Duration.ofSeconds(1).toNanos());
+      SimulatedNode leader = cluster.leader().orElseThrow();
+      leader.standStill();
+      cluster.run(Duration.ofMillis(2).toNanos());
+      Set<Integer> asking = new HashSet<>();
+      cluster.afterEveryRequest((node, request) -> asking.add(request.from()));
+
+      cluster.nodes().forEach(node -> node.step(new Input.ConnectionClosed(leader.id())));
+      cluster.run(Duration.ofMillis(502).toNanos());
+
+      assertThat(asking).as("seed %d", seed).contains(leader.id() == 1 ? 2 : 1);
     }
   }
 

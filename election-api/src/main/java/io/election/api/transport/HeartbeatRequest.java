@@ -13,6 +13,7 @@ import java.util.Set;
  * @param transferSeal the {@linkplain TransferToken#seal() seal} of the number by which this leader
  *     would hand over
  * @param promise what the leader asks its follower to promise
+ * @param heir whether the recipient is the first who should lead if the sender dies (rule H6)
  * @param recipient see {@link PeerRequest#recipient}
  */
 public record HeartbeatRequest(
@@ -22,6 +23,7 @@ public record HeartbeatRequest(
     Set<Integer> reachable,
     String transferSeal,
     PromiseRequest promise,
+    boolean heir,
     Recipient recipient)
     implements PeerRequest {
 
@@ -31,6 +33,18 @@ public record HeartbeatRequest(
   public HeartbeatRequest {
     PeerRequest.check(term, round);
     reachable = Set.copyOf(reachable);
+  }
+
+  /** A heartbeat to another than the heir. */
+  public HeartbeatRequest(
+      Sender sender,
+      long term,
+      long round,
+      Set<Integer> reachable,
+      String transferSeal,
+      PromiseRequest promise,
+      Recipient recipient) {
+    this(sender, term, round, reachable, transferSeal, promise, false, recipient);
   }
 
   /** A heartbeat to whoever it is. */
@@ -46,6 +60,6 @@ public record HeartbeatRequest(
 
   @Override
   public HeartbeatRequest to(Recipient known) {
-    return new HeartbeatRequest(sender, term, round, reachable, transferSeal, promise, known);
+    return new HeartbeatRequest(sender, term, round, reachable, transferSeal, promise, heir, known);
   }
 }

@@ -11,16 +11,18 @@ package io.election.api.transport;
  *     also while it is paused: a leader never hands over to it (rule H2)
  * @param promisedNanos how long the follower helps nobody else to lead, from when it took the
  *     heartbeat in (rule D4); 0 if it was not accepted
+ * @param neededNanos how long a promise the follower should be asked for, by the gaps between
+ *     heartbeats that it has seen (rule A1); 0 if it does not say
  */
 public record HeartbeatResponse(
-    Sender sender, long term, boolean accepted, int priority, long promisedNanos)
+    Sender sender, long term, boolean accepted, int priority, long promisedNanos, long neededNanos)
     implements PeerResponse {
 
   /** The highest priority that a member can have. */
   public static final int HIGHEST_PRIORITY = 100;
 
   /**
-   * @throws IllegalArgumentException if the term or the priority is out of bounds
+   * @throws IllegalArgumentException if a value is out of bounds
    */
   public HeartbeatResponse {
     Terms.check(term);
@@ -28,8 +30,17 @@ public record HeartbeatResponse(
       throw new IllegalArgumentException(
           "priority must be 0 to " + HIGHEST_PRIORITY + ": " + priority);
     }
+    if (neededNanos < 0) {
+      throw new IllegalArgumentException("neededNanos must not be negative: " + neededNanos);
+    }
     if (promisedNanos < 0) {
       throw new IllegalArgumentException("promisedNanos must not be negative: " + promisedNanos);
     }
+  }
+
+  /** The answer of a follower that does not say what it needs. */
+  public HeartbeatResponse(
+      Sender sender, long term, boolean accepted, int priority, long promisedNanos) {
+    this(sender, term, accepted, priority, promisedNanos, 0);
   }
 }

@@ -34,4 +34,11 @@ public interface PeerRequestHandler {
    * @return the answer
    */
   Refusal refuse(Refusal.Reason reason, String detail);
+
+  /**
+   * A connection is closed over which this member has sent heartbeats. That is a hint that it may
+   * be dead, and shortens no promise (rule H6); a transport need not tell it. Returns at once, may
+   * be called by any thread.
+   */
+  default void connectionClosed(int member) {}
 }

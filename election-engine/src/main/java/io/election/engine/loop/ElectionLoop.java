@@ -129,11 +129,11 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
         new ApplicationWork(
             driver.shown(),
             threads,
-            node.timings()::leaseNanos,
+            driver::leaseNanos,
             nodeStarted(machine.view()),
             () -> driver.control().resign());
     this.addresses = new Addresses(node.members(), restored.state().configuration());
-    this.election = new LiveElection(node, addresses, driver.shown(), work, driver.lastWill());
+    this.election = new LiveElection(node, addresses, driver.shown(), work, driver::admit);
     this.log = new ElectionLog(node.nodeId(), addresses);
     this.meter = meter;
     this.course = new ElectionCourse(meter);
@@ -215,9 +215,19 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     driver.hearLastWords(
         token,
-        response ->
-            answer.complete(response instanceof TimeoutNowResponse told && told.accepted()));
+        response -> {
+          boolean stands = response instanceof TimeoutNowResponse told && told.accepted();
+          meter.lastWordsHeard(stands);
+          answer.complete(stands);
+        });
     return answer;
+  }
+
+  @Override
+  public void connectionClosed(int member) {
+    if (!driver.hasStopped()) {
+      driver.put(new Input.ConnectionClosed(member));
+    }
   }
 
   @Override

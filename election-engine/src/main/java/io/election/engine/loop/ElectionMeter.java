@@ -8,9 +8,9 @@ import java.time.Duration;
  * Counts and times what a node goes through. What a node <em>is</em> at an instant is for {@link
  * io.election.api.ElectionMonitor} to say.
  *
- * <p>Called by the thread that runs the election, and {@link #messageRefused} and {@link
- * #loopStalled} by any. An implementation returns at once, waits for nothing and never throws (rule
- * S3).
+ * <p>Called by the thread that runs the election, and {@link #messageRefused}, {@link
+ * #lastWordsHeard} and {@link #loopStalled} by any. An implementation returns at once, waits for
+ * nothing and never throws (rule S3).
  */
 public interface ElectionMeter {
 
@@ -31,6 +31,9 @@ public interface ElectionMeter {
 
         @Override
         public void loopStalled() {}
+
+        @Override
+        public void lastWordsHeard(boolean accepted) {}
       };
 
   /**
@@ -58,4 +61,10 @@ public interface ElectionMeter {
 
   /** The thread that runs the election was stuck for about the longest election timeout. */
   void loopStalled();
+
+  /**
+   * Somebody said that the leader is dead, and this node stands because of it, or does not (rule
+   * H5).
+   */
+  void lastWordsHeard(boolean accepted);
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Answers from the last published view and the clock, on the caller's thread (rule L2). */
@@ -27,19 +28,19 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
   private final Addresses addresses;
   private final PublishedView shown;
   private final ApplicationWork work;
-  private final LastWill lastWill;
+  private final UnaryOperator<LeaderTask> admission;
 
   LiveElection(
       NodeDescription node,
       Addresses addresses,
       PublishedView shown,
       ApplicationWork work,
-      LastWill lastWill) {
+      UnaryOperator<LeaderTask> admission) {
     this.node = node;
     this.addresses = addresses;
     this.shown = shown;
     this.work = work;
-    this.lastWill = lastWill;
+    this.admission = admission;
   }
 
   @Override
@@ -69,7 +70,7 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
 
   @Override
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
-    return work.runAsLeader(lastWill.guard(task), onFailure);
+    return work.runAsLeader(admission.apply(task), onFailure);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.engine.loop;
 
+import io.election.api.LeaderTask;
 import io.election.api.LossReason;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedRequestHandler;
@@ -47,6 +48,7 @@ public final class MachineDriver {
   private final LoopProgress progress = new LoopProgress();
   private final Queue<Input> inbox = new ConcurrentLinkedQueue<>();
   private volatile boolean stopped;
+  private volatile long leaseNanos;
 
   /** The term of the leadership whose begin was told and whose end was not. */
   private @Nullable Long toldTerm;
@@ -115,6 +117,7 @@ public final class MachineDriver {
     this.requests = new OpenQuestions<>(unavailable, Runnable::run);
     this.control = new LoopControl(this::put, elsewhere);
     this.named = new NamedDriver(elections, clock, surroundings::wake);
+    this.leaseNanos = machine.leaseNanos();
     this.lastWill = new LastWill(surroundings::keep);
   }
 
@@ -141,6 +144,22 @@ public final class MachineDriver {
   /** What is counted of named elections. */
   public NamedTally tally() {
     return named.tally();
+  }
+
+  /**
+   * The task as it may run: one that outlives this process needs long leases, and no heirs (rules
+   * A3, H5).
+   */
+  LeaderTask admit(LeaderTask task) {
+    if (task.outlivesThisProcess()) {
+      put(new Input.WorkElsewhereExpected());
+    }
+    return lastWill.guard(task);
+  }
+
+  /** The length of a lease that was just renewed. */
+  long leaseNanos() {
+    return leaseNanos;
   }
 
   LoopProgress progress() {
@@ -245,6 +264,7 @@ public final class MachineDriver {
     List<Effect> effects = machine.step(now, input);
     View after = machine.view();
     boolean seenOver = shown.publish(after);
+    leaseNanos = machine.leaseNanos();
     surroundings.stepped(now, before, input, effects);
     effects.forEach(this::carryOut);
     if (seenOver) {

@@ -41,4 +41,7 @@ final class RecordingMeter implements ElectionMeter {
   public void messageRefused(Refusal.Reason reason) {
     refusals.add(reason);
   }
+
+  @Override
+  public void lastWordsHeard(boolean accepted) {}
 }

@@ -22,6 +22,8 @@ final class CountingElectionMeter implements ElectionMeter {
   private final Map<Refusal.Reason, Counter> refusals;
   private final Timer failOvers;
   private final Counter stalls;
+  private final Counter acceptedLastWords;
+  private final Counter refusedLastWords;
 
   CountingElectionMeter(NodeMeters meters, Executor recording) {
     this.recording = recording;
@@ -51,11 +53,20 @@ final class CountingElectionMeter implements ElectionMeter {
             "election.stalls",
             "How often the thread that runs the election was stuck",
             Tags.empty());
+    acceptedLastWords = lastWords(meters, "accepted");
+    refusedLastWords = lastWords(meters, "refused");
     failOvers =
         meters.timer(
             "election.failover",
             "From the last heartbeat of a leader that this node heard to the first of the next",
             Tags.empty());
+  }
+
+  private static Counter lastWords(NodeMeters meters, String outcome) {
+    return meters.counter(
+        "election.last.words",
+        "How often this node was told that its leader is dead, by whether it stood then",
+        Tags.of("outcome", outcome));
   }
 
   private static <E extends Enum<E>> Map<E, Counter> counters(
@@ -91,6 +102,11 @@ final class CountingElectionMeter implements ElectionMeter {
   @Override
   public void loopStalled() {
     count(stalls);
+  }
+
+  @Override
+  public void lastWordsHeard(boolean accepted) {
+    count(accepted ? acceptedLastWords : refusedLastWords);
   }
 
   private <E extends Enum<E>> void count(Map<E, Counter> counters, E value) {

@@ -40,7 +40,7 @@ public final class Invariants {
         new WishesAreAnswered(cluster),
         new WorkEndsBeforeTheNextLease(),
         new TargetsStandAfterTheLease(cluster),
-        new TargetsCanLead(cluster),
+        new TargetsCanLead(),
         new HandOversEndWithTheirTerm(),
         new WitnessesDoNotStand(cluster));
   }

@@ -12,21 +12,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader tells nobody to stand that has not followed it in this term, that has not done so for a
- * shortest timeout, or that has last said that it is paused or a witness (rule H2); and whom it has
- * told, it goes on telling and nobody else. What was said to one round of heartbeats may arrive in
- * any order, so of two answers to the latest one the better counts; and of two processes of one
- * member the better, since the later may pass for a twin at first (rule T6).
+ * A leader tells nobody to stand that has not followed it in this term, whose promise is over, or
+ * that has last said that it is paused or a witness (rule H2); and whom it has told, it goes on
+ * telling and nobody else. What was said to one round of heartbeats may arrive in any order, so of
+ * two answers to the latest one the better counts; and of two processes of one member the better,
+ * since the later may pass for a twin at first (rule T6).
  */
 public final class TargetsCanLead implements Invariant {
 
-  private final long freshNanos;
   private final Map<Integer, Followers> byLeader = new HashMap<>();
 
   /** What the followers of one leader have said in its term, and to which it handed over. */
   private static final class Followers {
     private final long term;
     private final Map<Sender, Word> words = new HashMap<>();
+    private final Map<Integer, Long> promisedUntilNanos = new HashMap<>();
     private @Nullable Integer told;
 
     private Followers(long term) {
@@ -34,7 +34,7 @@ public final class TargetsCanLead implements Invariant {
     }
   }
 
-  private record Word(long round, int priority, long heardAtNanos) {
+  private record Word(long round, int priority) {
 
     static Word later(Word one, Word other) {
       if (one.round() != other.round()) {
@@ -42,11 +42,6 @@ public final class TargetsCanLead implements Invariant {
       }
       return one.priority() > other.priority() ? one : other;
     }
-  }
-
-  /** An empty memory. */
-  public TargetsCanLead(WatchedCluster cluster) {
-    freshNanos = cluster.timeoutMin().toNanos();
   }
 
   @Override
@@ -60,7 +55,9 @@ public final class TargetsCanLead implements Invariant {
         byLeader.put(asker.node(), followers);
       }
       if (followers.term == heartbeat.term()) {
-        Word word = new Word(heartbeat.round(), answer.priority(), asker.clockNanos());
+        Word word = new Word(heartbeat.round(), answer.priority());
+        followers.promisedUntilNanos.merge(
+            answer.sender().nodeId(), asker.clockNanos() + answer.promisedNanos(), Math::max);
         followers.words.merge(answer.sender(), word, Word::later);
       }
     }
@@ -89,8 +86,9 @@ public final class TargetsCanLead implements Invariant {
     }
     followers.told = target;
     return followers.words.entrySet().stream()
-        .filter(said -> said.getKey().nodeId() == target)
-        .map(Map.Entry::getValue)
-        .anyMatch(word -> word.priority() > 0 && nowNanos - word.heardAtNanos() <= freshNanos);
+            .filter(said -> said.getKey().nodeId() == target)
+            .map(Map.Entry::getValue)
+            .anyMatch(word -> word.priority() > 0)
+        && nowNanos <= followers.promisedUntilNanos.getOrDefault(target, Long.MIN_VALUE);
   }
 }

@@ -6,20 +6,18 @@ import java.util.Map;
 /**
  * Whose nodes the invariants watch.
  *
- * @param timeoutMin the shortest election timeout
  * @param timeoutMax the longest election timeout
  * @param priorities how much each member is preferred as a leader, by their ids from 1
  */
-public record WatchedCluster(
-    Duration timeoutMin, Duration timeoutMax, Map<Integer, Integer> priorities) {
+public record WatchedCluster(Duration timeoutMax, Map<Integer, Integer> priorities) {
 
   public WatchedCluster {
     priorities = Map.copyOf(priorities);
   }
 
-  /** The same, as far as a process with these timeouts is concerned. */
-  public WatchedCluster withTimeouts(Duration min, Duration max) {
-    return new WatchedCluster(min, max, priorities);
+  /** The same, as far as a process with this longest timeout is concerned. */
+  public WatchedCluster withTimeout(Duration max) {
+    return new WatchedCluster(max, priorities);
   }
 
   int priority(int member) {

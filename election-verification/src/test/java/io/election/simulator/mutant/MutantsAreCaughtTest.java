@@ -68,7 +68,7 @@ class MutantsAreCaughtTest {
   /** Who sees nothing is no judge. */
   @Test
   void everyInvariantSeesAMutant() {
-    WatchedCluster any = new WatchedCluster(Duration.ofSeconds(1), Duration.ofSeconds(2), Map.of());
+    WatchedCluster any = new WatchedCluster(Duration.ofSeconds(2), Map.of());
 
     Set<String> judges = Mutant.all().stream().map(Mutant::seenBy).collect(Collectors.toSet());
 

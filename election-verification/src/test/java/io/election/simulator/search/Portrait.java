@@ -29,7 +29,8 @@ final class Portrait {
    * and who has been greeted, because all processes of a node sign alike here; what peers remember
    * of each other's records, because no record is lost here; how long promises are, because all are
    * of one length and the record covers it; what a hand-over needs, because nobody wishes one; what
-   * named elections need, because nobody holds one; and who the members are.
+   * named elections need, because nobody holds one; who is the heir, because every timeout is the
+   * shortest; and who the members are.
    */
   private static final Set<String> LEFT_OUT =
       Set.of(
@@ -45,12 +46,14 @@ final class Portrait {
           "contacts",
           "greetingRule",
           "handOverRule",
+          "heir",
           "incarnation",
           "lastRound",
           "leaseCapRule",
           "membersRule",
           "membership",
           "nowNanos",
+          "pace",
           "priority",
           "processes",
           "promiseCap",

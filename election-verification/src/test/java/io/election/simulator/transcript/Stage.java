@@ -63,8 +63,7 @@ final class Stage {
             .collect(
                 Collectors.toMap(
                     id -> id, id -> id > priorities.size() ? 1 : priorities.get(id - 1)));
-    WatchedCluster cluster =
-        new WatchedCluster(timings.timeoutMin(), timings.timeoutMax(), priorityByMember);
+    WatchedCluster cluster = new WatchedCluster(timings.timeoutMax(), priorityByMember);
     referee = new Referee(agenda, hosts, cluster, Invariants::all);
     watchers = new Watchers(List.of(narrator, referee));
     long shortest = timings.timeoutMin().toNanos();

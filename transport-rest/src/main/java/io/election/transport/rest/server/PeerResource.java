@@ -1,5 +1,6 @@
 package io.election.transport.rest.server;
 
+import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerRequestHandler;
@@ -21,9 +22,12 @@ import io.election.transport.rest.security.UnprovenSenderException;
 import io.election.transport.rest.wire.PeerMessages;
 import io.election.transport.rest.wire.Refusals;
 import io.election.transport.rest.wire.UnknownProtocolException;
+import io.netty.util.AttributeKey;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.impl.ConnectionBase;
 import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HeaderParam;
@@ -62,6 +66,8 @@ public class PeerResource {
           409,
           "this node does not stand for election: it does not follow that leader in that term, the"
               + " number is not the leader's, or it may not lead");
+
+  private static final AttributeKey<Integer> LEADER = AttributeKey.valueOf("io.election.leader");
 
   private final PeerRequestHandler election;
   private final PeerAuthentication authentication;
@@ -139,7 +145,7 @@ public class PeerResource {
     try {
       ProvenSender sender = authentication.prove(received(request, body));
       return Uni.createFrom()
-          .completionStage(answer(sender, body, reader))
+          .completionStage(answer(request, sender, body, reader))
           .map(response -> signed(sender, response));
     } catch (UnprovenSenderException unproven) {
       return Uni.createFrom().item(refuse(request, unproven));
@@ -147,7 +153,10 @@ public class PeerResource {
   }
 
   private CompletionStage<PeerResponse> answer(
-      ProvenSender sender, byte[] body, Function<byte[], ? extends PeerRequest> reader) {
+      HttpServerRequest request,
+      ProvenSender sender,
+      byte[] body,
+      Function<byte[], ? extends PeerRequest> reader) {
     PeerRequest message;
     try {
       message = reader.apply(body);
@@ -162,7 +171,18 @@ public class PeerResource {
                   unknown.getMessage())));
     }
     sender.mustBe(message.sender().nodeId());
+    if (message instanceof HeartbeatRequest) {
+      tellWhenClosed(request.connection(), message.sender().nodeId());
+    }
     return election.handle(message);
+  }
+
+  /** Through Netty: Vert.x has room for one handler, and Quarkus may need that. */
+  private void tellWhenClosed(HttpConnection connection, int leader) {
+    if (connection instanceof ConnectionBase known
+        && known.channel().attr(LEADER).setIfAbsent(leader) == null) {
+      known.channel().closeFuture().addListener(closed -> election.connectionClosed(leader));
+    }
   }
 
   /** Not signed: who has not proven itself is proven nothing. */

@@ -93,7 +93,7 @@ public final class PeerMessages {
         .put("lengthNanos", request.promise().lengthNanos())
         .put("spreadNanos", request.promise().spreadNanos())
         .put("intervalNanos", request.promise().intervalNanos());
-    return Json.write(json);
+    return Json.write(request.heir() ? json.put("heir", true) : json);
   }
 
   public static HeartbeatRequest readHeartbeatRequest(byte[] body) {
@@ -105,6 +105,7 @@ public final class PeerMessages {
         fields.ids("reachable"),
         fields.text("transferSeal"),
         promise(fields.object("promise")),
+        fields.isGiven("heir") && fields.flag("heir"),
         recipient(fields));
   }
 
@@ -185,12 +186,14 @@ public final class PeerMessages {
   }
 
   public static byte[] write(HeartbeatResponse response) {
-    return Json.write(
+    ObjectNode json =
         senderFields(response.sender(), Json.object())
             .put("term", response.term())
             .put("accepted", response.accepted())
             .put("priority", response.priority())
-            .put("promisedNanos", response.promisedNanos()));
+            .put("promisedNanos", response.promisedNanos());
+    return Json.write(
+        response.neededNanos() == 0 ? json : json.put("neededNanos", response.neededNanos()));
   }
 
   public static HeartbeatResponse readHeartbeatResponse(byte[] body) {
@@ -200,7 +203,8 @@ public final class PeerMessages {
         term(fields),
         fields.flag("accepted"),
         Math.toIntExact(fields.whole("priority", 0, HeartbeatResponse.HIGHEST_PRIORITY)),
-        fields.whole("promisedNanos", 0, Long.MAX_VALUE));
+        fields.whole("promisedNanos", 0, Long.MAX_VALUE),
+        fields.isGiven("neededNanos") ? fields.whole("neededNanos", 0, Long.MAX_VALUE) : 0);
   }
 
   public static byte[] write(TimeoutNowResponse response) {

@@ -150,6 +150,23 @@ class RestPeerTransportTest {
     assertThat(election.requests()).containsExactly(HEARTBEAT);
   }
 
+  /** Rules H6 and A1. */
+  @Test
+  void theHeirTellsWhatItNeedsAndHearsOfAClosedConnection() throws Exception {
+    HeartbeatRequest toTheHeir =
+        new HeartbeatRequest(
+            Nodes.NODE_1, 5, 4, Set.of(), "a6", Nodes.PROMISE, true, Recipient.UNKNOWN);
+    HeartbeatResponse needs = new HeartbeatResponse(Nodes.NODE_1, 5, true, 1, 500, 700);
+    election.answerWith(request -> CompletableFuture.completedStage(needs));
+    Member real = realPeer(1);
+    open(NEVER, NEVER, real);
+
+    assertThat(transport.send(real, toTheHeir).toCompletableFuture().get()).isEqualTo(needs);
+    assertThat(election.requests()).containsExactly(toTheHeir);
+    transport.close();
+    election.awaitClosedConnectionOf(1);
+  }
+
   /** Somebody on the line answers in the peer's place. */
   @Test
   void whereMembersSignAnAnswerThatNobodySignedIsNone() throws Exception {

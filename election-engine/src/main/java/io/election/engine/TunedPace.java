@@ -1,0 +1,188 @@
+package io.election.engine;
+
+import io.election.api.transport.HeartbeatRequest;
+import io.election.api.transport.HeartbeatResponse;
+import io.election.api.transport.Sender;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code election.timings=auto}: as short as the network and the machines allow (rules A1 to A3).
+ */
+final class TunedPace implements Pace {
+
+  /**
+   * For so long a new leader runs code that is not compiled yet, which says nothing about later.
+   */
+  private static final long WARM_UP_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private static final long DOUBLED_NANOS = Duration.ofMinutes(10).toNanos();
+  private static final long SHORTEST_INTERVAL_NANOS = 5_000_000;
+  private static final long SHORTEST_SPREAD_NANOS = 10_000_000;
+  private static final int FEWEST_ROUNDS = 3;
+  private static final int MOST_ROUNDS = 10;
+
+  /** In the rest of a lease the leader's tasks are interrupted (rule H1). */
+  private static final double USABLE_PART = 0.75;
+
+  private final Timings timings;
+  private final long floorNanos;
+  private final RoundStatistics rounds;
+  private final RecentMaximum stall = new RecentMaximum();
+  private final RecentMaximum lateness = new RecentMaximum();
+  private final Map<Integer, Need> needs = new HashMap<>();
+  private PromiseLength length;
+  private boolean mayShorten = true;
+  private long confirmedNanos;
+  private long warmAtNanos = Long.MAX_VALUE;
+  private long heardAtNanos;
+
+  /** The latest heartbeat of another leader; null if this node has led since. */
+  private @Nullable HeartbeatRequest heard;
+
+  /**
+   * The last heartbeat of the leader whose silence made this node lead, until it turns out to live.
+   */
+  private @Nullable HeartbeatRequest deposed;
+
+  /** What a follower has said; it counts for as long as it is long. */
+  private record Need(long nanos, long saidAtNanos) {}
+
+  TunedPace(int self, Timings timings, long floorNanos) {
+    this.timings = timings;
+    this.floorNanos = floorNanos;
+    this.rounds = new RoundStatistics(self);
+    this.length = new PromiseLength(floorNanos, timings.timeoutCeiling().toNanos());
+    this.confirmedNanos = timings.askedNanos();
+  }
+
+  @Override
+  public long lengthNanos(int member, long nowNanos) {
+    Need need = needs.get(member);
+    return need == null || nowNanos - need.saidAtNanos() > need.nanos()
+        ? length.nanos()
+        : Math.max(length.nanos(), need.nanos());
+  }
+
+  /**
+   * Ten times one way for the heir. With so little for all, they would stand together and split the
+   * vote.
+   */
+  @Override
+  public long spreadNanos(boolean heir) {
+    long measured = Math.max(SHORTEST_SPREAD_NANOS, 10 * rounds.percentileNanos() / 2);
+    return heir ? measured : Math.max(measured, timings.spreadNanos());
+  }
+
+  /** So often that the rounds which may be lost in a row take half of the length. */
+  @Override
+  public long intervalNanos() {
+    int count =
+        Math.max(FEWEST_ROUNDS, Math.min(MOST_ROUNDS, (int) Math.ceil(2 * rounds.lostInARow())));
+    return Math.min(
+        timings.heartbeatNanos(), Math.max(SHORTEST_INTERVAL_NANOS, length.nanos() / count));
+  }
+
+  @Override
+  public long leaseNanos() {
+    return Math.min(timings.leaseNanos(), (long) (confirmedNanos * (1 - timings.maxClockDrift())));
+  }
+
+  @Override
+  public void elected(boolean byTimeout, long nowNanos) {
+    boolean followsItself = heard == null && warmAtNanos != Long.MAX_VALUE;
+    if (followsItself) {
+      doubleFrom(length.nanos(), nowNanos);
+    } else if (mayShorten) {
+      length = new PromiseLength(floorNanos, timings.timeoutCeiling().toNanos());
+    }
+    deposed = byTimeout ? heard : null;
+    heard = null;
+    warmAtNanos = nowNanos + WARM_UP_NANOS;
+    slowDown(nowNanos);
+    confirmedNanos = length.nanos();
+  }
+
+  /** This was too short for a leader that lived. */
+  private void doubleFrom(long tooShortNanos, long nowNanos) {
+    length.raiseTo(2 * tooShortNanos, nowNanos);
+    length.keepUntil(nowNanos + DOUBLED_NANOS);
+  }
+
+  @Override
+  public void sent(long round, long nowNanos) {
+    if (nowNanos >= warmAtNanos) {
+      rounds.sent(round, length.nanos(), nowNanos);
+    }
+  }
+
+  @Override
+  public void answered(long round, HeartbeatResponse answer, Quorum quorum, long nowNanos) {
+    Sender follower = answer.sender();
+    if (deposed != null
+        && deposed.sender().nodeId() == follower.nodeId()
+        && deposed.sender().incarnation().equals(follower.incarnation())) {
+      doubleFrom(deposed.promise().lengthNanos(), nowNanos);
+      deposed = null;
+    }
+    if (mayShorten) {
+      needs.put(follower.nodeId(), new Need(length.bounded(answer.neededNanos()), nowNanos));
+    }
+    RoundStatistics.Round confirmed = rounds.answered(round, follower.nodeId(), quorum, nowNanos);
+    if (confirmed != null) {
+      confirmedNanos = confirmed.askedNanos();
+      length.follow(neededToLead(nowNanos), nowNanos);
+    }
+  }
+
+  /** The usable part of a lease has room for an interval, a slow round trip and a stall. */
+  private long neededToLead(long nowNanos) {
+    double spare = USABLE_PART * (1 - timings.maxClockDrift()) - 1.0 / FEWEST_ROUNDS;
+    return (long) ((1.3 * rounds.longestNanos(nowNanos) + stall.at(nowNanos)) / spare);
+  }
+
+  /** A gap is kept as its part beyond the interval, since the interval changes. */
+  @Override
+  public long heard(HeartbeatRequest heartbeat, long nowNanos) {
+    if (heard == null || heard.term() != heartbeat.term()) {
+      warmAtNanos = nowNanos + WARM_UP_NANOS;
+    } else {
+      measure(lateness, nowNanos - heardAtNanos - heard.promise().intervalNanos(), nowNanos);
+    }
+    heard = heartbeat;
+    heardAtNanos = nowNanos;
+    long gap = heartbeat.promise().intervalNanos() + lateness.at(nowNanos);
+    return gap * 3 / 2 + stall.at(nowNanos);
+  }
+
+  @Override
+  public void stalled(long lateNanos, long nowNanos) {
+    measure(stall, lateNanos, nowNanos);
+  }
+
+  /** An outage of an hour says no more than that the promise was too short. */
+  private void measure(RecentMaximum maximum, long nanos, long nowNanos) {
+    if (nowNanos >= warmAtNanos) {
+      maximum.add(
+          Math.min(nanos, heard == null ? length.nanos() : heard.promise().lengthNanos()),
+          nowNanos);
+    }
+  }
+
+  @Override
+  public boolean slowDown(long nowNanos) {
+    long before = length.nanos();
+    length.raiseTo(timings.askedNanos(), nowNanos);
+    return length.nanos() > before;
+  }
+
+  @Override
+  public void neverShorten() {
+    mayShorten = false;
+    needs.values().forEach(need -> length.raiseTo(need.nanos(), need.saidAtNanos()));
+    needs.clear();
+    length.keepUntil(Long.MAX_VALUE);
+  }
+}
