@@ -150,6 +150,19 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <configuration>
+            <projectType>application</projectType>
+            <outputName>node-sbom</outputName>
+            <skipNotDeployed>false</skipNotDeployed>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -193,15 +206,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <configuration>
-          <projectType>application</projectType>
-          <outputName>node-sbom</outputName>
-          <skipNotDeployed>false</skipNotDeployed>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <configuration>
@@ -219,7 +223,7 @@
           <!-- Or else what failed the last time still counts where two executions add to one outcome. -->
           <execution>
             <id>forget-the-last-outcome</id>
-            <phase>pre-integration-test</phase>
+            <phase>package</phase>
             <goals>
               <goal>clean</goal>
             </goals>
@@ -266,8 +270,10 @@
               <excludedGroups>faults,${excluded.tests}</excludedGroups>
             </configuration>
           </execution>
+          <!-- First, while other modules are still built: these mostly wait, and their nodes go before all else. -->
           <execution>
             <id>faults</id>
+            <phase>pre-integration-test</phase>
             <goals>
               <goal>integration-test</goal>
             </goals>
