@@ -140,8 +140,8 @@ groups:
       - alert: ElectionPeerSlow
         # Half of the default election.rpc-timeout of 250 ms: calls begin to be given up.
         expr: >-
-          sum by (job, node, peer) (rate(election_peer_rpc_seconds_sum{outcome="success"}[5m]))
-          / sum by (job, node, peer) (rate(election_peer_rpc_seconds_count{outcome="success"}[5m])) > 0.125
+          sum by (job, node, peer) (rate(election_peer_rpc_seconds_sum{rpc!="pre-vote", outcome="success"}[5m]))
+          / sum by (job, node, peer) (rate(election_peer_rpc_seconds_count{rpc!="pre-vote", outcome="success"}[5m])) > 0.125
         for: 5m
         labels:
           severity: warning
@@ -152,9 +152,10 @@ groups:
 
       - alert: ElectionPeerCallsLost
         # Only of a peer that is heard; of one that is not, ElectionPeerUnreachable tells.
+        # Followers ask for pre-votes so seldom that a single lost one would count.
         expr: >-
-          sum by (job, node, peer) (rate(election_peer_rpc_seconds_count{outcome="timeout"}[5m]))
-          / sum by (job, node, peer) (rate(election_peer_rpc_seconds_count[5m])) > 0.05
+          sum by (job, node, peer) (rate(election_peer_rpc_seconds_count{rpc!="pre-vote", outcome="timeout"}[5m]))
+          / sum by (job, node, peer) (rate(election_peer_rpc_seconds_count{rpc!="pre-vote"}[5m])) > 0.05
           and on (job, node, peer) election_peer_reachable == 1
         for: 5m
         labels:

@@ -108,7 +108,12 @@ final class HandOverRule {
         return;
       }
       isPreparing = false;
-      long longest = node.timings.timeoutMaxNanos();
+      // Work is told that it has half a lease to stop, and a tuned one may be longer than a
+      // timeout.
+      long longest =
+          Math.max(
+              node.timings.timeoutMaxNanos(),
+              node.pace.lengthNanos(node.self.nodeId(), node.now()));
       handOver = handOver.within(node.now() + longest / 2, node.now() + longest);
       node.release(leader, handOver.target(), handOver.reason());
     }

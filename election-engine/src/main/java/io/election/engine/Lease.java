@@ -22,6 +22,7 @@ final class Lease {
   private final int self;
   private final double shareOfAPromise;
   private final long electedAtNanos;
+  private final long firstAskedNanos;
   private final NavigableMap<Long, Long> sentAtByRound = new TreeMap<>();
   private final Map<Integer, Long> promisedNanos = new HashMap<>();
   private final Map<Integer, Long> endNanos = new HashMap<>();
@@ -36,6 +37,7 @@ final class Lease {
     this.self = self;
     this.quorum = quorum;
     this.askedNanos = askedNanos;
+    this.firstAskedNanos = askedNanos;
     this.shareOfAPromise = 1 - timings.maxClockDrift();
     this.electedAtNanos = electedAtNanos;
   }
@@ -47,8 +49,10 @@ final class Lease {
 
   void sent(long round, long nowNanos) {
     sentAtByRound.put(round, nowNanos);
-    // An answer to a round that is older than a promise could extend nothing.
-    sentAtByRound.values().removeIf(sentAt -> nowNanos - sentAt > askedNanos);
+    // An answer to a round that is older than a promise could extend nothing. It still shows that a
+    // tuned promise is too short for that follower.
+    long keptNanos = Math.max(askedNanos, firstAskedNanos);
+    sentAtByRound.values().removeIf(sentAt -> nowNanos - sentAt > keptNanos);
     if (quorum.isMet(Set.of(self))) {
       untilNanos = nowNanos + worth(askedNanos);
     }
@@ -176,6 +180,6 @@ final class Lease {
    * promise to be answered at all.
    */
   long deadlineNanos() {
-    return wasEverHeld() ? untilNanos : electedAtNanos + worth(askedNanos);
+    return wasEverHeld() ? untilNanos : electedAtNanos + worth(firstAskedNanos);
   }
 }

@@ -25,7 +25,9 @@ final class LeaseRule {
       termRule.moveTo(response.term(), follower);
     } else if (response.accepted()) {
       leader.lease().promised(follower, request.round(), response.promisedNanos());
-      node.pace.answered(request.round(), response, node.membership().quorum(), node.now());
+      long roundTripNanos = node.now() - leader.lease().sentAtNanos(request.round());
+      node.pace.answered(
+          request.round(), roundTripNanos, response, node.membership().quorum(), node.now());
       // D2: who promises little is to be asked again before that is over.
       leader.sendAgainWithin(leader.lease().longestIntervalNanos());
       leader.successors().answered(follower, response.priority(), request.round());

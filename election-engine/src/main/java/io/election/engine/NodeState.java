@@ -382,6 +382,7 @@ final class NodeState {
    */
   void stepDown(LossReason reason) {
     promise.keepQuietUntil(Objects.requireNonNull(leading()).lease().untilNanos());
+    pace.steppedDown(reason);
     dropLease(reason);
   }
 

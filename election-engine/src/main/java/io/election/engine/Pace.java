@@ -1,5 +1,6 @@
 package io.election.engine;
 
+import io.election.api.LossReason;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import java.time.Duration;
@@ -33,10 +34,14 @@ sealed interface Pace permits FixedPace, TunedPace {
    */
   default void elected(boolean byTimeout, long nowNanos) {}
 
+  /** This node leads no more, and has not handed over. */
+  default void steppedDown(LossReason reason) {}
+
   default void sent(long round, long nowNanos) {}
 
   /** A follower has accepted a heartbeat. */
-  default void answered(long round, HeartbeatResponse answer, Quorum quorum, long nowNanos) {}
+  default void answered(
+      long round, long roundTripNanos, HeartbeatResponse answer, Quorum quorum, long nowNanos) {}
 
   /**
    * This node has accepted a heartbeat.

@@ -1,5 +1,6 @@
 package io.election.engine;
 
+import io.election.api.LossReason;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.Sender;
@@ -35,6 +36,7 @@ final class TunedPace implements Pace {
   private final Map<Integer, Need> needs = new HashMap<>();
   private PromiseLength length;
   private boolean mayShorten = true;
+  private boolean leaseRanOut;
   private long confirmedNanos;
   private long warmAtNanos = Long.MAX_VALUE;
   private long heardAtNanos;
@@ -92,22 +94,28 @@ final class TunedPace implements Pace {
 
   @Override
   public void elected(boolean byTimeout, long nowNanos) {
-    boolean followsItself = heard == null && warmAtNanos != Long.MAX_VALUE;
-    if (followsItself) {
+    if (heard == null && leaseRanOut) {
       doubleFrom(length.nanos(), nowNanos);
     } else if (mayShorten) {
       length = new PromiseLength(floorNanos, timings.timeoutCeiling().toNanos());
     }
     deposed = byTimeout ? heard : null;
     heard = null;
+    leaseRanOut = false;
     warmAtNanos = nowNanos + WARM_UP_NANOS;
     slowDown(nowNanos);
     confirmedNanos = length.nanos();
   }
 
-  /** This was too short for a leader that lived. */
+  @Override
+  public void steppedDown(LossReason reason) {
+    leaseRanOut = reason == LossReason.LOST_MAJORITY || reason == LossReason.SUSPENDED;
+  }
+
+  /** This was too short for a leader that lived. What never gets shorter is doubled only once. */
   private void doubleFrom(long tooShortNanos, long nowNanos) {
-    length.raiseTo(2 * tooShortNanos, nowNanos);
+    length.raiseTo(
+        2 * (mayShorten ? tooShortNanos : Math.min(tooShortNanos, timings.askedNanos())), nowNanos);
     length.keepUntil(nowNanos + DOUBLED_NANOS);
   }
 
@@ -119,7 +127,8 @@ final class TunedPace implements Pace {
   }
 
   @Override
-  public void answered(long round, HeartbeatResponse answer, Quorum quorum, long nowNanos) {
+  public void answered(
+      long round, long roundTripNanos, HeartbeatResponse answer, Quorum quorum, long nowNanos) {
     Sender follower = answer.sender();
     if (deposed != null
         && deposed.sender().nodeId() == follower.nodeId()
@@ -128,7 +137,10 @@ final class TunedPace implements Pace {
       deposed = null;
     }
     if (mayShorten) {
-      needs.put(follower.nodeId(), new Need(length.bounded(answer.neededNanos()), nowNanos));
+      // Also the promise of who is far away must run until the next one has come back.
+      long toBeHeard = (long) ((intervalNanos() + 2 * roundTripNanos) / usablePart());
+      long needed = length.bounded(Math.max(answer.neededNanos(), toBeHeard));
+      needs.put(follower.nodeId(), new Need(needed, nowNanos));
     }
     RoundStatistics.Round confirmed = rounds.answered(round, follower.nodeId(), quorum, nowNanos);
     if (confirmed != null) {
@@ -139,8 +151,12 @@ final class TunedPace implements Pace {
 
   /** The usable part of a lease has room for an interval, a slow round trip and a stall. */
   private long neededToLead(long nowNanos) {
-    double spare = USABLE_PART * (1 - timings.maxClockDrift()) - 1.0 / FEWEST_ROUNDS;
+    double spare = usablePart() - 1.0 / FEWEST_ROUNDS;
     return (long) ((1.3 * rounds.longestNanos(nowNanos) + stall.at(nowNanos)) / spare);
+  }
+
+  private double usablePart() {
+    return USABLE_PART * (1 - timings.maxClockDrift());
   }
 
   /** A gap is kept as its part beyond the interval, since the interval changes. */

@@ -46,8 +46,8 @@ public interface ElectionKeys {
 
   /**
    * {@code auto}: a leader begins with the configured timings, and then chooses timeout and
-   * heartbeat interval from what it measures, between {@code election.timeout.floor} and {@code
-   * election.timeout.ceiling}.
+   * heartbeat interval from what it measures. The timeout stays between {@code
+   * election.timeout.floor} and {@code election.timeout.ceiling}.
    */
   @WithDefault("fixed")
   ConfigValue timings();

@@ -7,12 +7,15 @@ import io.election.api.transport.TransferToken;
 import io.election.api.transport.VoteRequest;
 import io.election.engine.Effect;
 import io.election.engine.Input;
+import io.election.engine.Timings;
 import io.election.engine.View;
 import io.election.simulator.invariant.Answer;
 import io.election.simulator.invariant.Invariant;
 import io.election.simulator.invariant.Invariant.Subject;
 import io.election.simulator.invariant.Moment;
 import io.election.simulator.invariant.WatchedCluster;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +65,8 @@ public final class Referee implements Watcher {
 
   @Override
   public void started(SimulatedNode node) {
-    WatchedCluster asItTakesIt = cluster.withTimeout(node.timings().timeoutMax());
+    WatchedCluster asItTakesIt =
+        cluster.withTimeouts(node.timings().timeoutMax(), longestHandOver(node.timings()));
     aboutRecords.computeIfAbsent(node, first -> about(Subject.RECORD, cluster));
     aboutProcesses.put(node, about(Subject.PROCESS, asItTakesIt));
     show(node, invariant -> invariant.started(node.id()));
@@ -223,5 +227,11 @@ public final class Referee implements Watcher {
       Moment moment = momentOf(node);
       show(node, invariant -> invariant.handOverAnswered(moment, ended.request(), ended.result()));
     }
+  }
+
+  private static Duration longestHandOver(Timings timings) {
+    return timings.timeoutFloor() == null
+        ? timings.timeoutMax()
+        : Collections.max(List.of(timings.timeoutMax(), timings.timeoutCeiling()));
   }
 }

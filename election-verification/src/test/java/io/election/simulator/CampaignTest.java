@@ -95,7 +95,7 @@ class CampaignTest {
     Totals together = campaign.run(1, 120, 2, progress -> {});
 
     assertThat(together).isEqualTo(alone);
-    assertThat(alone.fingerprint()).isEqualTo(2417087086402099561L);
+    assertThat(alone.fingerprint()).isEqualTo(-5051041601518167940L);
   }
 
   @Test

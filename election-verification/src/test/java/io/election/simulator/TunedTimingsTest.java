@@ -3,6 +3,7 @@ package io.election.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionControl;
+import io.election.api.LossReason;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PromiseRequest;
 import io.election.engine.Effect;
@@ -165,6 +166,40 @@ class TunedTimingsTest {
     leader().step(new Input.WorkElsewhereExpected());
     run(300);
     assertThat(shortestMillis()).isEqualTo(500);
+  }
+
+  @Test
+  void aHandOverWaitsForHalfOfALongLease() {
+    run(5);
+    for (int deposed = 0; deposed < 3; deposed++) {
+      pause(leader(), 5_000);
+      run(2);
+    }
+    assertThat(shortestMillis()).isEqualTo(4_000);
+    leader().stopWorkAfter(() -> 1_900 * MILLISECOND);
+
+    leader().steer(ElectionControl::resign);
+
+    cluster.run(1_899 * MILLISECOND);
+    assertThat(cluster.leader()).isEmpty();
+    cluster.run(50 * MILLISECOND);
+    assertThat(cluster.leader()).isPresent();
+  }
+
+  @Test
+  void aMemberFarAwayCanStillBeHandedOverTo() {
+    run(5);
+    int far = leader().id() % 5 + 1;
+    for (int near = 1; near <= 5; near++) {
+      oneWayNanos[near][far] = 50 * MILLISECOND;
+      oneWayNanos[far][near] = 50 * MILLISECOND;
+    }
+    run(190);
+
+    leader().step(new Input.HandOverRequested(1, far, LossReason.TRANSFERRED));
+    run(1);
+
+    assertThat(leader().id()).isEqualTo(far);
   }
 
   private void roundTrips(double millis) {

@@ -35,7 +35,7 @@ public final class WishesAreAnswered implements Invariant {
 
   /** An empty memory. */
   public WishesAreAnswered(WatchedCluster cluster) {
-    longestNanos = cluster.timeoutMax().toNanos();
+    longestNanos = cluster.longestHandOver().toNanos();
   }
 
   @Override

@@ -29,13 +29,16 @@ export class Cluster {
   #known = new Map();
   #clusterId = '';
   #list = [];
-  #longestLeaseMs = 1;
+  #leasesMs = [];
   #lastLeader = null;
 
   /** A node's own words. */
   answered(status, at) {
     this.#clusterId = status.clusterId;
-    this.#longestLeaseMs = Math.max(this.#longestLeaseMs, status.leaseRemainingMs);
+    if (status.isLeader) {
+      // Only the latest count: a leader may shorten its leases.
+      this.#leasesMs = [...this.#leasesMs.slice(-50), status.leaseRemainingMs];
+    }
     Object.assign(this.#of(status.nodeId), { status, answeredAt: at, silences: 0, isRefused: false });
   }
 
@@ -73,7 +76,7 @@ export class Cluster {
       answering: voters.filter(({ sight }) => sight !== 'silent').length,
       // Nodes that answer and are on nobody's list.
       strangers: direct.filter(({ nodeId }) => !members.some(({ id }) => id === nodeId)).map(({ nodeId }) => nodeId),
-      longestLeaseMs: this.#longestLeaseMs,
+      longestLeaseMs: Math.max(1, ...this.#leasesMs),
     };
   }
 

@@ -22,8 +22,8 @@ import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenExce
  * <p>A breaker must not keep a peer that came back unheard (rule M2), and it would in two ways:
  *
  * <ul>
- *   <li>While open. So it is open for half a heartbeat interval: of two rounds in a row it can hold
- *       back one at most.
+ *   <li>While open. So it is open for half the configured heartbeat interval: of two such rounds in
+ *       a row it can hold back one at most.
  *   <li>While half-open, for it then lets one call try and holds back all others, and against a
  *       silent peer that one hangs for the whole timeout. So what it holds back then is sent beside
  *       it.

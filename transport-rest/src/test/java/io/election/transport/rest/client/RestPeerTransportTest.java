@@ -13,6 +13,7 @@ import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.Recipient;
 import io.election.api.transport.Refusal;
+import io.election.api.transport.Sender;
 import io.election.api.transport.SharedSecret;
 import io.election.api.transport.TableRequest;
 import io.election.api.transport.TableResponse;
@@ -155,7 +156,19 @@ class RestPeerTransportTest {
   void theHeirTellsWhatItNeedsAndHearsOfAClosedConnection() throws Exception {
     HeartbeatRequest toTheHeir =
         new HeartbeatRequest(
-            Nodes.NODE_1, 5, 4, Set.of(), "a6", Nodes.PROMISE, true, Recipient.UNKNOWN);
+            new Sender(
+                "local",
+                Sender.CURRENT_PROTOCOL_VERSION,
+                7,
+                Nodes.NODE_1.incarnation(),
+                Nodes.MEMBERS),
+            5,
+            4,
+            Set.of(),
+            "a6",
+            Nodes.PROMISE,
+            true,
+            Recipient.UNKNOWN);
     HeartbeatResponse needs = new HeartbeatResponse(Nodes.NODE_1, 5, true, 1, 500, 700);
     election.answerWith(request -> CompletableFuture.completedStage(needs));
     Member real = realPeer(1);
@@ -164,7 +177,7 @@ class RestPeerTransportTest {
     assertThat(transport.send(real, toTheHeir).toCompletableFuture().get()).isEqualTo(needs);
     assertThat(election.requests()).containsExactly(toTheHeir);
     transport.close();
-    election.awaitClosedConnectionOf(1);
+    election.awaitClosedConnectionOf(7);
   }
 
   /** Somebody on the line answers in the peer's place. */
