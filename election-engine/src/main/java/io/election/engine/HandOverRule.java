@@ -203,7 +203,9 @@ final class HandOverRule {
       if (shippingRule.isDone() || node.now() >= handOver.workUntilNanos()) {
         dropLease(handOver, handingOver.leader());
         // A tuned lease may outlast a stall that has used up the target's time, too.
-        act();
+        if (handOver != null && node.now() >= handOver.untilNanos()) {
+          giveUp("this node stood still for too long");
+        }
       }
     } else if (node.now() >= handOver.untilNanos()) {
       giveUp(String.format(Locale.ROOT, "node %d was not elected in time", handOver.target()));
