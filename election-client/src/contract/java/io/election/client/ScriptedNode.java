@@ -60,18 +60,18 @@ public final class ScriptedNode implements AutoCloseable {
   }
 
   /** Sends more events on all streams that are open. */
-  public void sends(String events) throws IOException {
+  public synchronized void sends(String events) throws IOException {
     for (HttpExchange exchange : open) {
       send(exchange, events);
     }
   }
 
-  public boolean hasOpenStream() {
+  public synchronized boolean hasOpenStream() {
     return !open.isEmpty();
   }
 
   /** Ends all streams that are open. */
-  public void endsStreams() {
+  public synchronized void endsStreams() {
     open.forEach(HttpExchange::close);
     open.clear();
   }
@@ -117,10 +117,7 @@ public final class ScriptedNode implements AutoCloseable {
       orders.add(path + " " + body);
     }
     if (streams.containsKey(path)) {
-      exchange.getResponseHeaders().add("Content-Type", "text/event-stream");
-      exchange.sendResponseHeaders(200, 0);
-      send(exchange, streams.get(path));
-      open.add(exchange);
+      beginStream(exchange, streams.get(path));
       return;
     }
     Answer answer = answers.getOrDefault(path, new Answer(404, ""));
@@ -129,6 +126,14 @@ public final class ScriptedNode implements AutoCloseable {
     exchange.sendResponseHeaders(answer.httpStatus(), bytes.length == 0 ? -1 : bytes.length);
     exchange.getResponseBody().write(bytes);
     exchange.close();
+  }
+
+  /** In one step: a test that has read these may send more at once. */
+  private synchronized void beginStream(HttpExchange exchange, String events) throws IOException {
+    exchange.getResponseHeaders().add("Content-Type", "text/event-stream");
+    exchange.sendResponseHeaders(200, 0);
+    send(exchange, events);
+    open.add(exchange);
   }
 
   private static void send(HttpExchange exchange, String events) throws IOException {
