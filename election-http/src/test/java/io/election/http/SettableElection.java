@@ -72,6 +72,11 @@ public class SettableElection implements Election {
     return tasks.take();
   }
 
+  /** Those that earlier tests have left. */
+  public void forgetTasks() {
+    tasks.clear();
+  }
+
   public int listeners() {
     return listeners.size();
   }

@@ -84,6 +84,7 @@ class EmbeddedNodeTest {
   void nodeStandsAsideWhileTheApplicationIsUnhealthy() throws Exception {
     election.awaitLeadership(HANG_GUARD);
     health.isUp = false;
+    health.looks.clear();
     try {
       for (int look = 0; look < HANG_GUARD.toSeconds() && !monitor.status().paused(); look++) {
         assertThat(health.looks.poll(HANG_GUARD.toSeconds(), SECONDS)).isNotNull();

@@ -139,12 +139,12 @@ class ElectionEventsTest {
   void listenerThatHangsStopsNothing() {
     CountDownLatch hanging = new CountDownLatch(1);
     try (RunningNode node = RunningNode.withListener(telling -> RunningNode.await(hanging))) {
-      node.advance(Duration.ofSeconds(1));
+      node.becomeLeaderUnheard();
       assertThat(RunningNode.next(node.events)).isInstanceOf(LeaderChanged.class);
       // Less than a second: the store, which is quick in real time only, is not asked for a proof.
       for (int round = 0; round < 9; round++) {
-        node.awaitHeartbeatTo(2);
         node.advance(Duration.ofMillis(100));
+        node.awaitHeartbeatTo(2);
       }
 
       assertThat(node.election().isLeader()).isTrue();

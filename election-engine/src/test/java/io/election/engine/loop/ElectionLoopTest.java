@@ -20,6 +20,7 @@ import io.election.api.transport.VoteResponse;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** What is answered, and when. */
@@ -33,6 +34,8 @@ class ElectionLoopTest {
   @Test
   void isLeaderFollowsTheClockAtEachCall() {
     try (RunningNode node = RunningNode.leader()) {
+      node.transport.neverAnswers(2);
+      node.transport.neverAnswers(3);
       assertThat(node.election().isLeader()).isTrue();
 
       node.clock.advance(LEASE.minusNanos(1));
@@ -135,8 +138,18 @@ class ElectionLoopTest {
 
   @Test
   void leaderThatIsSilentForTheLongestTimeoutIsNotAlive() {
-    try (RunningNode node = RunningNode.follower()) {
-      await(node.receives(heartbeat(2, 4)));
+    CountDownLatch heard = new CountDownLatch(1);
+    CountDownLatch goOn = new CountDownLatch(1);
+    try (RunningNode node = RunningNode.notStarted()) {
+      // The loop is held in its answer: it would stand for election if it saw the clock.
+      node.receives(heartbeat(2, 4))
+          .thenRun(
+              () -> {
+                heard.countDown();
+                await(goOn);
+              });
+      node.loop.start();
+      await(heard);
 
       node.clock.advance(Duration.ofMillis(1000).minusNanos(1));
       assertThat(node.status().followsLiveLeader()).isTrue();
@@ -145,6 +158,7 @@ class ElectionLoopTest {
       assertThat(node.status().members())
           .extracting(MemberStatus::reachable)
           .containsExactly(true, false, false);
+      goOn.countDown();
     }
   }
 

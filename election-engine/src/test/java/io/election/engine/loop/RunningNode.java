@@ -112,11 +112,17 @@ final class RunningNode implements AutoCloseable {
   LeadershipAcquired becomeLeader() {
     advance(Timings.DEFAULT.timeoutMax());
     LeadershipAcquired acquired = awaitEvent(LeadershipAcquired.class);
-    // C3: it writes its list of members once more, and time must not run away from that write.
-    while (listOnDisk().term() < acquired.term()) {
+    awaitListOnDisk(acquired.term());
+    return acquired;
+  }
+
+  /**
+   * C3: a new leader writes its list of members once more, and time must not run away from that.
+   */
+  private void awaitListOnDisk(long term) {
+    while (listOnDisk().term() < term) {
       Thread.onSpinWait();
     }
-    return acquired;
   }
 
   /** Each answer names it, also one to a stranger. */
@@ -132,6 +138,7 @@ final class RunningNode implements AutoCloseable {
     notice();
     notice();
     assertThat(election().isLeader()).isTrue();
+    awaitListOnDisk(status().term());
   }
 
   /** Lets time pass; the node has noticed when this returns. */

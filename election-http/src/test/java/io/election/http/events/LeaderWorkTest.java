@@ -34,6 +34,7 @@ class LeaderWorkTest {
 
   @BeforeEach
   void leads() {
+    election.forgetTasks();
     monitor.set(leading(Duration.ofMinutes(1)));
   }
 
