@@ -180,7 +180,7 @@ public final class ElectionStateMachine {
     } else if (input instanceof Input.ConnectionClosed closed) {
       heirsRule.connectionClosed(closed.peer());
     } else if (input instanceof Input.WorkElsewhereExpected) {
-      node.pace.neverShorten();
+      node.pace.neverShorten(node.now());
       node.slowDown();
     } else if (input instanceof Input.Pause) {
       node.pause();

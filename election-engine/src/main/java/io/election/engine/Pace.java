@@ -65,5 +65,5 @@ sealed interface Pace permits FixedPace, TunedPace {
   }
 
   /** From now on, no lease of this process is to be shorter than one before it. */
-  default void neverShorten() {}
+  default void neverShorten(long nowNanos) {}
 }

@@ -32,6 +32,12 @@ public record Timings(
     Duration timeoutCeiling,
     @Nullable Duration timeoutFloor) {
 
+  /**
+   * A leader's task is interrupted when this part of a whole lease is left, to end while it lasts
+   * (rule H1).
+   */
+  public static final int PART_TO_END_IN = 4;
+
   private static final Duration LONGEST = Duration.ofDays(1);
 
   /** The defaults: a leader that dies is replaced within about a second. */

@@ -14,32 +14,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class TunedPace implements Pace {
 
-  /**
-   * For so long a new leader runs code that is not compiled yet, which says nothing about later.
-   */
-  private static final long WARM_UP_NANOS = Duration.ofSeconds(30).toNanos();
-
   private static final long DOUBLED_NANOS = Duration.ofMinutes(10).toNanos();
   private static final long SHORTEST_INTERVAL_NANOS = 5_000_000;
   private static final long SHORTEST_SPREAD_NANOS = 10_000_000;
   private static final int FEWEST_ROUNDS = 3;
   private static final int MOST_ROUNDS = 10;
 
-  /** In the rest of a lease the leader's tasks are interrupted (rule H1). */
-  private static final double USABLE_PART = 0.75;
-
   private final Timings timings;
   private final long floorNanos;
   private final RoundStatistics rounds;
-  private final RecentMaximum stall = new RecentMaximum();
-  private final RecentMaximum lateness = new RecentMaximum();
+  private final Delays delays = new Delays();
   private final Map<Integer, Need> needs = new HashMap<>();
   private PromiseLength length;
   private boolean mayShorten = true;
   private boolean leaseRanOut;
   private long confirmedNanos;
-  private long warmAtNanos = Long.MAX_VALUE;
-  private long heardAtNanos;
 
   /** The latest heartbeat of another leader; null if this node has led since. */
   private @Nullable HeartbeatRequest heard;
@@ -102,7 +91,7 @@ final class TunedPace implements Pace {
     deposed = byTimeout ? heard : null;
     heard = null;
     leaseRanOut = false;
-    warmAtNanos = nowNanos + WARM_UP_NANOS;
+    delays.leaderChanged(nowNanos);
     slowDown(nowNanos);
     confirmedNanos = length.nanos();
   }
@@ -121,7 +110,7 @@ final class TunedPace implements Pace {
 
   @Override
   public void sent(long round, long nowNanos) {
-    if (nowNanos >= warmAtNanos) {
+    if (delays.countAt(nowNanos)) {
       rounds.sent(round, length.nanos(), nowNanos);
     }
   }
@@ -152,39 +141,24 @@ final class TunedPace implements Pace {
   /** The usable part of a lease has room for an interval, a slow round trip and a stall. */
   private long neededToLead(long nowNanos) {
     double spare = usablePart() - 1.0 / FEWEST_ROUNDS;
-    return (long) ((1.3 * rounds.longestNanos(nowNanos) + stall.at(nowNanos)) / spare);
+    return (long) ((1.3 * rounds.longestNanos(nowNanos) + delays.stallNanos(nowNanos)) / spare);
   }
 
   private double usablePart() {
-    return USABLE_PART * (1 - timings.maxClockDrift());
+    return (1 - 1.0 / Timings.PART_TO_END_IN) * (1 - timings.maxClockDrift());
   }
 
-  /** A gap is kept as its part beyond the interval, since the interval changes. */
   @Override
   public long heard(HeartbeatRequest heartbeat, long nowNanos) {
-    if (heard == null || heard.term() != heartbeat.term()) {
-      warmAtNanos = nowNanos + WARM_UP_NANOS;
-    } else {
-      measure(lateness, nowNanos - heardAtNanos - heard.promise().intervalNanos(), nowNanos);
-    }
+    long neededNanos = delays.heard(heard, heartbeat, nowNanos);
     heard = heartbeat;
-    heardAtNanos = nowNanos;
-    long gap = heartbeat.promise().intervalNanos() + lateness.at(nowNanos);
-    return gap * 3 / 2 + stall.at(nowNanos);
+    return neededNanos;
   }
 
   @Override
   public void stalled(long lateNanos, long nowNanos) {
-    measure(stall, lateNanos, nowNanos);
-  }
-
-  /** An outage of an hour says no more than that the promise was too short. */
-  private void measure(RecentMaximum maximum, long nanos, long nowNanos) {
-    if (nowNanos >= warmAtNanos) {
-      maximum.add(
-          Math.min(nanos, heard == null ? length.nanos() : heard.promise().lengthNanos()),
-          nowNanos);
-    }
+    delays.stalled(
+        lateNanos, heard == null ? length.nanos() : heard.promise().lengthNanos(), nowNanos);
   }
 
   @Override
@@ -195,9 +169,9 @@ final class TunedPace implements Pace {
   }
 
   @Override
-  public void neverShorten() {
+  public void neverShorten(long nowNanos) {
     mayShorten = false;
-    needs.values().forEach(need -> length.raiseTo(need.nanos(), need.saidAtNanos()));
+    needs.keySet().forEach(member -> length.raiseTo(lengthNanos(member, nowNanos), nowNanos));
     needs.clear();
     length.keepUntil(Long.MAX_VALUE);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionControl;
 import io.election.api.LossReason;
+import io.election.api.MembersChange;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PromiseRequest;
 import io.election.engine.Effect;
@@ -12,7 +13,9 @@ import io.election.engine.Timings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -200,6 +203,43 @@ class TunedTimingsTest {
     run(1);
 
     assertThat(leader().id()).isEqualTo(far);
+  }
+
+  @Test
+  void whatADeadFollowerNeededIsNotKeptForWorkElsewhere() {
+    run(40);
+    SimulatedNode slow = cluster.node(leader().id() % 5 + 1);
+    pause(slow, 450);
+    run(1);
+    assertThat(asked)
+        .hasEntrySatisfying(
+            slow.id(),
+            promise -> assertThat(promise.lengthNanos()).isGreaterThan(600 * MILLISECOND));
+    slow.crash();
+    run(5);
+
+    leader().step(new Input.WorkElsewhereExpected());
+    run(1);
+
+    assertThat(shortestMillis()).isEqualTo(500);
+  }
+
+  @Test
+  void membersChangeUnderTheShortestLeaseWhileOneIsDead() {
+    run(5);
+    int dead = leader().id() % 5 + 1;
+    int living = dead % 5 + 1;
+    cluster.node(dead).crash();
+    run(190);
+
+    for (int removed : List.of(living, dead)) {
+      leader().changeMembers(new MembersChange.Remove(removed));
+      run(1);
+    }
+
+    assertThat(Objects.requireNonNull(leader().view()).configuration().members()).hasSize(3);
+    assertThat(shortestMillis()).isEqualTo(30);
+    assertThat(cluster.leaderships()).isOne();
   }
 
   private void roundTrips(double millis) {

@@ -3,6 +3,7 @@ package io.election.engine.loop;
 import io.election.api.LeaderTask;
 import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Registration;
+import io.election.engine.Timings;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -16,9 +17,6 @@ import java.util.function.LongSupplier;
  * neither a listener nor another task can be in the way.
  */
 final class LeaderTasks implements Watch.Duty {
-
-  /** A task is interrupted when this part of a whole lease is left, to end while it lasts. */
-  private static final int PART_TO_END_IN = 4;
 
   private final LeadershipView shown;
   private final Watch watch;
@@ -104,7 +102,7 @@ final class LeaderTasks implements Watch.Duty {
 
   @Override
   public long look() {
-    long nanosToEndIn = leaseNanos.getAsLong() / PART_TO_END_IN;
+    long nanosToEndIn = leaseNanos.getAsLong() / Timings.PART_TO_END_IN;
     LeadershipView.Glance glance = shown.glance();
     boolean mayRun = glance.leaseRemainingNanos() > nanosToEndIn;
     long next = Watch.ON_NEWS;
