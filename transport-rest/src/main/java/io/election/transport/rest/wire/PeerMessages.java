@@ -46,6 +46,8 @@ public final class PeerMessages {
   /** Strangers may send them, and a hundred bytes are enough. */
   private static final int MAX_BYTES_OF_LAST_WORDS = 1024;
 
+  private static final LatestMembers MEMBERS = new LatestMembers();
+
   private PeerMessages() {}
 
   public static byte[] write(VoteRequest request) {
@@ -250,7 +252,7 @@ public final class PeerMessages {
         version,
         fields.id("senderId"),
         incarnation(fields.object("incarnation")),
-        fields.configuration("configuration"));
+        MEMBERS.read(fields, "configuration"));
   }
 
   private static void put(Incarnation incarnation, ObjectNode json) {
