@@ -2,10 +2,7 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -157,13 +154,11 @@ class LastWordsIT {
     for (int port : PORTS) {
       PeerMessage message = new PeerMessage("/raft/v1/last-words", lastWords, null);
       assertThat(message.send(client, "http://127.0.0.1:" + port).status()).isEqualTo(409);
-      HttpRequest metrics =
-          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/q/metrics")).build();
       Awaitility.await("it is counted")
           .atMost(JavaProcess.PATIENCE)
           .untilAsserted(
               () ->
-                  assertThat(client.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
+                  assertThat(NodeAnswer.get(port, "/q/metrics").body())
                       .containsPattern("election_last_words_total\\{.*refused.* [1-9]"));
     }
 

@@ -74,13 +74,12 @@ public final class BequestKeeper implements AutoCloseable {
       started.close();
       return;
     }
-    log(
-        Level.INFO,
-        String.format(
-            Locale.ROOT, "if this node dies, process %d tells the others at once", started.pid()));
     executor = started;
-    started.write(line(newest));
-    started.whenEnded(this::ended);
+    String ready = "if this node dies, process " + started.pid() + " tells the others at once";
+    started
+        .write(line(newest))
+        .thenRun(() -> log(Level.INFO, ready))
+        .thenRun(() -> started.whenEnded(this::ended));
   }
 
   private synchronized void ended() {
