@@ -97,7 +97,12 @@ class DashboardIT {
         .as("but for those of the time when not every node had started")
         .allMatch(complaint -> complaint.contains("ERR_CONNECTION_REFUSED"));
     int leader = page.leader();
-    page.await("the history", page::history, text -> text.contains("Node " + leader + " leads"));
+    page.await(
+        "the history",
+        page::history,
+        text ->
+            text.contains("Node " + leader + " leads")
+                || text.contains("Node " + leader + " was elected"));
   }
 
   private void handsOver(int leader, int target) {

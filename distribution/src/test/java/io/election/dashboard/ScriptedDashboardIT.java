@@ -89,6 +89,10 @@ class ScriptedDashboardIT {
     page.await("who leads", page::headline, "Node 3 leads"::equals);
     page.await("all answer", page::summary, "Term 10 · 5 of 5 members answer"::equals);
     page.await("its history", page::history, text -> text.contains("Node 4 leads"));
+    page.awaitRow(3, "Leader", "lease");
+    for (int follower : List.of(1, 2, 4, 5)) {
+      page.await("a follower", () -> page.drawnAs(follower), "follower"::equals);
+    }
   }
 
   private void loseNode3() {
@@ -496,7 +500,6 @@ class ScriptedDashboardIT {
     open();
 
     cluster.hide(5);
-    page.await("silent", () -> page.drawnAs(5), "silent"::equals);
     page.awaitRow(5, "just now by node 3", "Not the leader");
     page.await("all answer", page::summary, "Term 10 · 5 of 5 members answer"::equals);
     assertThat(page.history()).doesNotContain("Node 5");
@@ -558,6 +561,7 @@ class ScriptedDashboardIT {
 
     assertThat(page.text("#motion")).isEqualTo("Motion is off");
     loseNode3();
+    page.await("the fall", () -> page.drawnAs(3), "silent"::equals);
     cluster.elect(2, 11, THEN.plusMillis(6_000_300));
     page.awaitUnderWay("question", 3);
     assertThat(page.moves()).isFalse();

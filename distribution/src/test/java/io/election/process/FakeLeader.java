@@ -53,7 +53,10 @@ final class FakeLeader implements AutoCloseable {
     return "http://127.0.0.1:" + server.getLocalPort();
   }
 
-  /** Answers the first question with a lease that is nearly over, and then nothing for a while. */
+  /**
+   * Answers two questions with a lease that is nearly over, and then nothing for a while. The first
+   * is only asked to load classes.
+   */
   synchronized void beginWith(Duration rest, Duration silence) {
     firstLease = rest;
     silenceAfterFirst = silence;
@@ -175,6 +178,8 @@ final class FakeLeader implements AutoCloseable {
     if (!status) {
       send(connection, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\n: hello\n\n");
       workers.add(connection);
+      // That was an earlier attempt.
+      workersGone.clear();
       if (leads) {
         sendStart(connection);
       }
@@ -184,7 +189,7 @@ final class FakeLeader implements AutoCloseable {
     notifyAll();
     if (!cutOff) {
       leaseEndNanos = System.nanoTime() + firstLease.toNanos();
-      if (!firstLease.equals(lease)) {
+      if (questions > 1 && !firstLease.equals(lease)) {
         firstLease = lease;
         silentUntilNanos = System.nanoTime() + silenceAfterFirst.toNanos();
       }

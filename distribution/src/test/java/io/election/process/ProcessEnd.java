@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 public final class ProcessEnd {
 
   private final ProcessHandle process;
+  private final long foundNanos = System.nanoTime();
   private final CompletableFuture<Long> lastSeenNanos = new CompletableFuture<>();
 
   private ProcessEnd(ProcessHandle process) {
@@ -33,7 +34,7 @@ public final class ProcessEnd {
 
   private void watch() {
     try {
-      long lastSeen = System.nanoTime();
+      long lastSeen = foundNanos;
       for (long now = lastSeen; runs(); now = System.nanoTime()) {
         lastSeen = now;
         Thread.sleep(1);
