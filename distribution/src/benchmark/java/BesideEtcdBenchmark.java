@@ -75,6 +75,7 @@ public final class BesideEtcdBenchmark {
     }
     if (MINUTES_TO_TUNE == 0 && !SHORT) {
       rest(clusters);
+      handOverInTurns(clusters, trials);
     }
     System.out.printf(
         "%d cores, Java %s, %d trials%n%n| | Election | etcd |%n|---|---|---|%n",
@@ -98,6 +99,18 @@ public final class BesideEtcdBenchmark {
     Thread.sleep(60_000);
     for (Cluster cluster : both) {
       cluster.endRest(60);
+    }
+  }
+
+  /** Between the processes that have rested, whose heartbeats run in compiled code. */
+  private static void handOverInTurns(List<Cluster> both, int trials) throws Exception {
+    System.err.println("transfers between the same processes");
+    for (int trial = 1; trial <= trials; trial++) {
+      for (Cluster cluster : both) {
+        cluster.add("transfer, again and again after three minutes (ms)", cluster.handOver());
+      }
+    }
+    for (Cluster cluster : both) {
       cluster.end();
     }
   }
@@ -136,12 +149,7 @@ public final class BesideEtcdBenchmark {
       send("CONT", former);
       settle();
 
-      former = leader;
-      Instant begin = Instant.now();
-      transfer(former, (former + 1) % NODES.size());
-      Instant led = awaitLeader(begin);
-      add("transfer, nobody leads for (ms)", millis(logged(former, handsOver), led));
-      settle();
+      add("transfer, nobody leads for (ms)", handOver());
 
       former = leader;
       signal("TERM");
@@ -149,6 +157,16 @@ public final class BesideEtcdBenchmark {
           "SIGTERM, nobody leads for (ms)",
           millis(logged(former, handsOver), logged(leader, leads)));
       end();
+    }
+
+    double handOver() throws Exception {
+      int former = leader;
+      Instant begin = Instant.now();
+      transfer(former, (former + 1) % NODES.size());
+      Instant led = awaitLeader(begin);
+      double gap = millis(logged(former, handsOver), led);
+      settle();
+      return gap;
     }
 
     void shortTrial() throws Exception {
