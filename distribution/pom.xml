@@ -213,7 +213,7 @@
             <fileset>
               <directory>${project.basedir}</directory>
               <includes>
-                <include>node.jsa</include>
+                <include>node.jsa*</include>
                 <include>node.jar</include>
               </includes>
             </fileset>

@@ -32,6 +32,11 @@ public final class ClassDataArchive {
     return "-XX:SharedArchiveFile=" + made();
   }
 
+  /** The same for a command. */
+  static String optionOfCommands() {
+    return option() + ".commands";
+  }
+
   private static synchronized Path made() {
     try (FileChannel lock =
             FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

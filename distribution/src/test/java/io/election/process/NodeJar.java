@@ -38,8 +38,9 @@ public final class NodeJar {
 
   /** The same as a command for whoever starts it in a way of his own. */
   public static List<String> command(List<String> jvm, String... arguments) {
-    return withoutArchive(
-        Stream.concat(Stream.of(ClassDataArchive.option()), jvm.stream()).toList(), arguments);
+    boolean isNode = Stream.of(arguments).allMatch(argument -> argument.startsWith("-D"));
+    String archive = isNode ? ClassDataArchive.option() : ClassDataArchive.optionOfCommands();
+    return withoutArchive(Stream.concat(Stream.of(archive), jvm.stream()).toList(), arguments);
   }
 
   static List<String> withoutArchive(List<String> jvm, String... arguments) {

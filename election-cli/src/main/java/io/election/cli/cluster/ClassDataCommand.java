@@ -32,22 +32,25 @@ public final class ClassDataCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "FILE",
-      description = "Where to write it (default: node.jsa beside node.jar).")
+      description =
+          "Where to write it (default: node.jsa beside node.jar). The classes of commands go to FILE.commands.")
   private @Nullable Path target;
 
   @Override
   public Integer call() throws InterruptedException {
     Path jar = NodeLauncher.runningJar();
     Path archive = (target == null ? NodeLauncher.classDataOf(jar) : target).toAbsolutePath();
+    Path ofCommands = Path.of(archive + ".commands");
     try {
       // Beside the archive, which is replaced in one step: running nodes have the old one mapped.
       Path directory = Files.createTempDirectory(archive.resolveSibling("."), "class-data");
       try {
         spec.commandLine()
             .getErr()
-            .println("election: two nodes run for some seconds to show which classes they need");
-        Files.move(
-            new TrainingRun(jar, directory).archive(), archive, StandardCopyOption.ATOMIC_MOVE);
+            .println("election: three nodes run for some seconds to show which classes they need");
+        TrainingRun.Archives made = new TrainingRun(jar, directory).archives();
+        Files.move(made.ofCommands(), ofCommands, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(made.ofNodes(), archive, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         delete(directory);
       }
@@ -57,7 +60,7 @@ public final class ClassDataCommand implements Callable<Integer> {
           archive
               + " cannot be written; run this as a user who may write there, or name another file with --to");
     }
-    spec.commandLine().getOut().println("wrote " + archive);
+    spec.commandLine().getOut().println("wrote " + archive + " and " + ofCommands);
     return ExitCode.DONE.number();
   }
 

@@ -3,6 +3,7 @@ package io.election.cli.cluster;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.client.NodeAccess;
+import io.election.client.NodeStatus;
 import io.election.client.Survey;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,21 +15,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * Lets two nodes and some commands do what they usually do, and archives the classes that they
+ * Lets three nodes and some commands do what they usually do, and archives the classes that they
  * load.
  */
 final class TrainingRun {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final Path jar;
   private final Path directory;
-  private final List<Path> classLists = new ArrayList<>();
+  private final List<Path> classesOfNodes = new ArrayList<>();
+  private final List<Path> classesOfCommands = new ArrayList<>();
   private final List<Process> processes = new ArrayList<>();
   private final long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
 
@@ -40,67 +44,97 @@ final class TrainingRun {
     this.directory = directory;
   }
 
+  /** A process has all of its archive in memory, so nodes and commands do not share one. */
+  record Archives(Path ofNodes, Path ofCommands) {}
+
   /**
    * @throws CommandFailure if the nodes or this Java cannot do it
    */
-  Path archive() throws IOException, InterruptedException {
+  Archives archives() throws IOException, InterruptedException {
     try {
       train();
-      Path list = Files.write(directory.resolve("all.classes"), loadedClasses());
-      Path archive = directory.resolve("node.jsa");
-      if (java(List.of(
-                  "-Xshare:dump",
-                  "-XX:SharedClassListFile=" + list,
-                  "-XX:SharedArchiveFile=" + archive,
-                  "-cp",
-                  jar.toString()))
-              .waitFor()
-          != 0) {
-        throw failure("this Java makes no archive of classes");
-      }
-      return archive;
+      // From Java 25 on, classes can be loaded and linked ahead of time (JEP 483).
+      List<String> ahead =
+          Runtime.version().feature() >= 25 ? List.of("-XX:+AOTClassLinking") : List.of();
+      return new Archives(
+          dump("nodes", classesOfNodes, ahead), dump("commands", classesOfCommands, List.of()));
     } finally {
       processes.forEach(process -> process.destroyForcibly().onExit().join());
     }
   }
 
+  private Path dump(String name, List<Path> classLists, List<String> options)
+      throws IOException, InterruptedException {
+    Path list = Files.write(directory.resolve(name + ".classes"), merged(classLists));
+    Path archive = directory.resolve(name + ".jsa");
+    List<String> arguments = new ArrayList<>(options);
+    arguments.addAll(
+        List.of(
+            "-Xshare:dump",
+            "-XX:SharedClassListFile=" + list,
+            "-XX:SharedArchiveFile=" + archive,
+            "-cp",
+            jar.toString()));
+    if (java(arguments).waitFor() != 0) {
+      throw failure("this Java makes no archive of classes");
+    }
+    return archive;
+  }
+
   private void train() throws IOException, InterruptedException {
     List<String> addresses = freeAddresses();
-    List<Process> nodes = List.of(node(1, addresses), node(2, addresses));
-    List<URI> urls = addresses.stream().map(address -> URI.create("http://" + address)).toList();
-    while (Survey.of(urls, NodeAccess.ANONYMOUS).leader().isEmpty()) {
-      if (System.nanoTime() > deadlineNanos || !nodes.stream().allMatch(Process::isAlive)) {
-        throw failure("the two nodes elected no leader");
-      }
-      Thread.sleep(PAUSE.toMillis());
+    List<Process> nodes = new ArrayList<>();
+    for (int id = 1; id <= addresses.size(); id++) {
+      nodes.add(node(id, addresses));
     }
+    List<URI> urls = addresses.stream().map(address -> URI.create("http://" + address)).toList();
+    String url = "--url=" + urls.get(awaitLeader(nodes, urls) - 1);
     // Whatever comes of these, their classes are loaded.
-    await(election("transfer", "--url=" + urls.get(0), "--url=" + urls.get(1)));
-    await(election("status", "--url=" + urls.get(0)));
+    await(election(classesOfCommands, "transfer", url));
+    await(election(classesOfCommands, "status", url));
+    await(nodes.remove(awaitLeader(nodes, urls) - 1).destroyForcibly());
+    awaitLeader(nodes, urls);
     for (Process node : nodes) {
       node.destroy();
       await(node);
     }
   }
 
+  private int awaitLeader(List<Process> nodes, List<URI> urls) throws InterruptedException {
+    while (System.nanoTime() < deadlineNanos && nodes.stream().allMatch(Process::isAlive)) {
+      Optional<Integer> leader =
+          Survey.of(urls, NodeAccess.ANONYMOUS).leader().map(NodeStatus::nodeId);
+      if (leader.isPresent()) {
+        return leader.get();
+      }
+      Thread.sleep(PAUSE.toMillis());
+    }
+    throw failure("the nodes elected no leader");
+  }
+
   private static List<String> freeAddresses() throws IOException {
     InetAddress loopback = InetAddress.getByName("127.0.0.1");
-    try (ServerSocket one = new ServerSocket(0, 1, loopback);
-        ServerSocket other = new ServerSocket(0, 1, loopback)) {
-      return List.of("127.0.0.1:" + one.getLocalPort(), "127.0.0.1:" + other.getLocalPort());
+    try (ServerSocket first = new ServerSocket(0, 1, loopback);
+        ServerSocket second = new ServerSocket(0, 1, loopback);
+        ServerSocket third = new ServerSocket(0, 1, loopback)) {
+      return Stream.of(first, second, third)
+          .map(socket -> "127.0.0.1:" + socket.getLocalPort())
+          .toList();
     }
   }
 
   private Process node(int id, List<String> addresses) throws IOException {
     return election(
+        classesOfNodes,
         "-Dnode.id=" + id,
         "-Delection.members.1=" + addresses.get(0),
         "-Delection.members.2=" + addresses.get(1),
+        "-Delection.members.3=" + addresses.get(2),
         "-Dnode.stop-with=" + ProcessHandle.current().pid());
   }
 
-  private Process election(String... arguments) throws IOException {
-    Path list = directory.resolve(classLists.size() + ".classes");
+  private Process election(List<Path> classLists, String... arguments) throws IOException {
+    Path list = directory.resolve(processes.size() + ".classes");
     classLists.add(list);
     List<String> all =
         new ArrayList<>(
@@ -139,10 +173,13 @@ final class TrainingRun {
   /**
    * Each list numbers its classes in its own way; only other class loaders would need the numbers.
    */
-  private Set<String> loadedClasses() throws IOException {
+  private static Set<String> merged(List<Path> classLists) throws IOException {
     Set<String> classes = new LinkedHashSet<>();
     for (Path list : classLists) {
-      Files.readAllLines(list).stream()
+      String text = Files.readString(list);
+      // The node that was killed may have left half a line.
+      text.substring(0, text.lastIndexOf('\n') + 1)
+          .lines()
           .filter(line -> !line.contains(" source: "))
           .map(line -> line.replaceFirst(" id: \\d+$", ""))
           .forEach(classes::add);
