@@ -48,7 +48,7 @@ function life(member, now) {
     return member.silentForMs === null ? 'never' : `${duration(Math.max(1_000, member.silentForMs))} ago`;
   }
   if (member.leads && member.sight === 'direct') {
-    return `lease ${(member.leaseMs / 1000).toFixed(1)} s`;
+    return member.leaseMs < 100 ? 'lease < 0.1 s' : `lease ${(member.leaseMs / 1000).toFixed(1)} s`;
   }
   const by = member.sight === 'reported' ? `by node ${member.reporter}` : '';
   if (member.heardAt === null) {

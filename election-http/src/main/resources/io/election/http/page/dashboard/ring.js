@@ -5,6 +5,8 @@ import { look } from './roles.js';
 const SVG = 'http://www.w3.org/2000/svg';
 const CROWN = 'M-12 6 L-14 -6 L-6.5 -.5 L0 -9 L6.5 -.5 L14 -6 L12 6 Z';
 const QUIET_AFTER_MS = 1_000;
+/** A tuned lease is renewed many times between two answers; it must not look as if it had run out. */
+const SHORTEST_DRAIN_MS = 400;
 
 /** Draws the members in a ring, the lease around the leader, and messages between them. */
 export class Ring {
@@ -62,7 +64,7 @@ export class Ring {
     const empty = this.#motion.still ? 0 : 100;
     const frames = [{ strokeDashoffset: 100 - share * 100 }, { strokeDashoffset: empty }];
     drawn.leaseAnimation?.cancel();
-    drawn.leaseAnimation = drawn.lease.animate(frames, { duration: Math.max(1, leftMs) });
+    drawn.leaseAnimation = drawn.lease.animate(frames, { duration: Math.max(SHORTEST_DRAIN_MS, leftMs) });
   }
 
   #create(id, index) {
