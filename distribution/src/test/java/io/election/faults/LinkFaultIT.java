@@ -116,9 +116,7 @@ class LinkFaultIT {
   void theOnlyNodeThatReachesAMajorityIsElected() {
     Answer old = cluster.awaitLeader();
     int hub = anyFollowers(old, 1).get(0);
-    for (int node : Cluster.without(hub)) {
-      network.cut(Cluster.without(hub, node), List.of(node));
-    }
+    network.cut(Cluster.without(hub), Cluster.without(hub));
     Answer next = cluster.awaitLeaderAfter(old);
     assertThat(next.node()).isEqualTo(hub);
     cluster.hold("it stays the leader", A_WHILE, Cluster.ALL, ledBy(next));

@@ -17,6 +17,17 @@ final class Network {
 
   static final int PORT = 7000;
 
+  /** At priority 0, packets would go round it where the kernel has br_netfilter. */
+  private static final String FILTER =
+      """
+      nft -f - <<END
+      table bridge faults {
+        set lost { type ipv4_addr . ipv4_addr; }
+        chain passing { type filter hook forward priority -200; ip saddr . ip daddr @lost drop; }
+      }
+      END
+      """;
+
   private final Sandbox sandbox;
   private final int size;
 
@@ -24,7 +35,7 @@ final class Network {
   Network(Sandbox sandbox, int size) {
     this.sandbox = sandbox;
     this.size = size;
-    sandbox.run(bridge("peers", OWN_ADDRESS) + bridge("watch", "10.99.0.254"));
+    sandbox.run(FILTER + bridge("peers", OWN_ADDRESS) + bridge("watch", "10.99.0.254"));
     sandbox.run(nodes().map(Network::connect).collect(Collectors.joining()));
   }
 
@@ -56,21 +67,23 @@ final class Network {
 
   /** The same for all pairs of them. */
   void cut(Collection<Integer> from, Collection<Integer> to) {
-    sandbox.run(
-        to.stream()
-            .map(
-                receiver ->
-                    "ip netns exec node%d nft add element inet faults lost { %s }\n"
-                        .formatted(
-                            receiver,
-                            from.stream().map(Network::host).collect(Collectors.joining(", "))))
-            .collect(Collectors.joining()));
+    lose(links(from, to));
   }
 
   /** Nothing arrives, neither way. */
   void part(Collection<Integer> some, Collection<Integer> others) {
-    cut(some, others);
-    cut(others, some);
+    lose(Stream.concat(links(some, others), links(others, some)));
+  }
+
+  /** All at one instant: on a busy machine a whole election fits between two commands. */
+  private void lose(Stream<String> links) {
+    sandbox.run(
+        links.collect(Collectors.joining(", ", "nft add element bridge faults lost { ", " }")));
+  }
+
+  private static Stream<String> links(Collection<Integer> from, Collection<Integer> to) {
+    return from.stream()
+        .flatMap(sender -> to.stream().map(receiver -> host(sender) + " . " + host(receiver)));
   }
 
   /** Pulls the node's cable to its peers. */
@@ -104,12 +117,12 @@ final class Network {
 
   /** Takes all faults away. */
   void heal() {
+    sandbox.run("nft flush set bridge faults lost");
     sandbox.run(
         nodes()
             .map(
                 node ->
                     """
-                    ip netns exec node%1$d nft flush set inet faults lost
                     ip netns exec node%1$d nft delete table ip redirected 2>/dev/null || true
                     ip link set peers%1$d up
                     """
@@ -137,16 +150,7 @@ final class Network {
         """
             .formatted(node)
         + cable(node, "peers", "10.98.0.")
-        + cable(node, "watch", "10.99.0.")
-        + """
-        ip netns exec node%d nft -f - <<END
-        table inet faults {
-          set lost { type ipv4_addr; }
-          chain arriving { type filter hook input priority 0; ip saddr @lost drop; }
-        }
-        END
-        """
-            .formatted(node);
+        + cable(node, "watch", "10.99.0.");
   }
 
   private static String cable(int node, String bridge, String subnet) {
