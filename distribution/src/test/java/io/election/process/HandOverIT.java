@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -74,35 +73,26 @@ class HandOverIT {
     return post(from, "/election/transfer", "{\"to\":" + to + "}");
   }
 
-  private HttpResponse<String> transferUntil(
-      int from, int to, Predicate<HttpResponse<String>> expected) {
-    return askUntil(
-        "node %d is asked to hand over to node %d".formatted(from, to),
-        () -> transfer(from, to),
-        expected);
+  private HttpResponse<String> transferUntilDone(int from, int to) {
+    return askUntilDone(
+        "node %d is asked to hand over to node %d".formatted(from, to), () -> transfer(from, to));
   }
 
   /**
-   * Asks until the answer is like this: a leader knows who would stand, and whom it reaches, by the
-   * answers to its heartbeats. Until then no order comes about.
+   * A leader knows who would stand, and whom it reaches, by the answers to its heartbeats. Until
+   * then no order comes about.
    */
-  private static HttpResponse<String> askUntil(
-      String what, Callable<HttpResponse<String>> order, Predicate<HttpResponse<String>> expected) {
+  private static HttpResponse<String> askUntilDone(
+      String what, Callable<HttpResponse<String>> order) {
     return Awaitility.await(what)
         .atMost(Duration.ofMinutes(2))
         .until(
             () -> {
               HttpResponse<String> answer = order.call();
-              assertThat(expected.test(answer) || answer.statusCode() == 504)
-                  .as(answer.body())
-                  .isTrue();
+              assertThat(answer.statusCode()).as(answer.body()).isIn(200, 504);
               return answer;
             },
-            expected);
-  }
-
-  private static boolean isDone(HttpResponse<String> answer) {
-    return answer.statusCode() == 200;
+            answer -> answer.statusCode() == 200);
   }
 
   private static JsonNode json(HttpResponse<String> response) throws IOException {
@@ -117,7 +107,7 @@ class HandOverIT {
   void leaderHandsOverToTheMemberThatIsNamed() throws Exception {
     int target = other(leader.nodeId());
 
-    HttpResponse<String> answer = transferUntil(leader.nodeId(), target, HandOverIT::isDone);
+    HttpResponse<String> answer = transferUntilDone(leader.nodeId(), target);
 
     assertThat(json(answer).get("leaderId").intValue()).isEqualTo(target);
     NodeAnswer next = observer.awaitAgreement(ALL);
@@ -142,22 +132,30 @@ class HandOverIT {
     int paused = other(leader.nodeId());
     assertThat(post(paused, "/election/pause", "").statusCode()).isEqualTo(200);
 
-    transferUntil(
-        leader.nodeId(),
-        paused,
-        answer -> answer.statusCode() == 504 && answer.body().contains("paused"));
+    Awaitility.await("the leader knows of the pause")
+        .atMost(JavaProcess.PATIENCE)
+        .until(
+            () -> {
+              HttpResponse<String> answer = transfer(leader.nodeId(), paused);
+              assertThat(answer.statusCode()).as(answer.body()).isIn(409, 504);
+              return answer.body().contains("paused");
+            });
+    // If the leader had not heard of the pause yet, it has tried, and was elected again.
+    NodeAnswer informed = observer.awaitAgreement(ALL);
+    assertThat(informed.nodeId()).isEqualTo(leader.nodeId());
+    leader = informed;
+    assertThat(transfer(leader.nodeId(), paused).statusCode()).isEqualTo(504);
     assertThat(observer.awaitAgreement(ALL).term()).isEqualTo(leader.term());
 
     HttpResponse<String> resigned =
-        askUntil(
+        askUntilDone(
             "node %d is asked to resign".formatted(leader.nodeId()),
-            () -> post(leader.nodeId(), "/election/resign", ""),
-            HandOverIT::isDone);
+            () -> post(leader.nodeId(), "/election/resign", ""));
     assertThat(json(resigned).get("leaderId").intValue()).isNotIn(paused, leader.nodeId());
     assertThat(post(paused, "/election/resume", "").statusCode()).isEqualTo(200);
     NodeAnswer next = observer.awaitAgreement(ALL);
     assertThat(next.term()).isEqualTo(leader.term() + 1);
-    transferUntil(next.nodeId(), paused, HandOverIT::isDone);
+    transferUntilDone(next.nodeId(), paused);
     assertNobodyTimedOut();
   }
 
