@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class TrainingRun {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final Path jar;
