@@ -44,8 +44,11 @@ class NamedElectionsIT {
 
   @BeforeEach
   void startNodes() {
+    // With the default ones, a busy machine adds changes of leader to those that are meant.
+    // With much longer ones, a timeout would use up the leases of the clients.
+    String[] timings = {"-Delection.timeout.min=1200ms", "-Delection.timeout.max=1700ms"};
     for (int node = 1; node <= PORTS.size(); node++) {
-      nodes.put(node, NodeJar.run(directory, NodeJar.node(node, PORTS)));
+      nodes.put(node, NodeJar.run(directory, NodeJar.node(node, PORTS, timings)));
     }
   }
 
@@ -87,7 +90,7 @@ class NamedElectionsIT {
   @Test
   void whoLeadsGoesOnUnderTheNextLeaderOfTheClusterAndHandsOverWhenItStops() throws Exception {
     Set<Integer> all = Set.of(1, 2, 3);
-    int leader = observer.awaitAgreement(all).nodeId();
+    observer.awaitAgreement(all);
     Queue<LeadershipLost> losses = new ConcurrentLinkedQueue<>();
     try (ElectionClient client = ElectionClient.connect(URLS).open();
         ElectionClient other = ElectionClient.connect(URLS).open()) {
@@ -107,7 +110,7 @@ class NamedElectionsIT {
       JavaProcess first = runReport();
       long firstToken = awaitToken(first);
 
-      client(leader).transfer();
+      client(observer.awaitAgreement(all).nodeId()).transfer();
       NamedElectionStatus unwanted =
           Awaitility.await("its lease begins a moment after it is known")
               .ignoreExceptionsInstanceOf(NodeException.class)
@@ -121,7 +124,7 @@ class NamedElectionsIT {
           .extracting(shard -> shard.leadership().orElseThrow().term())
           .isEqualTo(tokens);
 
-      leader = observer.awaitAgreement(all).nodeId();
+      int leader = observer.awaitAgreement(all).nodeId();
       nodes.get(leader).kill();
       Set<Integer> rest = new TreeSet<>(all);
       rest.remove(leader);
