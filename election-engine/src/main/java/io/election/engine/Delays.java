@@ -24,7 +24,7 @@ final class Delays {
     warmAtNanos = nowNanos + WARM_UP_NANOS;
   }
 
-  boolean countAt(long nowNanos) {
+  boolean isWarmAt(long nowNanos) {
     return nowNanos >= warmAtNanos;
   }
 
@@ -54,7 +54,7 @@ final class Delays {
 
   /** An outage of an hour says no more than that the promise was too short. */
   private void add(RecentMaximum maximum, long lateNanos, long promiseNanos, long nowNanos) {
-    if (countAt(nowNanos)) {
+    if (isWarmAt(nowNanos)) {
       maximum.add(Math.min(lateNanos, promiseNanos), nowNanos);
     }
   }

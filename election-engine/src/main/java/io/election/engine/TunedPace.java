@@ -110,7 +110,7 @@ final class TunedPace implements Pace {
 
   @Override
   public void sent(long round, long nowNanos) {
-    if (delays.countAt(nowNanos)) {
+    if (delays.isWarmAt(nowNanos)) {
       rounds.sent(round, length.nanos(), nowNanos);
     }
   }
