@@ -22,9 +22,13 @@ final class DurableState {
   private long answeredAtNanos;
   private @Nullable String failure;
 
+  /** The lowest that a restart may read: a write that failed may have reached the disk, too. */
+  private long lowestCapMillis;
+
   DurableState(PersistentState restored, Timings timings, long nowNanos) {
     this.latest = restored;
     this.durable = restored;
+    this.lowestCapMillis = restored.promiseCapMillis();
     this.answerWithinNanos = timings.timeoutMinNanos();
     this.proofEveryNanos = timings.timeoutMaxNanos();
     this.answeredAtNanos = nowNanos;
@@ -100,8 +104,7 @@ final class DurableState {
 
   /** The longest promise that it {@linkplain #coversPromise covers}. */
   long coveredNanos() {
-    long millis = Math.min(durable.promiseCapMillis(), latest.promiseCapMillis());
-    return 1_000_000 * (underWay == null ? millis : Math.min(millis, underWay.promiseCapMillis()));
+    return 1_000_000 * Math.min(lowestCapMillis, latest.promiseCapMillis());
   }
 
   void raisePromiseCap(long lengthNanos) {
@@ -130,6 +133,7 @@ final class DurableState {
       return Optional.empty();
     }
     underWay = latest;
+    lowestCapMillis = Math.min(lowestCapMillis, latest.promiseCapMillis());
     startedAtNanos = nowNanos;
     return Optional.of(new Effect.Store(latest));
   }
@@ -147,6 +151,7 @@ final class DurableState {
   void stored(PersistentState state, long nowNanos) {
     answered(state, nowNanos);
     durable = state;
+    lowestCapMillis = state.promiseCapMillis();
     failure = null;
   }
 

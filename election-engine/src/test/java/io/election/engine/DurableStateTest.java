@@ -126,6 +126,21 @@ class DurableStateTest {
   }
 
   @Test
+  void lowerCapWhoseWriteFailedMayBeOnDiskUntilAnotherWriteSucceeds() {
+    state.lowerPromiseCap(nanos(200));
+    state.startWrite(0, false);
+    state.failed(RESTORED.withPromiseCap(256), "the sync failed", nanos(10));
+
+    state.raisePromiseCap(nanos(500));
+    assertThat(state.coversPromise(nanos(500))).isFalse();
+    state.startWrite(nanos(510), false);
+    assertThat(state.coversPromise(nanos(500))).isFalse();
+
+    state.stored(RESTORED, nanos(511));
+    assertThat(state.coversPromise(nanos(500))).isTrue();
+  }
+
+  @Test
   void capIsNotLoweredUnderAWriteOrARaise() {
     state.raisePromiseCap(nanos(2000));
     state.lowerPromiseCap(nanos(200));
