@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +40,15 @@ final class ClientWitness {
   /** In which terms a leader told another one all that it knew. */
   private final Set<Long> handedOver = new HashSet<>();
 
-  /** Which terms began when nobody had led a name for so long that there was nobody to wait for. */
+  /** In which terms there may have been nobody to wait for. */
   private final Set<Long> begunUnused = new HashSet<>();
 
-  private long lastLedNanos = Long.MIN_VALUE / 2;
+  /**
+   * Whether a name was led since a leader last found that nobody has a lease. I6 objects if a
+   * leader writes that down too early.
+   */
+  private boolean isInUse;
+
   private long acquisitions;
   private long losses;
 
@@ -125,7 +129,7 @@ final class ClientWitness {
   }
 
   private void leads(Contender client, String name) {
-    lastLedNanos = cluster.agenda().now();
+    isInUse = true;
     for (Contender other : clients) {
       require(
           other == client || !other.isLeader(name),
@@ -160,6 +164,8 @@ final class ClientWitness {
       handedOver.add(term);
     } else if (effect instanceof NamedEffect.Changed changed && changed.change().holder() != null) {
       granted(changed.change());
+    } else if (effect instanceof NamedEffect.LeaseCapWanted cap && cap.millis() == 0) {
+      isInUse = false;
     }
     if (effect instanceof NamedEffect.Conflict conflict) {
       throw new Violation("I3: two that keep to the rules say that they lead: " + conflict);
@@ -175,18 +181,16 @@ final class ClientWitness {
   /** N13, N17: who knows nothing of names waits for their holders, before it grants any. */
   private void granted(ElectionChange change) {
     long term = Numbered.term(change.token());
-    LongSummaryStatistics ttls =
-        clients.stream().mapToLong(Contender::ttlMillis).summaryStatistics();
+    long shortestTtl = clients.stream().mapToLong(Contender::ttlMillis).min().orElseThrow();
     double worth = Math.pow(1 - cluster.setting().timings().maxClockDrift(), 2) * 1_000_000;
-    long leadsSince = cluster.leadsSince(term);
-    long sinceNanos = cluster.agenda().now() - leadsSince;
-    if (leadsSince - lastLedNanos > ttls.getMax() * worth) {
+    long sinceNanos = cluster.agenda().now() - cluster.leadsSince(term);
+    if (!isInUse) {
       begunUnused.add(term);
     }
     require(
         begunUnused.contains(term)
             || handedOver.contains(term - 1)
-            || sinceNanos >= ttls.getMin() * worth,
+            || sinceNanos >= shortestTtl * worth,
         "I7: the leader of term %d grants %s after %d ms, and nobody has told it who leads what",
         term,
         change.name(),
