@@ -48,6 +48,10 @@ record HttpRefusal(URI url, String path, int httpStatus, ObjectNode problem) {
           failure(
               Problem.NOT_OFFERED, "does not offer " + path + ", it may be of an older version");
       case HttpURLConnection.HTTP_CONFLICT -> conflict();
+      case HttpURLConnection.HTTP_PRECON_FAILED ->
+          failure(
+              reason().equals("WOULD_LOSE_MAJORITY") ? Problem.WOULD_LOSE_MAJORITY : Problem.FAILED,
+              words());
       case ASK_ANOTHER -> failure(Problem.NOT_LEADER, notLeading());
       case HttpURLConnection.HTTP_GATEWAY_TIMEOUT ->
           failure(reason().equals("UNKNOWN") ? Problem.UNCERTAIN : Problem.FAILED, words());

@@ -27,6 +27,9 @@ public final class NodeException extends IOException {
     UNKNOWN_MEMBER,
     /** The last change of the members is not committed yet: it may be asked again in a moment. */
     CHANGE_IN_PROGRESS,
+
+    /** After the change, those who answer the leader would be no majority. Nothing was changed. */
+    WOULD_LOSE_MAJORITY,
     /** The leader lost its leadership over it. The next one knows what came of it. */
     UNCERTAIN,
     /** It did not come about, for the reason that the node gives. */

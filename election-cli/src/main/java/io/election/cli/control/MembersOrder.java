@@ -42,6 +42,9 @@ abstract class MembersOrder implements Callable<Integer> {
   /** So long a node takes to start on a slow machine. */
   private static final Duration USUAL_START = Duration.ofSeconds(10);
 
+  /** By then a new leader has heard every member that runs. */
+  private static final Duration FIRST_ANSWERS = Duration.ofSeconds(2);
+
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   /** After these a change may be asked for again. */
@@ -152,16 +155,26 @@ abstract class MembersOrder implements Callable<Integer> {
       throws NodeException, InterruptedException {
     long begun = System.nanoTime();
     boolean mayBeMade = false;
+    long term = 0;
+    long termSeen = begun;
     while (true) {
       Leading leader = awaitLeader();
       if (mayBeMade && isMade.test(leader.status())) {
         return;
       }
+      if (leader.status().term() != term) {
+        term = leader.status().term();
+        termSeen = System.nanoTime();
+      }
+      boolean mayBeNew = !isOver(FIRST_ANSWERS, termSeen);
       try {
         change.makeBy(leader);
         return;
       } catch (NodeException failure) {
-        if (!PASSING.contains(failure.problem()) || isOver(PATIENCE, begun)) {
+        boolean mayPass =
+            PASSING.contains(failure.problem())
+                || mayBeNew && failure.problem() == Problem.WOULD_LOSE_MAJORITY;
+        if (!mayPass || isOver(PATIENCE, begun)) {
           throw failure;
         }
       }

@@ -57,6 +57,34 @@ class MembersCommandTest {
     assertThat(node.orders()).hasSize(2);
   }
 
+  @Test
+  void aChangeWaitsUntilANewLeaderHasHeardEverybody() throws Exception {
+    ScriptedNode node = leaderThatHearsTooFew();
+    onceOrdered(node, () -> node.answers("/election/members/2", 200, CHANGED));
+
+    Ran ran = Ran.election("members", "move", "2", "10.0.0.2:7101", "--url", node.url());
+
+    assertThat(ran.exitCode()).isZero();
+  }
+
+  @Test
+  void aChangeIsRefusedIfTheLeaderGoesOnHearingTooFew() throws Exception {
+    ScriptedNode node = leaderThatHearsTooFew();
+
+    Ran ran = Ran.election("members", "move", "2", "10.0.0.2:7101", "--url", node.url());
+
+    assertThat(ran.exitCode()).isEqualTo(1);
+    assertThat(ran.err()).hasLineCount(1).contains("too few answer");
+  }
+
+  private ScriptedNode leaderThatHearsTooFew() throws Exception {
+    String refusal = "{\"reason\":\"WOULD_LOSE_MAJORITY\",\"detail\":\"too few answer\"}";
+    return nodes
+        .node()
+        .says(ScriptedNodes.leading(1, 9))
+        .answers("/election/members/2", 412, refusal);
+  }
+
   /** Until the next election its followers name it, and nobody answers there. */
   @Test
   void aChangeWaitsWhileADeadLeaderIsMissed() throws Exception {
