@@ -76,9 +76,10 @@ public final class BequestKeeper implements AutoCloseable {
     }
     executor = started;
     String ready = "if this node dies, process " + started.pid() + " tells the others at once";
+    // Not on the thread that writes: a log that blocks would hold the next line up.
     started
         .write(line(newest))
-        .thenRun(() -> log(Level.INFO, ready))
+        .thenRunAsync(() -> log(Level.INFO, ready))
         .thenRun(() -> started.whenEnded(this::ended));
   }
 
