@@ -55,10 +55,9 @@ public final class Machine {
             "--fork",
             "--mount-proc",
             "nft",
-            "list",
-            "ruleset")
+            "add table bridge trial; add chain bridge trial passing { type filter hook forward priority 0; }")
         ? Optional.empty()
-        : Optional.of("they need root, and the right to make namespaces");
+        : Optional.of("they need root, the right to make namespaces, and nftables for bridges");
   }
 
   private static boolean isInstalled(String program) {

@@ -175,7 +175,7 @@ class AccessIT {
     NodeAnswer next = observer.awaitAgreement(List.of(1, 2, 3));
     for (int node = 1; node <= 3; node++) {
       // The new leader is asked to hand over to itself.
-      assertThat(replay(node, recorded)).doesNotStartWith("HTTP/1.1 200 \r");
+      assertThat(replay(node, recorded)).doesNotStartWith("HTTP/1.1 200 ");
     }
     assertThat(observer.awaitAgreement(List.of(1, 2, 3))).isEqualTo(next);
   }

@@ -53,7 +53,7 @@ class ConnectionLimitIT {
       Awaitility.await("the oldest is closed")
           .atMost(JavaProcess.PATIENCE)
           .until(() -> isClosed(oldest));
-      observer.watch(Duration.ofSeconds(3), before::equals, "term, votes and leader are as before");
+      observer.watch(Duration.ofSeconds(6), before::equals, "term, votes and leader are as before");
       assertThat(isClosed(watcher)).as("who is being answered is left alone").isFalse();
     } finally {
       nodes.forEach(JavaProcess::close);
@@ -64,7 +64,7 @@ class ConnectionLimitIT {
   }
 
   private JavaProcess start(int id) {
-    String[] timings = {"-Delection.timeout.min=2s", "-Delection.timeout.max=3s"};
+    String[] timings = {"-Delection.timeout.min=4s", "-Delection.timeout.max=6s"};
     return NodeJar.run(directory, Map.of(), List.of(HEAP), NodeJar.node(id, ports, timings));
   }
 
@@ -77,7 +77,8 @@ class ConnectionLimitIT {
   private static boolean isClosed(Socket socket) throws IOException {
     try {
       socket.setSoTimeout(1);
-      return socket.getInputStream().read(new byte[8192]) < 0;
+      socket.getInputStream().readAllBytes();
+      return true;
     } catch (SocketTimeoutException open) {
       return false;
     } catch (IOException reset) {

@@ -45,6 +45,8 @@ class DevModeIT {
                 "-B",
                 "-ntp",
                 "quarkus:dev",
+                "-Delection.timeout.min=8s",
+                "-Delection.timeout.max=9s",
                 "-Delection.members.1=127.0.0.1:" + port))) {
       awaitLine(node, "leads in term 1: " + REASON);
 

@@ -55,7 +55,8 @@ final class FakeLeader implements AutoCloseable {
 
   /**
    * Answers two questions with a lease that is nearly over, and then nothing for a while. The first
-   * is only asked to load classes.
+   * is only asked to load classes. The answer before a silence comes when its lease is over: with a
+   * quick one, work would rightly start under that lease, and end with it.
    */
   synchronized void beginWith(Duration rest, Duration silence) {
     firstLease = rest;
@@ -157,7 +158,7 @@ final class FakeLeader implements AutoCloseable {
           request = "";
         }
       }
-    } catch (IOException broken) {
+    } catch (IOException | InterruptedException broken) {
       // As good as closed.
     }
     if (works) {
@@ -170,7 +171,7 @@ final class FakeLeader implements AutoCloseable {
     notifyAll();
   }
 
-  private synchronized void answer(Socket connection, String request) {
+  private synchronized void answer(Socket connection, String request) throws InterruptedException {
     boolean status = !request.startsWith("GET /election/work ");
     if (silent || status && System.nanoTime() - silentUntilNanos < 0) {
       return;
@@ -195,6 +196,9 @@ final class FakeLeader implements AutoCloseable {
       }
     }
     String body = status();
+    if (System.nanoTime() - silentUntilNanos < 0) {
+      TimeUnit.NANOSECONDS.sleep(leaseEndNanos - System.nanoTime());
+    }
     send(
         connection,
         "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"

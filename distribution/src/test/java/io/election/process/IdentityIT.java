@@ -121,13 +121,10 @@ class IdentityIT {
   void dataDirectoryFromABackupIsNoticedAndHasNoVoteInTheTermsThatItForgot() throws Exception {
     copy(record("data", follower), record("backup", follower));
     for (int resigned = 0; resigned < 2; resigned++) {
-      int node = leader.nodeId();
-      assertThat(post(observer.port(node), "/election/resign")).isEqualTo(200);
-      leader = observer.awaitAgreement(List.of(1, 2, 3));
+      resign();
     }
     if (leader.nodeId() == follower) {
-      assertThat(post(observer.port(follower), "/election/resign")).isEqualTo(200);
-      leader = observer.awaitAgreement(List.of(1, 2, 3));
+      resign();
     }
 
     running.get(follower).kill();
@@ -175,5 +172,13 @@ class IdentityIT {
         .filter(line -> line.startsWith(series))
         .mapToDouble(line -> Double.parseDouble(line.substring(series.length()).trim()))
         .sum();
+  }
+
+  /** It is refused while the others keep quiet after their start (rule D8). */
+  private void resign() {
+    Awaitility.await()
+        .atMost(JavaProcess.PATIENCE)
+        .until(() -> post(observer.port(leader.nodeId()), "/election/resign") == 200);
+    leader = observer.awaitAgreement(List.of(1, 2, 3));
   }
 }

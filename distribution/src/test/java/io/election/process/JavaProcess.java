@@ -146,6 +146,7 @@ public final class JavaProcess implements AutoCloseable {
   @Override
   public void close() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
+    // The next process may need its port or its lock.
+    process.destroyForcibly().onExit().join();
   }
 }

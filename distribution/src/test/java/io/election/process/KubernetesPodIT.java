@@ -81,6 +81,7 @@ class KubernetesPodIT {
   private static void awaitUnready(int port, String... reasons) {
     Awaitility.await("it says what keeps it from taking part")
         .atMost(JavaProcess.PATIENCE)
+        .ignoreExceptions()
         .untilAsserted(
             () ->
                 assertThat(NodeAnswer.get(port, "/q/health/ready"))

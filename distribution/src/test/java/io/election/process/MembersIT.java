@@ -79,7 +79,7 @@ class MembersIT {
     start(lost);
     Awaitility.await("the leader has taken the empty directory in")
         .atMost(JavaProcess.PATIENCE)
-        .until(() -> running.get(lost).output(), output -> output.contains("it votes"));
+        .until(() -> running.get(lost).output(), output -> output.contains(": it votes"));
 
     int removed = leaderOfAll();
     assertThat(members("remove", removed))

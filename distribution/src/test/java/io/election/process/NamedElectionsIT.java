@@ -10,6 +10,7 @@ import io.election.client.NodeClient;
 import io.election.client.NodeException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,9 @@ class NamedElectionsIT {
   private static final String URLS =
       PORTS.stream().map(port -> "http://127.0.0.1:" + port).collect(Collectors.joining(","));
 
+  /** It outlasts two election timeouts. */
+  private static final Duration TTL = Duration.ofSeconds(15);
+
   @TempDir private Path directory;
 
   private final ClusterObserver observer = new ClusterObserver(PORTS);
@@ -45,8 +49,7 @@ class NamedElectionsIT {
   @BeforeEach
   void startNodes() {
     // With the default ones, a busy machine adds changes of leader to those that are meant.
-    // With much longer ones, a timeout would use up the leases of the clients.
-    String[] timings = {"-Delection.timeout.min=1200ms", "-Delection.timeout.max=1700ms"};
+    String[] timings = {"-Delection.timeout.min=3s", "-Delection.timeout.max=4s"};
     for (int node = 1; node <= PORTS.size(); node++) {
       nodes.put(node, NodeJar.run(directory, NodeJar.node(node, PORTS, timings)));
     }
@@ -72,6 +75,8 @@ class NamedElectionsIT {
             "run",
             "--election",
             "report",
+            "--ttl",
+            TTL.toSeconds() + "s",
             "sh",
             "-c",
             "echo $ELECTION_TERM; exec sleep 1000");
@@ -92,8 +97,8 @@ class NamedElectionsIT {
     Set<Integer> all = Set.of(1, 2, 3);
     observer.awaitAgreement(all);
     Queue<LeadershipLost> losses = new ConcurrentLinkedQueue<>();
-    try (ElectionClient client = ElectionClient.connect(URLS).open();
-        ElectionClient other = ElectionClient.connect(URLS).open()) {
+    try (ElectionClient client = ElectionClient.connect(URLS).ttl(TTL).open();
+        ElectionClient other = ElectionClient.connect(URLS).ttl(TTL).open()) {
       List<Election> shards =
           IntStream.range(0, SHARDS).mapToObj(shard -> client.election("shards/" + shard)).toList();
       List<Long> tokens = new ArrayList<>();
@@ -113,6 +118,7 @@ class NamedElectionsIT {
       client(observer.awaitAgreement(all).nodeId()).transfer();
       NamedElectionStatus unwanted =
           Awaitility.await("its lease begins a moment after it is known")
+              .atMost(JavaProcess.PATIENCE)
               .ignoreExceptionsInstanceOf(NodeException.class)
               .until(
                   () ->

@@ -44,8 +44,10 @@ class ScriptIT {
 
   @BeforeEach
   void startNodes() {
+    // With the default ones, a busy machine adds changes of leader to the one that is meant.
+    String[] timings = {"-Delection.timeout.min=2s", "-Delection.timeout.max=2500ms"};
     for (int node = 1; node <= PORTS.size(); node++) {
-      nodes.put(node, NodeJar.run(directory, NodeJar.node(node, PORTS)));
+      nodes.put(node, NodeJar.run(directory, NodeJar.node(node, PORTS, timings)));
     }
   }
 
@@ -104,10 +106,11 @@ class ScriptIT {
     Set<Integer> rest = new TreeSet<>(Set.of(1, 2, 3));
     rest.remove(leader);
     observer.awaitAgreement(rest);
-    Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> billing().path("state").asText().equals("HELD"));
-    assertThat(billing().path("token").asLong()).isEqualTo(secondToken);
+    JsonNode held =
+        Awaitility.await()
+            .atMost(JavaProcess.PATIENCE)
+            .until(ScriptIT::billing, name -> name.path("state").asText().equals("HELD"));
+    assertThat(held.path("token").asLong()).isEqualTo(secondToken);
     assertThat(tokens(first)).containsExactly(firstToken);
     assertThat(tokens(second)).containsExactly(secondToken);
   }

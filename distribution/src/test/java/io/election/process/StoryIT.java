@@ -93,10 +93,11 @@ class StoryIT {
       Awaitility.await("the console tells of the recovery")
           .atMost(JavaProcess.PATIENCE)
           .until(
-              cluster::output,
-              console ->
-                  console.contains(
-                      "node " + recovered.nodeId() + " leads in term " + recovered.term()));
+              () -> observer.awaitAgreement(running),
+              present ->
+                  cluster
+                      .output()
+                      .contains("node " + present.nodeId() + " leads in term " + present.term()));
       cluster.type("quit");
       assertThat(cluster.exitCode()).isZero();
     }
