@@ -53,11 +53,9 @@ final class Reign {
     this.term = mandate.term();
     this.tickets = new Tickets(settings.secrets(), mandate.birth());
     this.nowNanos = mandate.sinceNanos();
-    this.inheritsUntilNanos =
-        nowNanos
-            + (table == null
-                ? mandate.inheritedLeaseCapMillis() * 1_000_000
-                : settings.atLeastNanos(table.inheritingNanos()));
+    long longestNanos = mandate.inheritedLeaseCapMillis() * 1_000_000;
+    long toldNanos = table == null ? longestNanos : settings.atLeastNanos(table.inheritingNanos());
+    this.inheritsUntilNanos = nowNanos + Math.min(longestNanos, toldNanos);
     this.unread = table == null ? new TreeMap<>() : table.sessions();
     this.aheadNanos = table == null ? 0 : nowNanos - table.atNanos();
   }

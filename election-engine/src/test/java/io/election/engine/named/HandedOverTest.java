@@ -126,6 +126,20 @@ class HandedOverTest {
     assertThat(heir.show("billing").state()).isEqualTo(State.FREE);
   }
 
+  /** Or else each hand-over would stretch the wait by the margin for drift again. */
+  @Test
+  void heirWaitsNoLongerThanOneThatWasToldNothing() {
+    leader.elected(8, 5_000);
+    write();
+
+    inherit(9);
+
+    heir.after(4_999);
+    assertThat(heir.show("billing").state()).isEqualTo(State.UNKNOWN);
+    heir.after(1);
+    assertThat(heir.show("billing").state()).isEqualTo(State.FREE);
+  }
+
   @Test
   void revokedNameIsLeftAtTheHeir() {
     leader.attach(ALICE);
