@@ -24,7 +24,10 @@ final class LeaderState implements RoleState {
   private boolean announced;
   private long announcedAtNanos;
   private final long inheritedLeaseCapMillis;
+
+  /** 0 until the list is committed in this term: a newer one of an earlier term could still win. */
   private long leaseCapMillis;
+
   private long lastRoundAtNanos;
   private long nextRoundAtNanos;
 
@@ -37,7 +40,6 @@ final class LeaderState implements RoleState {
     this.seal = token.seal();
     this.successors = successors;
     this.inheritedLeaseCapMillis = list.leaseCapMillis();
-    this.leaseCapMillis = list.settled() ? list.leaseCapMillis() : 0;
   }
 
   Lease lease() {

@@ -24,6 +24,10 @@ final class LeaseCapRule {
    * may change; a shorter one now or not at all, since soon somebody may have a longer one again.
    */
   void wanted(long millis) {
+    if (node.role() instanceof LeaderState leader && !leader.isSettled()) {
+      // The followers may have the list on disk by now, and say so only when they are asked.
+      node.sendHeartbeats(leader);
+    }
     if (millis < node.membership().configuration().leaseCapMillis()) {
       change(millis);
     } else {

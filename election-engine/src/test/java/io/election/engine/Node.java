@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -228,6 +229,14 @@ final class Node {
         new Input.ResponseArrived(peer, request, Signatures.of(view().configuration(), response)));
   }
 
+  /** The peer answers what it was asked last, with this list of members on its disk. */
+  List<Effect> isAnswered(Configuration configuration, PeerResponse response) {
+    int peer = response.sender().nodeId();
+    return step(
+        new Input.ResponseArrived(
+            peer, lastSent.get(peer), Signatures.of(configuration, response)));
+  }
+
   /** The write under way succeeds. */
   List<Effect> stored() {
     onDisk = underWay;
@@ -272,6 +281,10 @@ final class Node {
 
   List<Effect> isResumed() {
     return step(new Input.Resume());
+  }
+
+  Mandate mandate() {
+    return Objects.requireNonNull(machine.mandate());
   }
 
   View view() {

@@ -32,7 +32,7 @@ final class Office {
     sessionRule = new SessionRule(reign, grantRule, operationRule);
     candidacyRule = new CandidacyRule(reign, sessionRule, operationRule, inheritanceRule);
     questionRule = new QuestionRule(reign);
-    ttlRule = new TtlRule(reign);
+    ttlRule = new TtlRule(reign, mandate);
   }
 
   void hear(NamedInput.Asked asked) {

@@ -1,5 +1,7 @@
 package io.election.engine.named;
 
+import io.election.engine.Mandate;
+
 /**
  * How long a session may stay without a request: no longer than every later leader will wait for it
  * (rule N4).
@@ -16,9 +18,10 @@ final class TtlRule {
   /** What was asked for and may take a moment. */
   private long awaitedMillis;
 
-  TtlRule(Reign reign) {
+  TtlRule(Reign reign, Mandate mandate) {
     this.reign = reign;
-    judgeAfter(reign.inheritsUntilNanos);
+    long capMillis = Math.max(mandate.inheritedLeaseCapMillis(), mandate.leaseCapMillis());
+    judgedAtNanos = reign.inheritsUntilNanos + capMillis * 1_000_000;
   }
 
   /** What somebody gets who asks for this. */
@@ -46,12 +49,12 @@ final class TtlRule {
         awaitedMillis = longestMillis;
         reign.add(new NamedEffect.LeaseCapWanted(longestMillis));
       }
-      judgeAfter(reign.now());
+      judgeAgainLater();
     }
   }
 
-  private void judgeAfter(long nanos) {
-    judgedAtNanos = nanos + reign.leaseCapMillis() * 1_000_000;
+  private void judgeAgainLater() {
+    judgedAtNanos = reign.now() + reign.leaseCapMillis() * 1_000_000;
     longestMillis = 0;
     countSessions();
   }
