@@ -132,7 +132,7 @@ public final class NamedElectionsTrial implements Trial {
       chaos.end();
       network.disturb(0, 0, 0, 0);
       network.cutOff(0);
-      clients.forEach(SimulatedClient::goOn);
+      clients.forEach(SimulatedClient::mend);
       clients.forEach(client -> names.forEach(client::want));
       Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
       settle();

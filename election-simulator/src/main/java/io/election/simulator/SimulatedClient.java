@@ -34,6 +34,7 @@ final class SimulatedClient implements Contender {
   private long process;
   private long wakeUp;
   private boolean standsStill;
+  private boolean isMended;
 
   SimulatedClient(
       int id,
@@ -102,6 +103,12 @@ final class SimulatedClient implements Contender {
     cluster.agenda().after(random.nextLong(ttlMillis * 100_000), this::turn);
   }
 
+  /** It goes on, and no longer waits for an answer beyond its timeout. */
+  void mend() {
+    isMended = true;
+    goOn();
+  }
+
   private void turn() {
     if (standsStill) {
       return;
@@ -142,7 +149,7 @@ final class SimulatedClient implements Contender {
           receiver.ask(sent.request(), answer -> exchange.answeredBy(receiver, answer));
         });
     long patience = ttlMillis * 1_000_000 / 2 + random.nextLong(ttlMillis * 500_000);
-    cluster.agenda().after(random.nextInt(8) == 0 ? 4 * patience : patience, exchange::giveUp);
+    exchange.await(patience, random.nextInt(8) == 0 ? 4 : 1);
   }
 
   /** One request and its answer, which comes once, or not at all. */
@@ -174,6 +181,20 @@ final class SimulatedClient implements Contender {
         session.answered(sent, answer, clock.read());
         turn();
       }
+    }
+
+    private void await(long patienceNanos, int times) {
+      cluster
+          .agenda()
+          .after(
+              patienceNanos,
+              () -> {
+                if (times == 1 || isMended) {
+                  giveUp();
+                } else {
+                  await(patienceNanos, times - 1);
+                }
+              });
     }
 
     private void giveUp() {
