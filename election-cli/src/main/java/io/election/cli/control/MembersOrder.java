@@ -177,8 +177,9 @@ abstract class MembersOrder implements Callable<Integer> {
         if (!mayPass || isOver(PATIENCE, begun)) {
           throw failure;
         }
+        mayBeMade |=
+            failure.problem() == Problem.NO_ANSWER || failure.problem() == Problem.UNCERTAIN;
       }
-      mayBeMade = true;
       Thread.sleep(PAUSE.toMillis());
     }
   }
@@ -236,11 +237,7 @@ abstract class MembersOrder implements Callable<Integer> {
   }
 
   void remove(int id, boolean evenIfUnreachable) throws NodeException, InterruptedException {
-    NodeStatus.Member member = awaitLeader().status().member(id).orElse(null);
-    if (member != null
-        && !"LEARNER".equals(member.kind())
-        && !member.reachable()
-        && !evenIfUnreachable) {
+    if (!evenIfUnreachable && staysSilent(id)) {
       throw new CommandFailure(
           ExitCode.ERROR,
           String.format(
@@ -259,6 +256,22 @@ abstract class MembersOrder implements Callable<Integer> {
           leader.node().removeMember(id);
         });
     say("node %d was removed; %s", id, majority(awaitLeader().status()));
+  }
+
+  private boolean staysSilent(int id) throws NodeException, InterruptedException {
+    NodeStatus status = awaitLeader().status();
+    if (isSilentVoter(id, status)) {
+      Thread.sleep(FIRST_ANSWERS.toMillis());
+      status = awaitLeader().status();
+    }
+    return isSilentVoter(id, status);
+  }
+
+  private static boolean isSilentVoter(int id, NodeStatus status) {
+    return status
+        .member(id)
+        .filter(member -> !"LEARNER".equals(member.kind()) && !member.reachable())
+        .isPresent();
   }
 
   static String majority(NodeStatus status) {

@@ -77,6 +77,23 @@ class MembersCommandTest {
     assertThat(ran.err()).hasLineCount(1).contains("too few answer");
   }
 
+  @Test
+  void whoNeverWasAMemberIsNotSaidToBeRemoved() throws Exception {
+    ScriptedNode node =
+        nodes
+            .node()
+            .says(ScriptedNodes.leading(1, 9))
+            .answers("/election/members/99", 409, "{\"reason\":\"CHANGE_IN_PROGRESS\"}");
+    onceOrdered(
+        node,
+        () -> node.answers("/election/members/99", 422, "{\"detail\":\"there is no member 99\"}"));
+
+    Ran ran = Ran.election("members", "remove", "99", "--url", node.url());
+
+    assertThat(ran.exitCode()).isNotZero();
+    assertThat(ran.err()).contains("there is no member 99");
+  }
+
   private ScriptedNode leaderThatHearsTooFew() throws Exception {
     String refusal = "{\"reason\":\"WOULD_LOSE_MAJORITY\",\"detail\":\"too few answer\"}";
     return nodes
