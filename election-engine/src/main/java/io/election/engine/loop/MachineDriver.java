@@ -296,6 +296,7 @@ public final class MachineDriver {
   private void carryOut(NamedEffect effect) {
     surroundings.carryOut(effect);
     if (effect instanceof NamedEffect.LeaseCapWanted wish) {
+      // Never queued: after a commit, the wish for a short lease would lower the cap (rule N4).
       take(new Input.LeaseCapWanted(wish.millis()));
     } else if (effect instanceof NamedEffect.TableWritten part) {
       take(new Input.TableWritten(part.text(), part.last()));
