@@ -9,6 +9,7 @@ import io.election.api.transport.TransferToken;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -35,10 +36,14 @@ class BequestKeeperTest {
     keeper.open(LastWords.ON);
   }
 
+  /** The next test would take a process that is still there for its own. */
   @AfterEach
-  void close() {
+  void close() throws Exception {
     keeper.close();
     heir.close();
+    for (ProcessHandle executor : executors().toList()) {
+      executor.onExit().get(1, TimeUnit.MINUTES);
+    }
   }
 
   private static ProcessHandle executor() {
@@ -76,16 +81,18 @@ class BequestKeeperTest {
     ProcessHandle first = executor();
     keeper.close();
     first.onExit().get();
+    Optional<ProcessHandle> second = Optional.empty();
     try (BequestKeeper ofFollower = new BequestKeeper(2, member -> heir.url())) {
       ofFollower.open(LastWords.AUTO);
       ofFollower.keep(null);
       assertThat(executors()).isEmpty();
 
       ofFollower.keep(bequest);
-      while (executors().findAny().isEmpty()) {
-        Thread.onSpinWait();
+      while (second.isEmpty()) {
+        second = executors().findAny();
       }
     }
+    second.orElseThrow().onExit().get();
   }
 
   @Test
