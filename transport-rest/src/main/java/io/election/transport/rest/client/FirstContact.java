@@ -59,7 +59,8 @@ final class FirstContact implements AutoCloseable {
             .with(answer -> {}, failure -> {});
   }
 
-  private CompletionStage<PeerResponse> call() {
+  /** One such call, whatever comes of it. */
+  CompletionStage<PeerResponse> call() {
     readAndWriteMessages();
     return options.get();
   }

@@ -103,6 +103,11 @@ final class Peer implements AutoCloseable {
     firstContact.make();
   }
 
+  /** Runs the code of an election's calls, and changes nothing at the peer. */
+  CompletionStage<PeerResponse> callForNothing() {
+    return firstContact.call();
+  }
+
   CompletionStage<PeerResponse> send(PeerRequest request) {
     return inTime(call(request));
   }

@@ -90,6 +90,12 @@ final class RestPeerTransport implements PeerTransport {
   @Override
   public void prepare() {
     forEach(Peer::prepare);
+    new WarmUp((pause, task) -> vertx.setTimer(pause.toMillis(), timer -> task.run()))
+        .begin(peers.values().stream().map(RestPeerTransport::callForNothing).toList());
+  }
+
+  private static WarmUp.CallForNothing callForNothing(CompletableFuture<Peer> peer) {
+    return () -> peer.thenCompose(Peer::callForNothing);
   }
 
   @Override
