@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * <pre>
  * java distribution/src/benchmark/java/BesideEtcdBenchmark.java [TRIALS]
  * java -Dshort=true distribution/src/benchmark/java/BesideEtcdBenchmark.java [TRIALS]
+ * java -Dage=SECONDS distribution/src/benchmark/java/BesideEtcdBenchmark.java [TRIALS]
  * java -Dauto=MINUTES distribution/src/benchmark/java/BesideEtcdBenchmark.java [TRIALS]
  * </pre>
  *
@@ -35,13 +36,16 @@ import java.util.stream.Stream;
  * logs, so that no questions disturb what is measured.
  *
  * <p>{@code short} only kills leaders, with a heartbeat of 30 ms, timeouts from 150 to 300 ms and
- * no last words. {@code auto} lets our nodes tune their timings for so long, and then freezes the
- * leader; etcd has nothing like it.
+ * no last words. {@code age} only kills our leaders, when the nodes have run for so long; etcd has
+ * no code to compile. {@code auto} lets our nodes tune their timings for so long, and then freezes
+ * the leader; etcd has nothing like it.
  */
 public final class BesideEtcdBenchmark {
 
   private static final List<Integer> NODES = List.of(0, 1, 2);
   private static final boolean SHORT = Boolean.getBoolean("short");
+  private static final int SECONDS_OF_AGE = Integer.getInteger("age", 0);
+  private static final boolean ONLY_KILLS = SHORT || SECONDS_OF_AGE > 0;
   private static final int MINUTES_TO_TUNE = Integer.getInteger("auto", 0);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T][\\d:]{8}\\.\\d{3}");
@@ -60,20 +64,22 @@ public final class BesideEtcdBenchmark {
             new Thread(
                 () -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
     List<Cluster> clusters =
-        MINUTES_TO_TUNE > 0 ? List.of(new Ours()) : List.of(new Ours(), new Etcd());
+        MINUTES_TO_TUNE > 0 || SECONDS_OF_AGE > 0
+            ? List.of(new Ours())
+            : List.of(new Ours(), new Etcd());
     for (int trial = 1; trial <= trials; trial++) {
       System.err.println("trial " + trial + " of " + trials);
       for (Cluster cluster : clusters) {
         if (MINUTES_TO_TUNE > 0) {
           cluster.tunedTrial();
-        } else if (SHORT) {
-          cluster.shortTrial();
+        } else if (ONLY_KILLS) {
+          cluster.killTrial();
         } else {
           cluster.trial();
         }
       }
     }
-    if (MINUTES_TO_TUNE == 0 && !SHORT) {
+    if (MINUTES_TO_TUNE == 0 && !ONLY_KILLS) {
       rest(clusters);
       handOverInTurns(clusters, trials);
     }
@@ -169,8 +175,10 @@ public final class BesideEtcdBenchmark {
       return gap;
     }
 
-    void shortTrial() throws Exception {
+    void killTrial() throws Exception {
       boot();
+      Thread.sleep(SECONDS_OF_AGE * 1_000L);
+      findLeader();
       add("SIGKILL, until another leads (ms)", signal("KILL"));
       end();
     }
