@@ -90,8 +90,10 @@ final class RestPeerTransport implements PeerTransport {
   @Override
   public void prepare() {
     forEach(Peer::prepare);
-    new WarmUp((pause, task) -> vertx.setTimer(pause.toMillis(), timer -> task.run()))
-        .begin(peers.values().stream().map(RestPeerTransport::callForNothing).toList());
+    new WarmUp(
+            () -> peers.values().stream().map(RestPeerTransport::callForNothing).toList(),
+            (pause, task) -> vertx.setTimer(pause.toMillis(), timer -> task.run()))
+        .begin();
   }
 
   private static WarmUp.CallForNothing callForNothing(CompletableFuture<Peer> peer) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,7 @@ final class WarmUp {
 
   static final Duration BETWEEN_CALLS = Duration.ofMillis(50);
 
+  private final Supplier<List<CallForNothing>> peers;
   private final BiConsumer<Duration, Runnable> timer;
 
   /** A call to one peer that changes nothing there. */
@@ -29,34 +31,46 @@ final class WarmUp {
   }
 
   /**
+   * @param peers those that are known by now
    * @param timer runs a task after so long
    */
-  WarmUp(BiConsumer<Duration, Runnable> timer) {
+  WarmUp(Supplier<List<CallForNothing>> peers, BiConsumer<Duration, Runnable> timer) {
+    this.peers = peers;
     this.timer = timer;
   }
 
-  /**
-   * Returns at once.
-   *
-   * @param peers a call to each; a peer that fails to answer is left alone from then on
-   */
-  void begin(List<CallForNothing> peers) {
-    callAfter(AFTER_THE_START, peers, CALLS);
+  /** Returns at once. */
+  void begin() {
+    tryAllLater(CALLS);
   }
 
-  private void callAfter(Duration pause, List<CallForNothing> peers, int callsLeft) {
-    if (callsLeft > 0 && !peers.isEmpty()) {
-      timer.accept(pause, () -> call(peers, callsLeft));
+  private void tryAllLater(int callsLeft) {
+    timer.accept(AFTER_THE_START, () -> call(peers.get(), callsLeft));
+  }
+
+  /** A peer that does not answer is left out, until no other is left. */
+  private void call(List<CallForNothing> inTurn, int callsLeft) {
+    if (inTurn.isEmpty()) {
+      tryAllLater(callsLeft);
+      return;
     }
-  }
-
-  private void call(List<CallForNothing> peers, int callsLeft) {
-    CallForNothing first = peers.get(0);
-    List<CallForNothing> others = peers.subList(1, peers.size());
+    CallForNothing first = inTurn.get(0);
+    List<CallForNothing> others = inTurn.subList(1, inTurn.size());
     first
         .make()
-        .thenApply(answered -> Stream.concat(others.stream(), Stream.of(first)).toList())
-        .exceptionally(failed -> others)
-        .thenAccept(next -> callAfter(BETWEEN_CALLS, next, callsLeft - 1));
+        .whenComplete(
+            (answer, failure) -> {
+              if (failure == null) {
+                callSoon(Stream.concat(others.stream(), Stream.of(first)).toList(), callsLeft - 1);
+              } else {
+                callSoon(others, callsLeft);
+              }
+            });
+  }
+
+  private void callSoon(List<CallForNothing> inTurn, int callsLeft) {
+    if (callsLeft > 0) {
+      timer.accept(BETWEEN_CALLS, () -> call(inTurn, callsLeft));
+    }
   }
 }

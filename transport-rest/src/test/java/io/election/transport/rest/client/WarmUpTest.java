@@ -20,8 +20,10 @@ class WarmUpTest {
   private final Queue<Runnable> timers = new ArrayDeque<>();
   private final List<Duration> pauses = new ArrayList<>();
   private final List<Integer> called = new ArrayList<>();
+  private final List<WarmUp.CallForNothing> peers = new ArrayList<>();
   private final WarmUp warmUp =
       new WarmUp(
+          () -> List.copyOf(peers),
           (pause, task) -> {
             pauses.add(pause);
             timers.add(task);
@@ -29,7 +31,7 @@ class WarmUpTest {
 
   @Test
   void leavesTheStartAlone() {
-    warmUp.begin(List.of(peer(2, ANSWER)));
+    begin(peer(2, ANSWER));
 
     assertThat(called).isEmpty();
     assertThat(pauses).containsExactly(WarmUp.AFTER_THE_START);
@@ -37,7 +39,7 @@ class WarmUpTest {
 
   @Test
   void callsThePeersInTurnsAndEnds() {
-    warmUp.begin(List.of(peer(2, ANSWER), peer(3, ANSWER), peer(4, ANSWER)));
+    begin(peer(2, ANSWER), peer(3, ANSWER), peer(4, ANSWER));
     letTimePass();
 
     assertThat(called).hasSize(WarmUp.CALLS).startsWith(2, 3, 4, 2, 3, 4);
@@ -46,33 +48,48 @@ class WarmUpTest {
 
   @Test
   void leavesAPeerAloneThatDidNotAnswer() {
-    warmUp.begin(List.of(peer(2, REFUSAL), peer(3, ANSWER)));
+    begin(peer(2, REFUSAL), peer(3, ANSWER));
     letTimePass();
 
-    assertThat(called).hasSize(WarmUp.CALLS).containsOnlyOnce(2);
+    assertThat(called).hasSize(1 + WarmUp.CALLS).containsOnlyOnce(2);
   }
 
   @Test
-  void endsWhenNobodyAnswers() {
-    warmUp.begin(List.of(peer(2, REFUSAL), peer(3, REFUSAL)));
+  void triesAgainLaterWhenNobodyAnswers() {
+    begin(peer(2, REFUSAL));
+    timers.remove().run();
+    timers.remove().run();
+
+    assertThat(called).containsExactly(2);
+    assertThat(pauses).last().isEqualTo(WarmUp.AFTER_THE_START);
+
+    peers.set(0, peer(2, ANSWER));
     letTimePass();
 
-    assertThat(called).containsExactly(2, 3);
+    assertThat(called).hasSize(1 + WarmUp.CALLS);
   }
 
   @Test
   void makesNoCallWhileOneIsUnderWay() {
-    warmUp.begin(List.of(peer(2, new CompletableFuture<>()), peer(3, ANSWER)));
+    begin(peer(2, new CompletableFuture<>()), peer(3, ANSWER));
     letTimePass();
 
     assertThat(called).containsExactly(2);
   }
 
   @Test
-  void aNodeWithoutPeersHasNothingToDo() {
-    warmUp.begin(List.of());
+  void callsPeersThatAreAddedLater() {
+    begin();
+    timers.remove().run();
+    peers.add(peer(2, ANSWER));
+    letTimePass();
 
-    assertThat(timers).isEmpty();
+    assertThat(called).hasSize(WarmUp.CALLS);
+  }
+
+  private void begin(WarmUp.CallForNothing... known) {
+    peers.addAll(List.of(known));
+    warmUp.begin();
   }
 
   private WarmUp.CallForNothing peer(int id, CompletableFuture<?> outcome) {
