@@ -38,6 +38,9 @@ public record Timings(
    */
   public static final int PART_TO_END_IN = 4;
 
+  /** The longest that a leader keeps its lease for work that does not stop (rule R3). */
+  public static final Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(25);
+
   private static final Duration LONGEST = Duration.ofDays(1);
 
   /** The defaults: a leader that dies is replaced within about a second. */

@@ -22,6 +22,7 @@ import java.util.function.LongSupplier;
  */
 public final class ApplicationWork {
 
+  private final LeadershipView shown;
   private final ApplicationThreads threads;
   private final EventHistory history = new EventHistory();
   private final EventDispatcher events;
@@ -42,6 +43,7 @@ public final class ApplicationWork {
       LongSupplier leaseNanos,
       LeaderChanged first,
       Runnable resign) {
+    this.shown = shown;
     this.threads = threads;
     events =
         new EventDispatcher(
@@ -63,6 +65,31 @@ public final class ApplicationWork {
             resign);
     history.add(first);
     threads.add(this);
+  }
+
+  /** Whether the calling thread runs a task, a listener or a call that acts as the leader. */
+  public static boolean isCalledByWork() {
+    return HeldUp.isWorking();
+  }
+
+  /** Logs a warning if the work has not stopped at the deadline of a drain (rule R3). */
+  public void reportDrain(CompletionStage<?> stopped, long deadlineNanos) {
+    stopped
+        .thenApply(done -> true)
+        .toCompletableFuture()
+        .completeOnTimeout(
+            false,
+            deadlineNanos - shown.glance().atNanos(),
+            java.util.concurrent.TimeUnit.NANOSECONDS)
+        .thenAccept(
+            hasStopped -> {
+              if (!hasStopped) {
+                System.getLogger("io.election")
+                    .log(
+                        System.Logger.Level.WARNING,
+                        "the leader's work has not stopped within the drain timeout");
+              }
+            });
   }
 
   /** The calls for whose end a hand-over waits. */

@@ -32,6 +32,11 @@ final class HeldUp<T> extends CompletableFuture<T> {
     return () -> work.remove(letGo);
   }
 
+  /** Whether the calling thread does such work. */
+  static boolean isWorking() {
+    return !WORK.get().isEmpty();
+  }
+
   private static void letGo() {
     WORK.get().forEach(Runnable::run);
   }
