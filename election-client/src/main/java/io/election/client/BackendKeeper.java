@@ -1,7 +1,6 @@
 package io.election.client;
 
 import io.election.api.Leader;
-import io.election.api.LossReason;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
@@ -10,9 +9,9 @@ import io.election.api.named.Numbered;
 import io.election.client.lease.LeaseSession;
 import io.election.client.lease.LeaseSession.Answer;
 import io.election.client.lease.LeaseSession.Call;
-import io.election.client.lease.LeaseSession.Change;
 import io.election.engine.loop.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,10 +37,11 @@ final class BackendKeeper extends LeaseKeeper {
   BackendKeeper(
       LeaseSession session,
       Client client,
+      Duration drainTimeout,
       LongSupplier clock,
       LeaseBackend backend,
       Executor asking) {
-    super(client, clock, asking);
+    super(session, drainTimeout, client, clock, asking);
     this.session = session;
     this.backend = backend;
     backend.onChange(() -> execute(this::look));
@@ -59,15 +59,11 @@ final class BackendKeeper extends LeaseKeeper {
   }
 
   @Override
-  Glance glance(String name) {
-    synchronized (session) {
-      // Read where the session can't change: who was told no is not told yes again (rule D12).
-      long now = clock.getAsLong();
-      Grant grant = session.grant(name, now);
-      return grant == null
-          ? new Glance(Numbered.NONE, now, false, now)
-          : new Glance(grant.token(), session.leaseEndNanos(name), true, now);
-    }
+  Glance lease(String name, long nowNanos) {
+    Grant grant = session.grant(name, nowNanos);
+    return grant == null
+        ? new Glance(Numbered.NONE, nowNanos, false, nowNanos)
+        : new Glance(grant.token(), session.leaseEndNanos(name), true, nowNanos);
   }
 
   @Override
@@ -80,17 +76,8 @@ final class BackendKeeper extends LeaseKeeper {
   }
 
   @Override
-  void want(String name) {
-    synchronized (session) {
-      session.want(name);
-    }
-  }
-
-  @Override
-  void giveBack(String name) {
-    synchronized (session) {
-      session.leave(name, clock.getAsLong());
-    }
+  Level levelOfLeaderships() {
+    return Level.INFO;
   }
 
   /** Why the latest call failed; empty if it did not. For any thread. */
@@ -120,7 +107,6 @@ final class BackendKeeper extends LeaseKeeper {
     if (!calls.isEmpty()) {
       elections().forEach(LeasedElection::observe);
     }
-    tellChanges();
     return wakeUp;
   }
 
@@ -157,36 +143,7 @@ final class BackendKeeper extends LeaseKeeper {
     synchronized (session) {
       answer.tell(clock.getAsLong());
     }
-    tellChanges();
+    advance();
     elections().forEach(LeasedElection::renewed);
-  }
-
-  private void tellChanges() {
-    List<Change> changes;
-    synchronized (session) {
-      changes = session.takeChanges();
-    }
-    changes.forEach(this::tell);
-  }
-
-  private void tell(Change change) {
-    if (change instanceof Change.Acquired acquired) {
-      Grant grant = acquired.grant();
-      say(Level.INFO, "leads " + grant.name() + ", with token " + grant.token());
-      acquired(grant.name(), grant.token());
-    } else if (change instanceof Change.Lost lost) {
-      say(Level.INFO, "leads " + lost.grant().name() + " no more");
-      LeasedElection election = election(lost.grant().name());
-      if (election != null) {
-        election.lost(
-            lost.grant().token(),
-            lost.isTaken() ? LossReason.TRANSFERRED : LossReason.LOST_MAJORITY);
-      }
-    } else if (change instanceof Change.Unwanted unwanted) {
-      LeasedElection election = election(unwanted.grant().name());
-      if (election != null) {
-        election.handOver();
-      }
-    }
   }
 }

@@ -1,22 +1,21 @@
 package io.election.client;
 
-import io.election.api.LossReason;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
 import io.election.engine.loop.ApplicationThreads;
+import io.election.engine.loop.ApplicationWork;
 import io.election.engine.loop.Container;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** The elections in which a client takes part, each once, from the first to the last. */
 final class ClientElections {
@@ -24,15 +23,18 @@ final class ClientElections {
   /** A listener that takes longer is told in the log. */
   private static final Duration PATIENCE_WITH_LISTENERS = Duration.ofSeconds(5);
 
+  /** How long closing waits for the server, and for a keeper that is late. */
+  private static final Duration PATIENCE_WHEN_CLOSING = Duration.ofSeconds(1);
+
   private final Client client;
   private final LeaseKeeper keeper;
   private final ApplicationThreads threads;
+  private final Duration drainTimeout;
+  private final AtomicBoolean isClosing = new AtomicBoolean();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  // Guarded by elections.
-  private final Map<String, LeasedElection> elections = new HashMap<>();
-  private boolean closed;
-
-  ClientElections(Client client, LeaseKeeper keeper, Container container) {
+  ClientElections(Client client, LeaseKeeper keeper, Duration drainTimeout, Container container) {
+    this.drainTimeout = drainTimeout;
     this.client = client;
     this.keeper = keeper;
     this.threads =
@@ -61,66 +63,66 @@ final class ClientElections {
     }
   }
 
+  /**
+   * @throws IllegalArgumentException if it is negative
+   */
+  static Duration checkDrainTimeout(Duration timeout) {
+    if (timeout.isNegative()) {
+      throw new IllegalArgumentException("the drain timeout must be zero or more, not " + timeout);
+    }
+    return timeout;
+  }
+
   /** See {@link io.election.api.Elections#election}. */
   LeasedElection election(String name) {
     ElectionName.check(name);
-    synchronized (elections) {
-      if (closed) {
-        throw new IllegalStateException("this client is closed");
-      }
-      return elections.computeIfAbsent(name, this::enter);
-    }
-  }
-
-  private LeasedElection enter(String name) {
-    LeasedElection election = new LeasedElection(name, client, keeper, threads);
-    keeper.execute(() -> keeper.enter(election));
-    return election;
+    return keeper.enter(name, () -> new LeasedElection(name, client, keeper, threads));
   }
 
   /** See {@link io.election.api.Elections#leave}. */
   void leave(String name) {
-    synchronized (elections) {
-      LeasedElection election = elections.remove(name);
-      if (election != null) {
-        keeper.execute(() -> election.leave(LossReason.RESIGNED));
-      }
-    }
+    keeper.leave(name);
   }
 
   /**
-   * Leaves all of them, once.
+   * Drains all elections, and then ends the client. Another thread does that, so the caller need
+   * not stay: it returns at once if the drain would wait for it (rule K4), or if it is interrupted.
    *
-   * @return whether all work has stopped, so that others may lead at once; false where a task goes
-   *     on for more than a second after its interrupt, and if this was called before
+   * @param release tells the server after the drain that nothing is held any more
+   * @param end frees the engine's resources, last of all
    */
-  boolean end() {
-    List<LeasedElection> entered;
-    synchronized (elections) {
-      if (closed) {
-        return false;
-      }
-      closed = true;
-      entered = List.copyOf(elections.values());
+  void close(Supplier<CompletableFuture<?>> release, Runnable end) {
+    CompletableFuture<Void> drained = keeper.drain();
+    if (!isClosing.getAndSet(true)) {
+      keeper.asking.execute(() -> finish(drained, release, end));
     }
-    CompletableFuture<Void> stopped = new CompletableFuture<>();
-    keeper.execute(() -> stop(entered).thenRun(() -> stopped.complete(null)));
-    boolean hasStopped = endsSoon(stopped);
-    threads.close();
-    return hasStopped;
+    if (!ApplicationWork.isCalledByWork() && !keeper.isOwnThread()) {
+      endsWithin(closed, Long.MAX_VALUE);
+    }
   }
 
-  private static CompletableFuture<Void> stop(List<LeasedElection> elections) {
-    return CompletableFuture.allOf(
-        elections.stream()
-            .map(election -> election.leave(LossReason.STOPPED))
-            .toArray(CompletableFuture[]::new));
+  private void finish(
+      CompletableFuture<Void> drained, Supplier<CompletableFuture<?>> release, Runnable end) {
+    long patienceNanos = PATIENCE_WHEN_CLOSING.toNanos();
+    try (threads) {
+      // The keeper decides the deadline. If a listener for trouble blocks it, the leases run out.
+      if (endsWithin(drained, TimeUnit.NANOSECONDS.convert(drainTimeout))
+          || endsWithin(drained, patienceNanos)) {
+        endsWithin(release.get(), patienceNanos);
+      }
+    } finally {
+      try {
+        keeper.close();
+        end.run();
+      } finally {
+        closed.complete(null);
+      }
+    }
   }
 
-  /** Waits for it, for a second at most. */
-  static boolean endsSoon(CompletableFuture<?> future) {
+  private static boolean endsWithin(CompletableFuture<?> future, long nanos) {
     try {
-      future.get(1, TimeUnit.SECONDS);
+      future.get(nanos, TimeUnit.NANOSECONDS);
       return true;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

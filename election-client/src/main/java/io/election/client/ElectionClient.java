@@ -6,6 +6,7 @@ import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.client.named.ClientSession;
+import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.engine.loop.SuspensionAwareClock;
 import java.net.URI;
@@ -52,6 +53,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
   ElectionClient(
       Client client,
       long ttlMillis,
+      Duration drainTimeout,
       LongSupplier clock,
       SessionKeeper.Line line,
       Container container,
@@ -63,11 +65,12 @@ public final class ElectionClient implements Elections, AutoCloseable {
             new ClientSession(id, client, ttlMillis),
             client,
             ttlMillis * 1_000_000,
+            drainTimeout,
             clock,
             line,
             asking);
     keeper.onTrouble(troubleListener);
-    this.participation = new ClientElections(client, keeper, container);
+    this.participation = new ClientElections(client, keeper, drainTimeout, container);
   }
 
   /**
@@ -111,6 +114,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
     private Container container = Container.NONE;
     private Consumer<? super String> troubleListener = cause -> {};
     private Duration ttl = Duration.ofSeconds(5);
+    private Duration drainTimeout = Timings.DEFAULT_DRAIN_TIMEOUT;
     private @Nullable String name;
     private String address = "";
 
@@ -144,6 +148,18 @@ public final class ElectionClient implements Elections, AutoCloseable {
      */
     public Builder ttl(Duration ttl) {
       this.ttl = ttl;
+      return this;
+    }
+
+    /**
+     * How long a name is kept for work that has not stopped, after {@code close}, {@code leave}, or
+     * a task that fails with {@code OnFailure.RESIGN}. At this limit the client logs a warning and
+     * releases the name. 25 seconds unless this is called.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public Builder drainTimeout(Duration timeout) {
+      this.drainTimeout = ClientElections.checkDrainTimeout(timeout);
       return this;
     }
 
@@ -188,6 +204,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
       return new ElectionClient(
           client,
           ttl.toMillis(),
+          drainTimeout,
           new SuspensionAwareClock(),
           line.apply(
               access, patience.compareTo(SHORTEST_PATIENCE) < 0 ? SHORTEST_PATIENCE : patience),
@@ -212,18 +229,22 @@ public final class ElectionClient implements Elections, AutoCloseable {
   }
 
   /**
-   * Leaves all elections: others lead at once. Where a task goes on for more than a second after
-   * its interrupt, they wait until the lease is over. Closing twice does no harm.
+   * Leaves all elections. {@link Election#isLeader} turns false and tasks are interrupted. Each
+   * name is renewed until its work has stopped, at most for the {@linkplain Builder#drainTimeout
+   * drain timeout}, and is then released.
+   *
+   * <p>Returns when that is done, also if another thread has called it first. A task, a listener, a
+   * {@code @LeaderOnly} call and an interrupted thread return at once, and the drain goes on.
    */
   @Override
   public void close() {
-    boolean hasStopped = participation.end();
+    participation.close(this::endSession, asking::shutdown);
+  }
+
+  private CompletableFuture<?> endSession() {
     // First, or it would attach again.
     keeper.close();
-    if (hasStopped) {
-      ClientElections.endsSoon(CompletableFuture.runAsync(this::detach, asking));
-    }
-    asking.shutdown();
+    return CompletableFuture.runAsync(this::detach, asking);
   }
 
   private void detach() {

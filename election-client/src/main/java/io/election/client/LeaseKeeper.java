@@ -2,38 +2,37 @@ package io.election.client;
 
 import io.election.api.Leader;
 import io.election.api.named.Client;
+import io.election.client.participation.Effect;
+import io.election.client.participation.Leases;
+import io.election.client.participation.Participation;
 import io.election.engine.loop.LeadershipView.Glance;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * Keeps the leases of a client's elections, for ever, whoever grants them, and tells the elections
- * what comes of it. All that happens on one thread, which waits for nothing else; the others only
- * look.
+ * what comes of it. A {@link Participation} decides; one thread, which waits for nothing else,
+ * carries out its effects.
  */
 abstract class LeaseKeeper {
 
-  /** Somebody else may have it first; and work that fails at once is no reason to be in a hurry. */
-  private static final Duration BEFORE_STANDING_AGAIN = Duration.ofSeconds(1);
+  private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
 
   private static final Logger LOG = System.getLogger("io.election");
 
@@ -43,36 +42,33 @@ abstract class LeaseKeeper {
   final Executor asking;
 
   private final Client client;
-  private final Map<String, LeasedElection> elections = new ConcurrentHashMap<>();
+
+  /** The lock of the session, here and in subclasses. */
+  private final Leases session;
+
+  /** Guarded by session. */
+  private final Participation<LeasedElection> participation;
+
+  private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
   private final Thread thread;
   private volatile Consumer<? super String> troubleListener = cause -> {};
   private volatile boolean closed;
 
   // Of the keeper's thread alone.
-  private final List<Pause> pauses = new ArrayList<>();
-  private final Map<String, LeasedElection> successors = new HashMap<>();
   private long nextRiskNanos = Long.MAX_VALUE;
   private String lastWord = "";
 
   /** What has failed since all was well last: each cause is told once. */
   private final Set<String> troubles = new HashSet<>();
 
-  /**
-   * Something is done when the application's work has stopped, and at a point of time at the
-   * latest.
-   *
-   * @param isSilent whether nothing is said to whoever grants the leases until then
-   */
-  private record Pause(
-      CompletableFuture<?> work, long untilNanos, boolean isSilent, Runnable then) {
+  /** Each is told once, though the name is asked for again and again. */
+  private final Set<String> refusals = new HashSet<>();
 
-    boolean isOver(long nowNanos) {
-      return work.isDone() || nowNanos >= untilNanos;
-    }
-  }
-
-  LeaseKeeper(Client client, LongSupplier clock, Executor asking) {
+  LeaseKeeper(
+      Leases session, Duration drainTimeout, Client client, LongSupplier clock, Executor asking) {
+    this.session = session;
+    this.participation = new Participation<>(session, drainTimeout);
     this.client = client;
     this.clock = clock;
     this.asking = asking;
@@ -85,28 +81,24 @@ abstract class LeaseKeeper {
   /** How long a lease is that was just renewed. */
   abstract long leaseNanos();
 
-  /** What this client has of an election at this instant. */
-  abstract Glance glance(String name);
+  /** The session's lease of this name. The caller holds the session's lock. */
+  abstract Glance lease(String name, long nowNanos);
 
   /** Who leads this name, if that can be found out. Blocks. */
   abstract Optional<Leader> leaderOf(String name);
 
   // What is done for leases. On the keeper's thread.
 
-  /** Takes part in this election from now on. */
-  abstract void want(String name);
-
-  /** Takes part no more, and gives back what it leads. Its work has stopped. */
-  abstract void giveBack(String name);
-
   /**
-   * Says what there is to say to whoever grants the leases, and {@linkplain #election tells the
-   * elections} what is new.
+   * Says what there is to say to whoever grants the leases.
    *
    * @param isSilent whether nothing may be said now
    * @return when there is more to do, if nothing happens before
    */
   abstract long exchange(boolean isSilent);
+
+  /** The level at which the beginning and the end of a leadership are logged. */
+  abstract Level levelOfLeaderships();
 
   /** Tells what keeps the client from taking part not only to the log. To be called once. */
   void onTrouble(Consumer<? super String> listener) {
@@ -125,7 +117,7 @@ abstract class LeaseKeeper {
       } catch (RuntimeException | Error fault) {
         LOG.log(
             Level.ERROR, "a client of named elections has a fault of its own; it goes on", fault);
-        next = clock.getAsLong() + BEFORE_STANDING_AGAIN.toNanos();
+        next = clock.getAsLong() + AFTER_FAULT.toNanos();
       }
       LockSupport.parkNanos(this, next - clock.getAsLong());
       // An interrupted thread would never park again.
@@ -145,81 +137,90 @@ abstract class LeaseKeeper {
     LockSupport.unpark(thread);
   }
 
-  /** Takes part in an election from now on. On the keeper's thread. */
-  void enter(LeasedElection election) {
-    LeasedElection present = elections.putIfAbsent(election.name(), election);
-    if (present != null && present != election) {
-      // That one is about to leave, and its work may still run.
-      successors.put(election.name(), election);
-      return;
+  /** Whether the caller runs on the keeper's thread, as the listener for trouble does. */
+  final boolean isOwnThread() {
+    return Thread.currentThread() == thread;
+  }
+
+  // The application's calls take effect before they return. For any thread.
+
+  /** See {@link Participation#enter}. */
+  final LeasedElection enter(String name, Supplier<LeasedElection> fresh) {
+    synchronized (session) {
+      return participation.enter(
+          name,
+          () -> {
+            LockSupport.unpark(thread);
+            return fresh.get();
+          },
+          clock.getAsLong());
     }
-    want(election.name());
+  }
+
+  /** See {@link Participation#leave}. */
+  final void leave(String name) {
+    step(now -> participation.leave(name, now));
+  }
+
+  /** See {@link Participation#resign}. */
+  final void resign(LeasedElection election) {
+    step(now -> participation.resign(election.name(), election, now));
   }
 
   /**
-   * Gives a name up when the work has stopped, and after a lease at the latest: it would be lost by
-   * then if nothing renewed it. On the keeper's thread.
+   * See {@link Participation#close}.
    *
-   * @param then comes after it
+   * @return completes when no lease is kept for any work
    */
-  void leaveAfter(CompletableFuture<?> work, LeasedElection election, Runnable then) {
-    pause(
-        work,
-        leaseNanos(),
-        false,
-        () -> {
-          elections.remove(election.name(), election);
-          giveBack(election.name());
-          then.run();
-          LeasedElection successor = successors.remove(election.name());
-          if (successor != null) {
-            enter(successor);
-          }
-        });
+  final CompletableFuture<Void> drain() {
+    step(participation::close);
+    return drained;
   }
 
-  /** Wants a name again that was given up a moment ago. On the keeper's thread. */
-  void standAgain(LeasedElection election) {
-    pause(
-        new CompletableFuture<>(),
-        BEFORE_STANDING_AGAIN.toNanos(),
-        false,
-        () -> {
-          election.standsAgain();
-          enter(election);
-        });
+  private void step(LongConsumer input) {
+    synchronized (session) {
+      input.accept(clock.getAsLong());
+    }
+    LockSupport.unpark(thread);
   }
 
-  /** Wants a name after a while that cannot be had now. On the keeper's thread. */
-  final void enterAfter(Duration time, LeasedElection election) {
-    pause(
-        new CompletableFuture<>(),
-        time.toNanos(),
-        false,
-        () -> {
-          if (elections.containsKey(election.name())) {
-            enter(election);
-          }
-        });
+  /** The leadership that this election shows at this instant. */
+  final Glance glance(LeasedElection election) {
+    synchronized (session) {
+      // Read where the session can't change: who was told no is not told yes again (rule D12).
+      long now = clock.getAsLong();
+      Glance lease = lease(election.name(), now);
+      return participation.shows(election.name(), election, lease.term())
+          ? lease
+          : new Glance(lease.term(), lease.leaseUntilNanos(), false, now);
+    }
   }
 
-  /** Says nothing before this work has stopped, for so long at most. On the keeper's thread. */
-  final void keepSilent(CompletableFuture<?> work, long mostNanos) {
-    pause(work, mostNanos, true, () -> {});
+  /** See {@link Participation#follows}. */
+  final boolean follows(LeasedElection election) {
+    synchronized (session) {
+      return participation.follows(election.name(), election);
+    }
   }
 
-  private void pause(CompletableFuture<?> work, long nanos, boolean isSilent, Runnable then) {
-    pauses.add(new Pause(work, clock.getAsLong() + nanos, isSilent, then));
-    work.whenComplete((done, failure) -> LockSupport.unpark(thread));
+  /** Those in which this client takes part. */
+  final List<LeasedElection> elections() {
+    synchronized (session) {
+      return participation.elections();
+    }
   }
 
   /** Finds out in the background who leads a name. */
   void lookUp(LeasedElection election) {
-    asking.execute(
-        () -> {
-          Optional<Leader> leader = leaderOf(election.name());
-          execute(() -> election.heardOf(leader.orElse(null)));
-        });
+    try {
+      asking.execute(
+          () -> {
+            Optional<Leader> leader = leaderOf(election.name());
+            execute(() -> election.heardOf(leader.orElse(null)));
+          });
+    } catch (RejectedExecutionException closedMeanwhile) {
+      // A closed client follows no leader.
+    }
   }
 
   /**
@@ -232,49 +233,74 @@ abstract class LeaseKeeper {
     while ((next = news.poll()) != null) {
       next.run();
     }
-    endPauses();
-    long wakeUp = exchange(pauses.stream().anyMatch(Pause::isSilent));
-    warn();
-    for (Pause pause : pauses) {
-      wakeUp = Math.min(wakeUp, pause.untilNanos());
+    advance();
+    boolean isSilent;
+    synchronized (session) {
+      isSilent = participation.isSilent();
     }
-    return news.isEmpty() ? Math.min(wakeUp, nextRiskNanos) : clock.getAsLong();
+    long wakeUp = exchange(isSilent);
+    // The session may have found that a lease is over, and may have more to say after that.
+    boolean hasChanged = advance();
+    warn();
+    synchronized (session) {
+      wakeUp = Math.min(wakeUp, participation.wakeUpAtNanos());
+      hasChanged |= isSilent != participation.isSilent();
+    }
+    return hasChanged || !news.isEmpty() ? clock.getAsLong() : Math.min(wakeUp, nextRiskNanos);
   }
 
-  private void endPauses() {
-    long now = clock.getAsLong();
-    List<Pause> over = pauses.stream().filter(pause -> pause.isOver(now)).toList();
-    pauses.removeAll(over);
-    over.forEach(pause -> pause.then().run());
+  /**
+   * Carries out the effects of everything that has happened. On the keeper's thread.
+   *
+   * @return whether there were any
+   */
+  final boolean advance() {
+    List<Effect<LeasedElection>> effects;
+    synchronized (session) {
+      effects = participation.advance(clock.getAsLong());
+    }
+    effects.forEach(this::carryOut);
+    return !effects.isEmpty();
+  }
+
+  private void carryOut(Effect<LeasedElection> effect) {
+    if (effect instanceof Effect.Began<LeasedElection> began) {
+      LeasedElection election = began.election();
+      say(levelOfLeaderships(), "leads " + election.name() + ", with token " + began.token());
+      election.acquired(began.token());
+      nextRiskNanos = clock.getAsLong();
+    } else if (effect instanceof Effect.Ended<LeasedElection> ended) {
+      String name = ended.election().name();
+      say(levelOfLeaderships(), "leads " + name + " no more");
+      ended
+          .election()
+          .lost(ended.token(), ended.reason())
+          .whenComplete(
+              (done, failure) -> step(now -> participation.workStopped(name, ended.token(), now)));
+    } else if (effect instanceof Effect.DrainBegan<LeasedElection> drain) {
+      drain.election().drainBegan(drain.deadlineNanos());
+    } else if (effect instanceof Effect.DrainEnded<LeasedElection> drain) {
+      drain.election().drainEnded(drain.isTimedOut());
+    } else if (effect instanceof Effect.Left<LeasedElection> left) {
+      left.election().end();
+    } else if (effect instanceof Effect.Refused<LeasedElection> refused) {
+      String refusal = refused.election().name() + " is not to be had: " + refused.reason();
+      if (refusals.add(refusal)) {
+        warn(refusal);
+      }
+    } else if (effect instanceof Effect.Closed) {
+      drained.complete(null);
+    }
   }
 
   private void warn() {
     long now = clock.getAsLong();
     if (now >= nextRiskNanos) {
       nextRiskNanos = Long.MAX_VALUE;
-      for (LeasedElection election : elections.values()) {
+      for (LeasedElection election : elections()) {
         nextRiskNanos = Math.min(nextRiskNanos, election.lookAtRisk(leaseNanos() / 2));
       }
     }
-  }
-
-  /** A leadership has begun. On the keeper's thread. */
-  final void acquired(String name, long token) {
-    LeasedElection election = elections.get(name);
-    if (election != null) {
-      election.acquired(token);
-      nextRiskNanos = clock.getAsLong();
-    }
-  }
-
-  /** Those in which this client takes part. */
-  final Collection<LeasedElection> elections() {
-    return elections.values();
-  }
-
-  /** The one of this name, if this client takes part in it. */
-  final @Nullable LeasedElection election(String name) {
-    return elections.get(name);
   }
 
   /** Something keeps the client from taking part. On the keeper's thread. */

@@ -44,15 +44,13 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   private final LeaseKeeper keeper;
   private final ApplicationWork work;
 
-  /** Shows no leadership, whatever the keeper still holds: that is being given up. */
-  private volatile boolean isGivenUp;
-
   private volatile boolean isObserved;
   private volatile @Nullable Leader other;
   private volatile long lookedUpNanos = System.nanoTime() - KNOWLEDGE_NANOS;
   private volatile @Nullable Leader self;
   private long lastSequence;
   private boolean isWarned;
+  private CompletableFuture<Void> drain = new CompletableFuture<>();
 
   LeasedElection(String name, Client client, LeaseKeeper keeper, ApplicationThreads threads) {
     this.name = name;
@@ -64,7 +62,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
             threads,
             keeper::leaseNanos,
             leaderChanged(null, 0, "the client started"),
-            () -> keeper.execute(this::resign));
+            () -> keeper.resign(this));
   }
 
   String name() {
@@ -74,10 +72,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   /** Everything that is lost, given up or closed leads nothing from the next call on. */
   @Override
   public Glance glance() {
-    Glance glance = keeper.glance(name);
-    return isGivenUp
-        ? new Glance(glance.term(), glance.leaseUntilNanos(), false, glance.atNanos())
-        : glance;
+    return keeper.glance(this);
   }
 
   @Override
@@ -99,7 +94,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
       return Optional.of(
           known != null && known.term() == glance.term() ? known : asLeader(glance.term()));
     }
-    if (!isGivenUp && System.nanoTime() - lookedUpNanos >= KNOWLEDGE_NANOS) {
+    if (System.nanoTime() - lookedUpNanos >= KNOWLEDGE_NANOS && keeper.follows(this)) {
       lookedUpNanos = System.nanoTime();
       keeper.lookUp(this);
     }
@@ -153,9 +148,6 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   }
 
   void acquired(long token) {
-    if (isGivenUp) {
-      return;
-    }
     Leader leader = asLeader(token);
     self = leader;
     other = null;
@@ -167,22 +159,17 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   }
 
   /**
-   * The keeper does not hold it any more.
+   * The leadership is over, though the keeper may hold the name until the work has stopped.
    *
    * @return completes when the work of that leadership has stopped; not in any bounded time
    */
-  CompletableFuture<?> lost(long token, LossReason reason) {
-    Leader leader = self;
-    if (leader == null || leader.term() != token) {
-      // Told when it was given up.
-      return CompletableFuture.completedFuture(null);
-    }
+  CompletionStage<Void> lost(long token, LossReason reason) {
     self = null;
     CompletionStage<Void> stopped =
         work.leadershipEnded(
             new LeadershipLost(++lastSequence, token, Role.FOLLOWER, reason, Instant.now()));
     work.changed(leaderChanged(null, token, "this client stepped down, " + reason));
-    return stopped.toCompletableFuture();
+    return stopped;
   }
 
   /** Its lease may run longer than before. */
@@ -190,44 +177,21 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
     work.viewPublished();
   }
 
-  /** Gives the others a chance, and stands again. */
-  private void resign() {
-    giveUpForNow(LossReason.RESIGNED);
+  /** Has the log say which work the drain waits for. */
+  void drainBegan(long deadlineNanos) {
+    drain = new CompletableFuture<>();
+    work.reportDrain(drain, deadlineNanos);
   }
 
-  /** Somebody else is to lead. This one stands again, too: that other one may not be there. */
-  void handOver() {
-    giveUpForNow(LossReason.TRANSFERRED);
-  }
-
-  private void giveUpForNow(LossReason reason) {
-    if (self != null && !isGivenUp) {
-      giveUp(reason, () -> keeper.standAgain(this));
+  void drainEnded(boolean isTimedOut) {
+    if (!isTimedOut) {
+      drain.complete(null);
     }
   }
 
-  void standsAgain() {
-    isGivenUp = false;
-  }
-
-  /**
-   * Gives it up for good.
-   *
-   * @return completes when the work has stopped
-   */
-  CompletableFuture<?> leave(LossReason reason) {
-    CompletableFuture<?> stopped = giveUp(reason, () -> {});
-    return CompletableFuture.allOf(stopped, work.end());
-  }
-
-  /** Whoever grants the leases hears of it when the work has stopped (rule H1). */
-  private CompletableFuture<?> giveUp(LossReason reason, Runnable then) {
-    isGivenUp = true;
-    Leader leader = self;
-    CompletableFuture<?> stopped =
-        leader == null ? CompletableFuture.completedFuture(null) : lost(leader.term(), reason);
-    keeper.leaveAfter(stopped, this, then);
-    return stopped;
+  /** It will never lead again. */
+  void end() {
+    work.end();
   }
 
   /**
@@ -256,7 +220,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   /** This is who leads, as whoever grants the leases said; null if nobody does. */
   void heardOf(@Nullable Leader leader) {
     Leader before = other;
-    if (self != null || isGivenUp || termOf(before) == termOf(leader)) {
+    if (self != null || termOf(before) == termOf(leader) || !keeper.follows(this)) {
       return;
     }
     other = leader;

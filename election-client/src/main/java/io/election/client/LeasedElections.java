@@ -7,6 +7,7 @@ import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.named.Client;
 import io.election.client.lease.LeaseSession;
+import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.engine.loop.SuspensionAwareClock;
 import java.lang.System.Logger;
@@ -53,14 +54,20 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       Client client,
       Duration ttl,
       double maxClockDrift,
+      Duration drainTimeout,
       LongSupplier clock,
       Container container) {
     this.backend = backend;
     Owner owner = new Owner(client.name(), client.address(), UUID.randomUUID().toString());
     this.keeper =
         new BackendKeeper(
-            new LeaseSession(owner, ttl, maxClockDrift), client, clock, backend, asking);
-    this.participation = new ClientElections(client, keeper, container);
+            new LeaseSession(owner, ttl, maxClockDrift),
+            client,
+            drainTimeout,
+            clock,
+            backend,
+            asking);
+    this.participation = new ClientElections(client, keeper, drainTimeout, container);
   }
 
   /**
@@ -79,6 +86,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     private final Function<LongSupplier, LeaseBackend> backend;
     private Container container = Container.NONE;
     private Duration ttl = Duration.ofSeconds(5);
+    private Duration drainTimeout = Timings.DEFAULT_DRAIN_TIMEOUT;
     private double maxClockDrift = 0.05;
     private @Nullable String name;
     private String address = "";
@@ -117,6 +125,18 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       return this;
     }
 
+    /**
+     * How long a name is kept for work that has not stopped, after {@code close}, {@code leave}, a
+     * transfer, or a task that fails with {@code OnFailure.RESIGN}. At this limit the client logs a
+     * warning and releases the name. 25 seconds unless this is called.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public Builder drainTimeout(Duration timeout) {
+      this.drainTimeout = ClientElections.checkDrainTimeout(timeout);
+      return this;
+    }
+
     /** What others see as the leader's id; the host and the process id unless this is called. */
     public Builder name(String name) {
       this.name = name;
@@ -143,7 +163,8 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       LOG.log(
           Level.INFO,
           () -> "client " + client.name() + ": who leads is decided by " + opened.description());
-      return new LeasedElections(opened, client, ttl, maxClockDrift, clock, container);
+      return new LeasedElections(
+          opened, client, ttl, maxClockDrift, drainTimeout, clock, container);
     }
   }
 
@@ -191,22 +212,26 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   }
 
   /**
-   * Leaves all elections: others lead within a moment. Where a task goes on for more than a second
-   * after its interrupt, they wait until the lease is over. Closing twice does no harm.
+   * Leaves all elections. {@link Election#isLeader} turns false and tasks are interrupted. Each
+   * name is renewed until its work has stopped, at most for the {@linkplain Builder#drainTimeout
+   * drain timeout}, and is then released.
+   *
+   * <p>Returns when that is done, also if another thread has called it first. A task, a listener, a
+   * {@code @LeaderOnly} call and an interrupted thread return at once, and the drain goes on.
    */
   @Override
   public void close() {
-    if (participation.end()) {
-      awaitRelease();
-    }
-    keeper.close();
-    asking.shutdown();
-    backend.close();
+    participation.close(this::released, this::disconnect);
   }
 
-  private void awaitRelease() {
+  private CompletableFuture<?> released() {
     CompletableFuture<Void> released = new CompletableFuture<>();
     keeper.execute(() -> keeper.releasedAll().thenRun(() -> released.complete(null)));
-    ClientElections.endsSoon(released);
+    return released;
+  }
+
+  private void disconnect() {
+    asking.shutdown();
+    backend.close();
   }
 }

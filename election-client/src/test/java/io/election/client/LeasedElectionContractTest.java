@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionContract;
 import io.election.api.ElectionMonitor;
 import io.election.api.named.Client;
+import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 
 /** An election that a cluster decides for a client keeps what a node's election promises. */
@@ -16,6 +17,7 @@ class LeasedElectionContractTest extends ElectionContract {
         new ElectionClient(
             new Client("c", ""),
             ScriptedLeader.LEASE_MILLIS,
+            Timings.DEFAULT_DRAIN_TIMEOUT,
             System::nanoTime,
             leader,
             Container.NONE,

@@ -10,6 +10,7 @@ import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.RecordBackend;
 import io.election.client.lease.RecordsInMemory;
+import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,7 @@ class LeasedElectionsTest extends ElectionContract {
           new Client("me", ""),
           TTL,
           0.05,
+          Timings.DEFAULT_DRAIN_TIMEOUT,
           System::nanoTime,
           Container.NONE);
 
@@ -93,6 +95,7 @@ class LeasedElectionsTest extends ElectionContract {
             new Client("other", ""),
             TTL,
             0.05,
+            Timings.DEFAULT_DRAIN_TIMEOUT,
             System::nanoTime,
             Container.NONE)) {
       Election mine = elections.election("report");

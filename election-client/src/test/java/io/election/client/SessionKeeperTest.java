@@ -12,6 +12,7 @@ import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.named.Client;
 import io.election.client.named.ClientSession;
+import io.election.engine.Timings;
 import io.election.engine.loop.ApplicationThreads;
 import io.election.engine.loop.Container;
 import java.time.Duration;
@@ -46,16 +47,20 @@ class SessionKeeperTest {
           new ClientSession(UUID.randomUUID(), client, LEASE.toMillis()),
           client,
           LEASE.toNanos(),
+          Timings.DEFAULT_DRAIN_TIMEOUT,
           clock::get,
           leader,
           network::add);
   private final ApplicationThreads threads =
       new ApplicationThreads("test", "client me", clock::get, Duration.ofDays(1), Container.NONE);
-  private final LeasedElection billing = new LeasedElection("billing", client, keeper, threads);
+  private final LeasedElection billing = enter("billing");
+
+  private LeasedElection enter(String name) {
+    return keeper.enter(name, () -> new LeasedElection(name, client, keeper, threads));
+  }
 
   @BeforeEach
-  void enter() {
-    keeper.enter(billing);
+  void attach() {
     exchange();
   }
 
@@ -214,8 +219,7 @@ class SessionKeeperTest {
 
   @Test
   void workThatDoesNotStopCostsTheOtherNamesNothing() throws Exception {
-    LeasedElection other = new LeasedElection("other", client, keeper, threads);
-    keeper.enter(other);
+    LeasedElection other = enter("other");
     exchange();
     leader.grants("other");
     exchange();
@@ -241,7 +245,7 @@ class SessionKeeperTest {
     lead();
     work.started.await();
 
-    keeper.execute(() -> billing.leave(LossReason.RESIGNED));
+    keeper.leave("billing");
     exchange();
     work.interrupted.await();
     assertThat(billing.isLeader()).isFalse();
@@ -284,10 +288,9 @@ class SessionKeeperTest {
     billing.runAsLeader(work::run, OnFailure.RETRY);
     lead();
     work.started.await();
-    LeasedElection again = new LeasedElection("billing", client, keeper, threads);
 
-    keeper.execute(() -> billing.leave(LossReason.RESIGNED));
-    keeper.execute(() -> keeper.enter(again));
+    keeper.leave("billing");
+    LeasedElection again = enter("billing");
     exchange();
     work.mayEnd.countDown();
     while (leader.released().isEmpty()) {
@@ -303,8 +306,8 @@ class SessionKeeperTest {
 
   @Test
   void nameThatTheClientMayNotLeadCostsTheOthersNothing() {
-    keeper.enter(new LeasedElection("secret", client, keeper, threads));
-    keeper.enter(new LeasedElection("other", client, keeper, threads));
+    enter("secret");
+    enter("other");
     lead();
 
     leader.grants("other");

@@ -1,10 +1,12 @@
 package io.election.client.lease;
 
+import io.election.api.LossReason;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.client.participation.Leases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * they have brought. All times are nanoseconds of one monotonic clock, which goes on while the
  * machine is suspended if the platform has such a one. Not safe for use by several threads.
  */
-public final class LeaseSession {
+public final class LeaseSession implements Leases {
 
   /** With four fifths of the lease left when a renewal is due, two may fail before work stops. */
   private static final int BEATS_IN_TTL = 5;
@@ -105,9 +107,14 @@ public final class LeaseSession {
     acquiring.dueNanos = Long.MIN_VALUE;
   }
 
+  @Override
+  public void want(String name, long nowNanos) {
+    want(name);
+  }
+
   /** Leads this name no more, and does not want to. Whatever acts as its leader has stopped. */
+  @Override
   public void leave(String name, long nowNanos) {
-    lapse(nowNanos);
     Desire desire = desires.remove(name);
     if (desire != null && desire.grant != null) {
       changes.add(new Change.Lost(desire.grant, false));
@@ -138,9 +145,9 @@ public final class LeaseSession {
     return desire == null ? Long.MIN_VALUE : desire.leaseEndNanos;
   }
 
-  /** Whether nothing is left that has to be given back. */
+  /** Whether nothing is left that has to be given back, and no call can bring another grant. */
   public boolean hasReleasedAll() {
-    return released.isEmpty() && !releasing.isUnderWay;
+    return released.isEmpty() && !releasing.isUnderWay && !acquiring.isUnderWay;
   }
 
   /** What is new since this was last asked, in order. */
@@ -148,6 +155,22 @@ public final class LeaseSession {
     List<Change> taken = changes;
     changes = new ArrayList<>();
     return taken;
+  }
+
+  @Override
+  public void report(Listener listener) {
+    for (Change change : takeChanges()) {
+      if (change instanceof Change.Acquired acquired) {
+        listener.acquired(acquired.grant().name(), acquired.grant().token());
+      } else if (change instanceof Change.Lost lost) {
+        listener.lost(
+            lost.grant().name(),
+            lost.grant().token(),
+            lost.isTaken() ? LossReason.TRANSFERRED : LossReason.LOST_MAJORITY);
+      } else if (change instanceof Change.Unwanted unwanted) {
+        listener.transferRequested(unwanted.grant().name());
+      }
+    }
   }
 
   /** What is to be asked now. */

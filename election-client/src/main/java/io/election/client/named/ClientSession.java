@@ -1,5 +1,6 @@
 package io.election.client.named;
 
+import io.election.api.LossReason;
 import io.election.api.named.Client;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
@@ -8,9 +9,12 @@ import io.election.api.named.NamedResponse.Reason;
 import io.election.api.named.Operation;
 import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
+import io.election.client.participation.Leases;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  * goes on while the machine is suspended if the platform has such a one (rule N5). Not safe for use
  * by several threads.
  */
-public final class ClientSession {
+public final class ClientSession implements Leases {
+
+  /** Where the work of a name that was taken away does not end, the other names must not suffer. */
+  private static final int PART_OF_LEASE_TO_STOP_IN = 4;
 
   private final UUID id;
   private final Client client;
@@ -35,6 +42,10 @@ public final class ClientSession {
 
   private final Mail mail = new Mail();
   private List<Change> changes = new ArrayList<>();
+
+  /** The losses among the changes that the leader has demanded. */
+  private final Set<Change> revocations = new HashSet<>();
+
   private long attaches = 1;
   private long wishes;
 
@@ -72,9 +83,14 @@ public final class ClientSession {
     }
   }
 
+  @Override
+  public void want(String name, long nowNanos) {
+    want(name, 0, nowNanos);
+  }
+
   /** Leads this name no more, and does not want to. Whatever acts as its leader has stopped. */
+  @Override
   public void leave(String name, long nowNanos) {
-    lapse(nowNanos);
     Desire desire = desires.remove(name);
     if (desire == null) {
       return;
@@ -109,7 +125,24 @@ public final class ClientSession {
   public List<Change> takeChanges() {
     List<Change> taken = changes;
     changes = new ArrayList<>();
+    revocations.clear();
     return taken;
+  }
+
+  @Override
+  public void report(Listener listener) {
+    Set<Change> revoked = Set.copyOf(revocations);
+    for (Change change : takeChanges()) {
+      if (change instanceof Change.Acquired acquired) {
+        listener.acquired(acquired.hold().name(), acquired.hold().token());
+      } else if (change instanceof Change.Lost lost && revoked.contains(lost)) {
+        listener.revoked(lost.name(), lost.token(), leaseNanos / PART_OF_LEASE_TO_STOP_IN);
+      } else if (change instanceof Change.Lost lost) {
+        listener.lost(lost.name(), lost.token(), LossReason.LOST_MAJORITY);
+      } else if (change instanceof Change.Refused refused) {
+        listener.refused(refused.name(), refused.reason());
+      }
+    }
   }
 
   /** What is to be sent now; null if nothing is. It is sent once. */
@@ -299,6 +332,7 @@ public final class ClientSession {
     } else if (event instanceof SessionEvent.Lost lost) {
       Desire desire = desires.get(lost.name());
       if (desire != null && desire.hold != null && desire.hold.token() == lost.token()) {
+        revocations.add(new Change.Lost(lost.name(), lost.token()));
         lose(desire, desire.hold, nowNanos);
       }
     }

@@ -1,0 +1,39 @@
+package io.election.client.participation;
+
+import io.election.api.LossReason;
+
+/** A session that acquires and renews leases, as a {@link Participation} uses it. */
+public interface Leases {
+
+  /** Acquires this name, renews it, and acquires it again after each loss. */
+  void want(String name, long nowNanos);
+
+  /** Releases this name if it is held, and stops asking for it. */
+  void leave(String name, long nowNanos);
+
+  /** Reports the changes since the last report, in order. */
+  void report(Listener listener);
+
+  /** Receives the changes of a session. It may call the session. */
+  interface Listener {
+
+    /** The session holds this name. */
+    void acquired(String name, long token);
+
+    /** The session no longer holds this name. */
+    void lost(String name, long token, LossReason reason);
+
+    /**
+     * The server takes this name away, and grants it again when the session sends its next request.
+     *
+     * @param graceNanos how long that request may be delayed while the work stops
+     */
+    void revoked(String name, long token, long graceNanos);
+
+    /** Somebody has asked the holder to hand this name over. */
+    void transferRequested(String name);
+
+    /** The server refuses to queue this client, and the session has stopped asking. */
+    void refused(String name, String reason);
+  }
+}

@@ -1,0 +1,383 @@
+package io.election.client.participation;
+
+import io.election.api.LossReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a client stands for a name, shows a leadership, and releases the name (rules K1 to
+ * K4, R2 to R4). The session below it only acquires and renews leases.
+ *
+ * <p>The driver passes on the application's calls, and calls {@link #advance} after each of them,
+ * after each input of the session, and at {@link #wakeUpAtNanos}. All times are nanoseconds of the
+ * session's clock. Not safe for use by several threads.
+ *
+ * @param <E> the application's handle of one election, from {@link #enter} to {@link #leave}
+ */
+public final class Participation<E> {
+
+  /** Gives another client the first chance, and slows down work that fails at once. */
+  private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long AFTER_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Leases leases;
+  private final long drainNanos;
+  private final Map<String, Seat> seats = new LinkedHashMap<>();
+  private final Leases.Listener listener = new SessionListener();
+  private List<Effect<E>> effects = new ArrayList<>();
+  private long nowNanos;
+  private boolean isClosing;
+  private boolean isClosed;
+
+  private enum State {
+    /** The session asks for the name. */
+    STANDING,
+    /** The session holds the name, and the application sees that. */
+    LEADING,
+    /** The work stops. The session renews the name if it still holds it, and asks for nothing. */
+    DRAINING,
+    /** The name was given up, and the client stands again later. */
+    RESTING,
+    /** The server has refused the name, and the client stands again later. */
+    REFUSED
+  }
+
+  /**
+   * @param drainTimeout the longest that a name is kept for work that does not stop
+   */
+  public Participation(Leases leases, Duration drainTimeout) {
+    this.leases = leases;
+    this.drainNanos = TimeUnit.NANOSECONDS.convert(drainTimeout);
+  }
+
+  /**
+   * Takes part in the election of this name.
+   *
+   * @param fresh makes the handle, unless the application has one that it has not left
+   * @throws IllegalStateException after {@link #close}
+   */
+  public E enter(String name, Supplier<E> fresh, long now) {
+    if (isClosing) {
+      throw new IllegalStateException("this client is closed");
+    }
+    catchUp(now);
+    Seat seat = seats.get(name);
+    if (seat != null && seat.entered != null) {
+      return seat.entered;
+    }
+    E election = fresh.get();
+    if (seat == null) {
+      seat = new Seat(name, election);
+      seats.put(name, seat);
+      seat.stand();
+    }
+    // K2: behind an election that drains, it waits until that has ended.
+    seat.entered = election;
+    return election;
+  }
+
+  /** Takes part no more in the election of this name. */
+  public void leave(String name, long now) {
+    catchUp(now);
+    Seat seat = seats.get(name);
+    if (seat != null) {
+      seat.leave(LossReason.RESIGNED);
+    }
+  }
+
+  /** Gives the name up if this election leads, and stands again after a rest. */
+  public void resign(String name, E election, long now) {
+    catchUp(now);
+    Seat seat = seats.get(name);
+    if (seat != null && seat.isLedBy(election)) {
+      seat.drain(LossReason.RESIGNED);
+    }
+  }
+
+  /** R3: leaves all elections at one instant, so that they have one deadline. */
+  public void close(long now) {
+    catchUp(now);
+    isClosing = true;
+    List.copyOf(seats.values()).forEach(seat -> seat.leave(LossReason.STOPPED));
+  }
+
+  /** The work of the leadership that {@link Effect.Ended} named has stopped. */
+  public void workStopped(String name, long token, long now) {
+    catchUp(now);
+    Seat seat = seats.get(name);
+    if (seat != null) {
+      seat.workStopped(token);
+    }
+  }
+
+  /**
+   * Takes in the changes of the session, and does what is due.
+   *
+   * @return the effects since the last call
+   */
+  public List<Effect<E>> advance(long now) {
+    catchUp(now);
+    seats.values().stream().filter(seat -> now >= seat.dueNanos).toList().forEach(Seat::timeOut);
+    if (isClosing && !isClosed && seats.values().stream().noneMatch(Seat::protectsWork)) {
+      isClosed = true;
+      effects.add(new Effect.Closed<>());
+    }
+    List<Effect<E>> taken = effects;
+    effects = new ArrayList<>();
+    return taken;
+  }
+
+  private void catchUp(long now) {
+    nowNanos = now;
+    leases.report(listener);
+  }
+
+  /** When {@link #advance} is due, if nothing happens before. */
+  public long wakeUpAtNanos() {
+    long next = NEVER;
+    for (Seat seat : seats.values()) {
+      next = Math.min(next, seat.dueNanos);
+      next = seat.isSilent() ? Math.min(next, seat.silentUntilNanos) : next;
+    }
+    return next;
+  }
+
+  /** K1: whether this election may show the session's lease with this token to the application. */
+  public boolean shows(String name, E election, long token) {
+    Seat seat = seats.get(name);
+    return seat != null && seat.isLedBy(election) && seat.token == token;
+  }
+
+  /** Whether this election follows other leaders: it is not left, and gives nothing up. */
+  public boolean follows(String name, E election) {
+    Seat seat = seats.get(name);
+    return seat != null
+        && seat.election.equals(election)
+        && (seat.state == State.STANDING || seat.state == State.REFUSED);
+  }
+
+  /** R4: whether the session must send nothing, since that would acknowledge a revocation. */
+  public boolean isSilent() {
+    return seats.values().stream().anyMatch(Seat::isSilent);
+  }
+
+  /** The elections that the application has entered and not left. */
+  public List<E> elections() {
+    List<E> elections = new ArrayList<>();
+    for (Seat seat : seats.values()) {
+      if (seat.entered != null) {
+        elections.add(seat.entered);
+      }
+    }
+    return elections;
+  }
+
+  private long after(long nanos) {
+    long sum = nowNanos + nanos;
+    return sum < nowNanos ? NEVER : sum;
+  }
+
+  /** The state of one name. It exists while the name is entered or its work stops. */
+  private final class Seat {
+
+    private final String name;
+
+    /** The tokens of the leaderships that have ended and whose work has not stopped. */
+    private final Set<Long> stopping = new HashSet<>();
+
+    /** The election that the state belongs to. */
+    private E election;
+
+    /** The election that the application has now: the same, a later one, or none. */
+    private @Nullable E entered;
+
+    private State state = State.STANDING;
+
+    /** When the state ends by itself. K3: a name has this one timer, and each state sets it. */
+    private long dueNanos = NEVER;
+
+    private boolean isHeld;
+    private long token;
+    private long revokedToken;
+    private long silentUntilNanos = Long.MIN_VALUE;
+
+    private Seat(String name, E election) {
+      this.name = name;
+      this.election = election;
+    }
+
+    private boolean isLedBy(E candidate) {
+      return state == State.LEADING && election.equals(candidate);
+    }
+
+    private boolean isSilent() {
+      return nowNanos < silentUntilNanos && stopping.contains(revokedToken);
+    }
+
+    private boolean protectsWork() {
+      return isHeld || isSilent();
+    }
+
+    private void become(State next, long untilNanos) {
+      state = next;
+      dueNanos = untilNanos;
+    }
+
+    private void stand() {
+      become(State.STANDING, NEVER);
+      leases.want(name, nowNanos);
+    }
+
+    private void acquired(long granted) {
+      if (state == State.STANDING) {
+        become(State.LEADING, NEVER);
+        isHeld = true;
+        token = granted;
+        effects.add(new Effect.Began<>(election, token));
+      }
+    }
+
+    private void endLeadership(LossReason reason) {
+      stopping.add(token);
+      effects.add(new Effect.Ended<>(election, token, reason));
+    }
+
+    private void lost(LossReason reason) {
+      if (state == State.LEADING) {
+        isHeld = false;
+        endLeadership(reason);
+        become(State.STANDING, NEVER);
+      } else {
+        // R4: the session would acquire the name again, for an election that does not want it.
+        release(false);
+      }
+    }
+
+    private void leave(LossReason reason) {
+      E left = entered;
+      if (left == null) {
+        return;
+      }
+      entered = null;
+      // R3: a second request joins the drain and keeps its deadline.
+      if (state != State.DRAINING) {
+        drain(reason);
+      }
+      effects.add(new Effect.Left<>(left));
+    }
+
+    private void drain(LossReason reason) {
+      become(State.DRAINING, after(drainNanos));
+      if (isHeld) {
+        // R2: the session keeps the name, so it renews it, also at a new leader of the cluster.
+        endLeadership(reason);
+        effects.add(new Effect.DrainBegan<>(election, dueNanos));
+      } else {
+        release(false);
+      }
+      endDrainIfStopped();
+    }
+
+    private void workStopped(long ended) {
+      stopping.remove(ended);
+      endDrainIfStopped();
+    }
+
+    private void endDrainIfStopped() {
+      if (state == State.DRAINING && stopping.isEmpty()) {
+        endDrain();
+      }
+    }
+
+    private void timeOut() {
+      if (state == State.DRAINING) {
+        endDrain();
+      } else {
+        stand();
+      }
+    }
+
+    private void endDrain() {
+      release(!stopping.isEmpty());
+      stopping.clear();
+      E next = entered;
+      if (next == null) {
+        seats.remove(name);
+      } else if (next.equals(election)) {
+        become(State.RESTING, after(REST_NANOS));
+      } else {
+        election = next;
+        stand();
+      }
+    }
+
+    private void release(boolean isTimedOut) {
+      if (isHeld) {
+        isHeld = false;
+        effects.add(new Effect.DrainEnded<>(election, isTimedOut));
+      }
+      leases.leave(name, nowNanos);
+    }
+  }
+
+  private final class SessionListener implements Leases.Listener {
+
+    @Override
+    public void acquired(String name, long token) {
+      Seat seat = seats.get(name);
+      if (seat != null) {
+        seat.acquired(token);
+      }
+    }
+
+    @Override
+    public void lost(String name, long token, LossReason reason) {
+      Seat seat = holder(name, token);
+      if (seat != null) {
+        seat.lost(reason);
+      }
+    }
+
+    @Override
+    public void revoked(String name, long token, long graceNanos) {
+      Seat seat = holder(name, token);
+      if (seat != null) {
+        seat.revokedToken = token;
+        seat.silentUntilNanos = after(graceNanos);
+        seat.lost(LossReason.TRANSFERRED);
+      }
+    }
+
+    private @Nullable Seat holder(String name, long token) {
+      Seat seat = seats.get(name);
+      return seat != null && seat.isHeld && seat.token == token ? seat : null;
+    }
+
+    @Override
+    public void transferRequested(String name) {
+      Seat seat = seats.get(name);
+      if (seat != null && seat.state == State.LEADING) {
+        seat.drain(LossReason.TRANSFERRED);
+      }
+    }
+
+    @Override
+    public void refused(String name, String reason) {
+      Seat seat = seats.get(name);
+      if (seat != null && seat.state == State.STANDING) {
+        seat.become(State.REFUSED, after(AFTER_REFUSAL_NANOS));
+        effects.add(new Effect.Refused<>(seat.election, reason));
+      }
+    }
+  }
+}
