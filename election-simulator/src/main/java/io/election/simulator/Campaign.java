@@ -39,7 +39,12 @@ public final class Campaign {
   /** Clients that lead names while everything fails; seeds of their own. */
   public static Campaign ofNamedElections() {
     return new Campaign(
-        List.of(new NamedElectionsTrial()), "./election simulate seed --named-elections");
+        List.of(
+            new NamedElectionsTrial(),
+            new NamedElectionsTrial(),
+            new NamedElectionsTrial(),
+            new DrainingClientsTrial()),
+        "./election simulate seed --named-elections");
   }
 
   /**

@@ -2,15 +2,25 @@ package io.election.simulator;
 
 import io.election.api.named.Client;
 import io.election.api.named.Hold;
+import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
 import io.election.client.named.Change;
 import io.election.client.named.ClientSession;
 import io.election.client.named.ClientSession.Sent;
+import io.election.client.participation.Effect;
+import io.election.client.participation.Participation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of named elections with the session that a real one has, on a machine of its own: it may
@@ -29,13 +39,34 @@ final class SimulatedClient implements Contender {
   private final ClientNetwork network;
   private final ClientWitness witness;
   private final SplittableRandom random;
+  private final ClientWork work;
+
+  /** The elections that the application has entered and not left. */
+  private final Map<String, Entry> entries = new HashMap<>();
+
+  /** The session may hold any of them, also one that drains. */
+  private final Set<String> everEntered = new TreeSet<>();
+
+  private UUID sessionId;
   private ClientSession session;
+  private Participation<Entry> participation;
+  private boolean isClosing;
   private int asked = 1;
   private long process;
   private long wakeUp;
   private boolean standsStill;
   private boolean isMended;
 
+  /** Stands for the {@code Election} that an application gets. */
+  private static final class Entry {
+    private final String name;
+
+    private Entry(String name) {
+      this.name = name;
+    }
+  }
+
+  /** A client whose work stops at once. */
   SimulatedClient(
       int id,
       long ttlMillis,
@@ -43,6 +74,18 @@ final class SimulatedClient implements Contender {
       ClientNetwork network,
       ClientWitness witness,
       SplittableRandom random) {
+    this(id, ttlMillis, cluster, network, witness, new ClientWork(cluster, Duration.ZERO), random);
+  }
+
+  SimulatedClient(
+      int id,
+      long ttlMillis,
+      SimulatedCluster cluster,
+      ClientNetwork network,
+      ClientWitness witness,
+      ClientWork work,
+      SplittableRandom random) {
+    this.work = work;
     this.id = id;
     this.ttlMillis = ttlMillis;
     this.cluster = cluster;
@@ -50,14 +93,20 @@ final class SimulatedClient implements Contender {
     this.witness = witness;
     this.random = random;
     this.clock = new SimulatedClock(cluster.agenda(), random.nextLong(1L << 50));
-    this.session = newSession();
+    startProcess();
   }
 
-  private ClientSession newSession() {
-    UUID number = new UUID(random.nextLong(), random.nextLong());
-    return new ClientSession(number, new Client("client-" + id, ""), ttlMillis);
+  private void startProcess() {
+    process++;
+    standsStill = false;
+    isClosing = false;
+    entries.clear();
+    sessionId = new UUID(random.nextLong(), random.nextLong());
+    session = new ClientSession(sessionId, new Client("client-" + id, ""), ttlMillis);
+    participation = new Participation<>(session, work.drainTimeout);
   }
 
+  /** Whether its session holds the name, also during a drain. */
   @Override
   public boolean isLeader(String name) {
     return session.isLeader(name, clock.read());
@@ -68,28 +117,66 @@ final class SimulatedClient implements Contender {
     return ttlMillis;
   }
 
+  /** The token of the leadership that the application sees; null if it sees none. */
+  @Nullable Long shownToken(String name) {
+    Hold hold = session.hold(name, clock.read());
+    Entry entry = entries.get(name);
+    return hold != null && entry != null && participation.shows(name, entry, hold.token())
+        ? hold.token()
+        : null;
+  }
+
   void want(String name) {
-    if (wanted.putIfAbsent(name, cluster.agenda().now()) == null) {
-      session.want(name, 0, clock.read());
+    if (!isClosing && wanted.putIfAbsent(name, cluster.agenda().now()) == null) {
+      enter(name);
       turn();
     }
   }
 
+  private void enter(String name) {
+    everEntered.add(name);
+    entries.put(name, participation.enter(name, () -> new Entry(name), clock.read()));
+  }
+
   void leave(String name) {
     if (!standsStill && wanted.remove(name) != null) {
-      session.leave(name, clock.read());
+      entries.remove(name);
+      participation.leave(name, clock.read());
       turn();
     }
+  }
+
+  /** Its task fails, with {@code OnFailure.RESIGN}. */
+  void resign(String name) {
+    Entry entry = entries.get(name);
+    if (!standsStill && entry != null) {
+      participation.resign(name, entry, clock.read());
+      turn();
+    }
+  }
+
+  /** It drains and detaches. Then another process starts, which wants nothing. */
+  void close() {
+    if (!standsStill) {
+      isClosing = true;
+      wanted.clear();
+      entries.clear();
+      participation.close(clock.read());
+      turn();
+    }
+  }
+
+  boolean isClosing() {
+    return isClosing;
   }
 
   /** Its process is gone, and another one wants the same. */
   void crash() {
     witness.crashed(this);
-    process++;
-    standsStill = false;
-    session = newSession();
+    work.crashed(this);
+    startProcess();
     wanted.replaceAll((name, since) -> cluster.agenda().now());
-    wanted.keySet().forEach(name -> session.want(name, 0, clock.read()));
+    wanted.keySet().forEach(this::enter);
     turn();
   }
 
@@ -113,19 +200,26 @@ final class SimulatedClient implements Contender {
     if (standsStill) {
       return;
     }
-    for (Sent sent = session.next(clock.read()); sent != null; sent = session.next(clock.read())) {
-      send(sent);
-    }
-    List<Change> changes = session.takeChanges();
+    List<Change> changes = new ArrayList<>();
+    advance(changes);
+    do {
+      for (Sent sent = nextRequest(); sent != null; sent = nextRequest()) {
+        send(sent);
+      }
+    } while (advance(changes));
     witness.turned(this, changes, wanted.keySet());
-    for (String name : wanted.keySet()) {
+    work.renewed(this, session);
+    for (String name : everEntered) {
       Hold hold = session.hold(name, clock.read());
       if (hold != null) {
         witness.holds(this, hold, clock.read(), session.leaseEndNanos(name));
       }
     }
     long number = ++wakeUp;
-    long next = session.wakeUpAtNanos();
+    long next =
+        Math.min(
+            participation.wakeUpAtNanos(),
+            participation.isSilent() ? Long.MAX_VALUE : session.wakeUpAtNanos());
     if (next != Long.MAX_VALUE) {
       cluster
           .agenda()
@@ -136,6 +230,48 @@ final class SimulatedClient implements Contender {
                   turn();
                 }
               });
+    }
+  }
+
+  private @Nullable Sent nextRequest() {
+    return participation.isSilent() ? null : session.next(clock.read());
+  }
+
+  /**
+   * @param changes takes what the application is told
+   * @return whether anything has happened
+   */
+  private boolean advance(List<Change> changes) {
+    List<Effect<Entry>> effects = participation.advance(clock.read());
+    for (Effect<Entry> effect : effects) {
+      if (effect instanceof Effect.Began<Entry> began) {
+        String name = began.election().name;
+        changes.add(new Change.Acquired(new Hold(name, 1, began.token(), "")));
+        work.begins(this, name, began.token());
+      } else if (effect instanceof Effect.Ended<Entry> ended) {
+        changes.add(new Change.Lost(ended.election().name, ended.token()));
+        stopWork(ended);
+      } else if (effect instanceof Effect.Closed) {
+        NamedRequest detach = new NamedRequest.Detach(sessionId);
+        SimulatedNode node = cluster.node(asked);
+        network.carry(id, () -> network.receiver(node).ask(detach, answer -> {}));
+        startProcess();
+      }
+    }
+    return !effects.isEmpty();
+  }
+
+  private void stopWork(Effect.Ended<Entry> ended) {
+    String name = ended.election().name;
+    Participation<Entry> owner = participation;
+    Runnable tell = () -> owner.workStopped(name, ended.token(), clock.read());
+    Runnable later =
+        () -> {
+          tell.run();
+          turn();
+        };
+    if (work.stops(this, name, ended.token(), ended.reason(), later)) {
+      tell.run();
     }
   }
 

@@ -19,6 +19,7 @@ public final class MutantClassLoader extends ClassLoader {
           "io.election.engine.",
           "io.election.simulator.",
           "io.election.client.named.",
+          "io.election.client.participation.",
           "io.election.client.lease.");
 
   private final Map<String, byte[]> mutated;
