@@ -8,6 +8,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.client.LeasedElections;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +180,30 @@ public abstract class LeaseBackendContract {
 
     assertThat(second.acquire(BILLING, bob, ttl())).isEmpty();
     assertThat(first.renew(List.of(grant))).isEqualTo(Map.of(grant, Renewal.RENEWED));
+  }
+
+  @Test
+  void callsInRandomOrderKeepEveryPromise() throws Exception {
+    try (LeaseBackend observer = server.connect(System::nanoTime, Network.direct())) {
+      RandomCalls.Engine engine =
+          new RandomCalls.Engine() {
+            @Override
+            public RandomCalls.Client open(String name) {
+              LeasedElections client =
+                  LeasedElections.on(clock -> server.connect(clock, Network.direct()))
+                      .name(name)
+                      .ttl(ttl())
+                      .open();
+              return new RandomCalls.Client(client, client::close);
+            }
+
+            @Override
+            public boolean isHeld(String name) throws LeaseException {
+              return observer.observe(name).isPresent();
+            }
+          };
+      new RandomCalls(engine, Long.getLong("calls.seed", 1)).run();
+    }
   }
 
   @Test

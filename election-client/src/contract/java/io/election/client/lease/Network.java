@@ -11,6 +11,7 @@ public final class Network {
   private final World world;
   private final SplittableRandom random;
   private final long patienceNanos;
+  private boolean isDirect;
   private double share;
   private long latestNanos;
   private long cutOffUntilNanos;
@@ -29,6 +30,13 @@ public final class Network {
     this.world = world;
     this.random = random;
     this.patienceNanos = patienceNanos;
+  }
+
+  /** A network that only passes questions on, at once, for any number of threads. */
+  static Network direct() {
+    Network network = new Network(new World(World.VIRTUAL, () -> {}), new SplittableRandom(0), 0);
+    network.isDirect = true;
+    return network;
   }
 
   /**
@@ -62,6 +70,9 @@ public final class Network {
 
   /** Takes a question to the server, and its answer back. */
   public <T> T ask(Exchange<T> exchange) throws LeaseException {
+    if (isDirect) {
+      return exchange.ask();
+    }
     awaitThaw();
     if (isLost()) {
       throw unanswered();
