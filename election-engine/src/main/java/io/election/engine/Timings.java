@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     D2)
  * @param timeoutFloor null if these timings are fixed. Otherwise a leader begins with them and then
  *     goes by what is measured, and this is the shortest promise that it asks for (rule A1)
+ * @param drainTimeout how long a leader that gives up voluntarily renews its lease for work that
+ *     has not ended (rule R3)
  */
 public record Timings(
     Duration heartbeatInterval,
@@ -30,7 +32,11 @@ public record Timings(
     Duration rpcTimeout,
     double maxClockDrift,
     Duration timeoutCeiling,
-    @Nullable Duration timeoutFloor) {
+    @Nullable Duration timeoutFloor,
+    Duration drainTimeout) {
+
+  /** Below Kubernetes' grace period, and below the 30 s that clients wait for a transfer. */
+  public static final Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(25);
 
   /**
    * A leader's task is interrupted when this part of a whole lease is left, to end while it lasts
@@ -59,6 +65,7 @@ public record Timings(
     check(timeoutMin, "election.timeout.min");
     check(timeoutMax, "election.timeout.max");
     check(rpcTimeout, "election.rpc-timeout");
+    check(drainTimeout, "election.drain-timeout");
     if (heartbeatInterval.multipliedBy(3).compareTo(timeoutMin) > 0) {
       throw broken(
           "election.heartbeat-interval x 3 <= election.timeout.min",
@@ -93,6 +100,26 @@ public record Timings(
     }
   }
 
+  /** Timings with the default drain timeout. */
+  public Timings(
+      Duration heartbeatInterval,
+      Duration timeoutMin,
+      Duration timeoutMax,
+      Duration rpcTimeout,
+      double maxClockDrift,
+      Duration timeoutCeiling,
+      @Nullable Duration timeoutFloor) {
+    this(
+        heartbeatInterval,
+        timeoutMin,
+        timeoutMax,
+        rpcTimeout,
+        maxClockDrift,
+        timeoutCeiling,
+        timeoutFloor,
+        DEFAULT_DRAIN_TIMEOUT);
+  }
+
   /** Fixed timings. */
   public Timings(
       Duration heartbeatInterval,
@@ -124,7 +151,27 @@ public record Timings(
   /** The same to begin with, and then tuned between these bounds. */
   public Timings tuned(Duration floor, Duration ceiling) {
     return new Timings(
-        heartbeatInterval, timeoutMin, timeoutMax, rpcTimeout, maxClockDrift, ceiling, floor);
+        heartbeatInterval,
+        timeoutMin,
+        timeoutMax,
+        rpcTimeout,
+        maxClockDrift,
+        ceiling,
+        floor,
+        drainTimeout);
+  }
+
+  /** The same with another drain timeout. */
+  public Timings withDrainTimeout(Duration timeout) {
+    return new Timings(
+        heartbeatInterval,
+        timeoutMin,
+        timeoutMax,
+        rpcTimeout,
+        maxClockDrift,
+        timeoutCeiling,
+        timeoutFloor,
+        timeout);
   }
 
   long heartbeatNanos() {

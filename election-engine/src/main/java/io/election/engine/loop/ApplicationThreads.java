@@ -24,6 +24,7 @@ public final class ApplicationThreads implements AutoCloseable {
   final ListenerFailures failures;
   final Watch watch;
   final HangingListener hanging;
+  final DrainLog drains;
   final Worker events;
   private final Set<ApplicationWork> works = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -43,7 +44,9 @@ public final class ApplicationThreads implements AutoCloseable {
     watch = new Watch(name, clock);
     hanging = new HangingListener(patience, clock, watch, failures);
     events = new Worker("election-events-" + name);
+    drains = new DrainLog(owner, clock);
     watch.attend(hanging);
+    watch.attend(drains);
     watch.start();
   }
 
@@ -53,6 +56,11 @@ public final class ApplicationThreads implements AutoCloseable {
 
   void forget(ApplicationWork work) {
     works.remove(work);
+  }
+
+  /** How many tasks the elections that lead are without, since they failed or did not end. */
+  public long missingTasks() {
+    return works.stream().mapToLong(ApplicationWork::missingTasks).sum();
   }
 
   /** Listeners that threw or hung, and leader tasks that failed. */
@@ -70,6 +78,8 @@ public final class ApplicationThreads implements AutoCloseable {
       // Nobody watches the tasks any more: a second wait would wait in vain.
       return;
     }
+    // The watch may not have looked since a drain reached its timeout.
+    drains.look();
     List<ApplicationWork> open = List.copyOf(works);
     CompletableFuture<?>[] ended =
         open.stream().map(ApplicationWork::end).toArray(CompletableFuture[]::new);

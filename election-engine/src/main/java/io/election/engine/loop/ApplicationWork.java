@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * What the application does because of one election: its listeners, its waiting threads and its
@@ -27,7 +28,8 @@ public final class ApplicationWork {
   private final EventDispatcher events;
   private final LeadershipWaits waits;
   private final LeaderTasks tasks;
-  private final LeaderCalls calls = new LeaderCalls();
+  private final LeaderCalls calls;
+  private final String election;
 
   /**
    * @param shown whether there is a leadership
@@ -42,7 +44,35 @@ public final class ApplicationWork {
       LongSupplier leaseNanos,
       LeaderChanged first,
       Runnable resign) {
+    this("a named election", false, shown, threads, leaseNanos, first, resign);
+  }
+
+  /** The same for the named election of this name, which the log then shows. */
+  public ApplicationWork(
+      String name,
+      LeadershipView shown,
+      ApplicationThreads threads,
+      LongSupplier leaseNanos,
+      LeaderChanged first,
+      Runnable resign) {
+    this("election " + name, false, shown, threads, leaseNanos, first, resign);
+  }
+
+  /**
+   * @param election as it stands in a line of the log
+   * @param isOfNode whether the node's hand-over waits for this work
+   */
+  ApplicationWork(
+      String election,
+      boolean isOfNode,
+      LeadershipView shown,
+      ApplicationThreads threads,
+      LongSupplier leaseNanos,
+      LeaderChanged first,
+      Runnable resign) {
+    this.election = election;
     this.threads = threads;
+    calls = new LeaderCalls(isOfNode);
     events =
         new EventDispatcher(
             first, threads.events, threads.failures, threads.hanging, threads.container);
@@ -60,7 +90,8 @@ public final class ApplicationWork {
                     threads.failures,
                     threads.container,
                     threads.watch::look),
-            resign);
+            resign,
+            isOfNode);
     history.add(first);
     threads.add(this);
   }
@@ -85,7 +116,7 @@ public final class ApplicationWork {
     return tasks.add(task, onFailure);
   }
 
-  /** How many tasks the leader is without, since they failed. */
+  /** How many tasks the leader is without, since they failed or did not end. */
   long missingTasks() {
     return tasks.missing();
   }
@@ -128,6 +159,40 @@ public final class ApplicationWork {
    */
   public CompletionStage<Void> leadershipEnded(LeadershipLost event) {
     return CompletableFuture.allOf(tell(event), tasks.ended(event.term()), calls.ended());
+  }
+
+  /**
+   * Logs a drain that begins now: after one second the work that it waits for, and at the deadline
+   * a warning (rule R3). The caller gives the lease up.
+   *
+   * @param stopped completes when the work has ended
+   * @param deadlineNanos when the lease is given up at the latest, by the clock of the threads
+   */
+  public void reportDrain(CompletionStage<?> stopped, long deadlineNanos) {
+    threads.drains.add(new Drained(), stopped.toCompletableFuture(), deadlineNanos);
+    threads.watch.look();
+  }
+
+  private final class Drained implements DrainLog.Work {
+    @Override
+    public String election() {
+      return election;
+    }
+
+    @Override
+    public List<String> running() {
+      return Stream.concat(calls.running().stream(), tasks.running().stream()).toList();
+    }
+
+    @Override
+    public void abandon() {
+      calls.abandon();
+    }
+  }
+
+  /** Whether the calling thread runs a task, a listener or a {@code @LeaderOnly} call. */
+  public static boolean isCalledByWork() {
+    return HeldUp.isAtWork();
   }
 
   private CompletableFuture<Void> tell(ElectionEvent event) {

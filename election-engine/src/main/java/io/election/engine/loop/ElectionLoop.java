@@ -127,6 +127,8 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             container);
     this.work =
         new ApplicationWork(
+            "the cluster",
+            true,
             driver.shown(),
             threads,
             driver::leaseNanos,

@@ -82,9 +82,11 @@ final class EventDispatcher {
     return told;
   }
 
-  private void letGo() {
-    listenerWaitsForHandOver = true;
-    untold.forEach(told -> told.complete(null));
+  private void listenerWaits(boolean waits) {
+    listenerWaitsForHandOver = waits;
+    if (waits) {
+      untold.forEach(told -> told.complete(null));
+    }
   }
 
   private void remember(ElectionEvent event) {
@@ -149,7 +151,7 @@ final class EventDispatcher {
         return;
       }
       hanging.callBegins(listener, event);
-      Registration work = HeldUp.begin(EventDispatcher.this::letGo);
+      Registration work = HeldUp.begin(EventDispatcher.this::listenerWaits);
       try {
         container.run(() -> listener.accept(event));
       } catch (Throwable failure) {
@@ -160,7 +162,6 @@ final class EventDispatcher {
       } finally {
         hanging.callEnds();
         work.close();
-        listenerWaitsForHandOver = false;
         // The next listener must not find the interrupt of this one.
         Thread.interrupted();
       }

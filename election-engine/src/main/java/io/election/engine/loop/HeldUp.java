@@ -9,31 +9,46 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The result of something that waits for the application's work, a hand-over (rule H1). A thread
- * that does such work and waits for the result here would wait for itself, so what it does is let
- * go.
+ * The result of a hand-over, which waits for the application's work (rule R2). A thread that does
+ * such work and waits for the result would wait for itself, so the hand-over does not wait for that
+ * work for as long as the thread waits here (rule R3).
  *
  * @param <T> what comes of it
  */
 final class HeldUp<T> extends CompletableFuture<T> {
 
-  private static final ThreadLocal<Set<Runnable>> WORK =
+  private static final ThreadLocal<Set<Work>> WORK =
       ThreadLocal.withInitial(ConcurrentHashMap::newKeySet);
 
-  /**
-   * The calling thread begins work that holds a hand-over up.
-   *
-   * @param letGo called if it waits for one before the work has ended
-   * @return ends the work; for any thread to call
-   */
-  static Registration begin(Runnable letGo) {
-    Set<Runnable> work = WORK.get();
-    work.add(letGo);
-    return () -> work.remove(letGo);
+  /** A task, a listener or a call that a thread runs. */
+  @FunctionalInterface
+  interface Work {
+    /** Its thread begins to wait for a hand-over, or goes on after it. Called by that thread. */
+    void waitsForHandOver(boolean waits);
   }
 
-  private static void letGo() {
-    WORK.get().forEach(Runnable::run);
+  /**
+   * The calling thread begins work.
+   *
+   * @return ends the work; for any thread to call
+   */
+  static Registration begin(Work begun) {
+    Set<Work> work = WORK.get();
+    work.add(begun);
+    return () -> work.remove(begun);
+  }
+
+  /** Whether the calling thread has begun work and not ended it. */
+  static boolean isAtWork() {
+    return !WORK.get().isEmpty();
+  }
+
+  private Registration waiting() {
+    if (isDone()) {
+      return () -> {};
+    }
+    WORK.get().forEach(work -> work.waitsForHandOver(true));
+    return () -> WORK.get().forEach(work -> work.waitsForHandOver(false));
   }
 
   /** What hangs on the result is waited for in the same way. */
@@ -44,20 +59,23 @@ final class HeldUp<T> extends CompletableFuture<T> {
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
-    letGo();
-    return super.get();
+    try (Registration waiting = waiting()) {
+      return super.get();
+    }
   }
 
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    letGo();
-    return super.get(timeout, unit);
+    try (Registration waiting = waiting()) {
+      return super.get(timeout, unit);
+    }
   }
 
   @Override
   public T join() {
-    letGo();
-    return super.join();
+    try (Registration waiting = waiting()) {
+      return super.join();
+    }
   }
 }

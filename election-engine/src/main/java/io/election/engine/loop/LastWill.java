@@ -1,6 +1,7 @@
 package io.election.engine.loop;
 
 import io.election.api.LeaderTask;
+import io.election.api.Leadership;
 import io.election.engine.Heirs;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -50,12 +51,21 @@ public final class LastWill {
 
   /** The same task, which does not begin before this will lets it. */
   LeaderTask guard(LeaderTask task) {
-    return task.outlivesThisProcess()
-        ? leadership -> {
-          await(beginWorkElsewhere(leadership.term()));
-          task.run(leadership);
-        }
-        : task;
+    if (!task.outlivesThisProcess()) {
+      return task;
+    }
+    return new LeaderTask() {
+      @Override
+      public void run(Leadership leadership) throws Exception {
+        await(beginWorkElsewhere(leadership.term()));
+        task.run(leadership);
+      }
+
+      @Override
+      public boolean outlivesThisProcess() {
+        return true;
+      }
+    };
   }
 
   private static void await(CompletionStage<Void> revoked) throws InterruptedException {

@@ -4,12 +4,14 @@ import io.election.api.LeaderTask;
 import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Registration;
 import io.election.engine.Timings;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Starts the tasks of the leader and interrupts them before the lease ends (rule H1). It compares
@@ -23,6 +25,7 @@ final class LeaderTasks implements Watch.Duty {
   private final LongSupplier leaseNanos;
   private final TaskRun.Starter starter;
   private final Runnable resign;
+  private final boolean areOfNode;
   private final Queue<SupervisedTask> tasks = new ConcurrentLinkedQueue<>();
   private final Queue<AwaitedEnd> awaitedEnds = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean watched = new AtomicBoolean();
@@ -34,13 +37,16 @@ final class LeaderTasks implements Watch.Duty {
   /**
    * @param leaseNanos the length of a lease that was just renewed
    * @param resign gives this node's leadership up
+   * @param areOfNode whether the node's hand-over waits for them
    */
   LeaderTasks(
       LeadershipView shown,
       Watch watch,
       LongSupplier leaseNanos,
       TaskRun.Starter starter,
-      Runnable resign) {
+      Runnable resign,
+      boolean areOfNode) {
+    this.areOfNode = areOfNode;
     this.shown = shown;
     this.watch = watch;
     this.leaseNanos = leaseNanos;
@@ -63,7 +69,7 @@ final class LeaderTasks implements Watch.Duty {
     };
   }
 
-  /** How many tasks this node leads without, since they failed. */
+  /** How many tasks this node leads without, since they failed or did not end. */
   long missing() {
     return tasks.stream().filter(SupervisedTask::isMissing).count();
   }
@@ -123,10 +129,21 @@ final class LeaderTasks implements Watch.Duty {
   }
 
   private boolean completeIfEnded(AwaitedEnd awaited) {
-    if (tasks.stream().anyMatch(task -> task.runsInTermUpTo(awaited.term()))) {
+    if (awaitedRuns(awaited.term()).findAny().isPresent()) {
       return false;
     }
     awaited.ended().complete(null);
     return true;
+  }
+
+  private Stream<TaskRun> awaitedRuns(long term) {
+    return tasks.stream()
+        .flatMap(task -> Stream.ofNullable(task.runUpTo(term)))
+        .filter(run -> !(areOfNode && run.waitsForHandOver()));
+  }
+
+  /** The descriptions of the runs that a drain waits for. */
+  List<String> running() {
+    return awaitedRuns(Long.MAX_VALUE).map(TaskRun::description).toList();
   }
 }

@@ -47,7 +47,8 @@ final class TaskRun {
   }
 
   /**
-   * @param whenOver called on the run's thread when {@link #isOver} may have become true
+   * @param whenOver called on the run's thread when it ends, and when it begins or ends to wait for
+   *     a hand-over
    */
   static TaskRun start(
       String name,
@@ -71,7 +72,7 @@ final class TaskRun {
   }
 
   private void run() {
-    try (Registration work = HeldUp.begin(this::waitForHandOver)) {
+    try (Registration work = HeldUp.begin(this::waitsForHandOver)) {
       container.run(this::runTask);
     } finally {
       end();
@@ -79,8 +80,8 @@ final class TaskRun {
     }
   }
 
-  private void waitForHandOver() {
-    waitsForHandOver = true;
+  private void waitsForHandOver(boolean waits) {
+    waitsForHandOver = waits;
     whenOver.run();
   }
 
@@ -120,9 +121,29 @@ final class TaskRun {
     return ended;
   }
 
-  /** Whether it has ended, or waits for a hand-over that need not wait for it. */
-  boolean isOver() {
-    return waitsForHandOver || hasEnded();
+  /** Whether it waits for the result of the node's hand-over. */
+  boolean waitsForHandOver() {
+    return waitsForHandOver;
+  }
+
+  /** Names the task in the log. */
+  String description() {
+    return task.outlivesThisProcess()
+        ? "work in another process"
+        : "leader task " + task.getClass().getName().replaceFirst("\\$\\$Lambda.*", "");
+  }
+
+  /** Logs and counts that it goes on after its interrupt, with the stack of its thread. */
+  void reportThatItGoesOn() {
+    Throwable place = new Throwable("the task is here");
+    place.setStackTrace(thread.getStackTrace());
+    failures.add(
+        String.format(
+            Locale.ROOT,
+            "%s of term %d has not ended after its interrupt; its next run cannot start until it has",
+            description(),
+            term()),
+        place);
   }
 
   synchronized boolean hasFailed() {

@@ -1,11 +1,13 @@
 package io.election.engine.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.transport.TimeoutNowRequest;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A hand-over waits for the calls that act as the leader (rule H1). */
@@ -54,13 +56,43 @@ class LeaderCallsTest {
     assertThat(calls.ended()).isNotCompleted();
   }
 
-  /** One that never ends would hold up every hand-over for ever. */
+  /** The lease may be lost and won again while a call runs. */
   @Test
-  void callIsWaitedForOnce() {
+  void callIsWaitedForUntilItIsAbandoned() {
     LeaderCalls calls = new LeaderCalls();
     calls.begin();
 
     assertThat(calls.ended()).isNotCompleted();
+    assertThat(calls.ended()).isNotCompleted();
+    calls.abandon();
     assertThat(calls.ended()).isCompleted();
+  }
+
+  @Test
+  void callThatGoesOnAfterItsWaitForAHandOverIsWaitedFor() throws Exception {
+    LeaderCalls calls = new LeaderCalls();
+    CompletableFuture<Void> call = calls.begin();
+    CompletableFuture<Void> meanwhile = calls.ended();
+
+    calls.proceed(call, LeaderCallsTest::waitForHandOverInVain);
+
+    assertThat(meanwhile).isCompleted();
+    assertThat(calls.ended()).isNotCompleted();
+  }
+
+  /** The node's hand-over does not wait for it, so it cannot wait for itself. */
+  @Test
+  void callOfANamedElectionIsWaitedForWhileItWaitsForTheNode() throws Exception {
+    LeaderCalls calls = new LeaderCalls(false);
+    CompletableFuture<Void> call = calls.begin();
+    CompletableFuture<Void> meanwhile = calls.ended();
+
+    calls.proceed(call, LeaderCallsTest::waitForHandOverInVain);
+
+    assertThat(meanwhile).isNotCompleted();
+  }
+
+  private static Throwable waitForHandOverInVain() {
+    return catchThrowable(() -> new HeldUp<String>().get(1, TimeUnit.NANOSECONDS));
   }
 }

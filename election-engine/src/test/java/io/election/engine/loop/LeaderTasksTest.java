@@ -38,7 +38,8 @@ class LeaderTasksTest {
                   failures,
                   Container.NONE,
                   () -> runsThatAreOver.add(term)),
-          resignations::incrementAndGet);
+          resignations::incrementAndGet,
+          true);
   private final ObservedTask task = new ObservedTask();
 
   /** The watch sees that a run has ended. */
@@ -313,9 +314,89 @@ class LeaderTasksTest {
     assertThat(task.awaitRun().leadership.term()).isEqualTo(3);
   }
 
-  private void renewAfter(Duration pause) {
-    node.clock.advance(pause);
+  @Test
+  void pauseOfATaskThatResignsLastsAcrossTerms() {
     node.leads(3);
+    tasks.add(task, OnFailure.RESIGN);
+    tasks.look();
+    ObservedTask.Run run = task.awaitRun();
+    Duration pause = SupervisedTask.FIRST_PAUSE;
+    for (long term = 4; term < 8; term++) {
+      run.throwsIt(new IllegalStateException("mine"));
+      awaitEndOfRun();
+      leadAfter(pause.minusNanos(1), term);
+      assertNotStarted();
+      assertThat(tasks.missing()).isEqualTo(1);
+
+      leadAfter(Duration.ofNanos(1), term);
+      run = task.awaitRun();
+      pause = pause.multipliedBy(2);
+    }
+
+    leadAfter(SupervisedTask.LONGEST_PAUSE, 7);
+    run.throwsIt(new IllegalStateException("after a long run"));
+    awaitEndOfRun();
+    leadAfter(SupervisedTask.FIRST_PAUSE, 8);
+    assertThat(task.awaitRun().leadership.term()).isEqualTo(8);
+  }
+
+  @Test
+  void taskThatSwallowsItsInterruptIsMissingAndLoggedWithItsStack() {
+    ObservedTask.Run stubborn = runInTerm(3);
+    try (LogLines lines = LogLines.open()) {
+      leadAfter(Duration.ZERO, 5);
+      stubborn.awaitInterrupt();
+      leadAfter(SupervisedTask.PATIENCE.minusNanos(1), 5);
+      assertThat(tasks.missing()).isZero();
+
+      leadAfter(Duration.ofNanos(1), 5);
+      leadAfter(SupervisedTask.PATIENCE, 5);
+      leadAfter(SupervisedTask.PATIENCE, 5);
+
+      assertThat(tasks.missing()).isEqualTo(1);
+      assertThat(lines.told)
+          .singleElement()
+          .asString()
+          .contains("WARNING", "ObservedTask of term 3 has not ended after its interrupt");
+      assertThat(lines.thrown.get(0).getStackTrace())
+          .anyMatch(frame -> frame.getClassName().contains("ObservedTask"));
+    }
+    stubborn.returns();
+    awaitEndOfRun();
+    assertThat(tasks.missing()).isZero();
+    assertThat(task.awaitRun().leadership.term()).isEqualTo(5);
+  }
+
+  /** A hand-over that was refused must not excuse the task from every later one. */
+  @Test
+  void runThatGoesOnAfterItsWaitForAHandOverIsWaitedFor() {
+    HeldUp<String> handOver = new HeldUp<>();
+    node.leads(3);
+    tasks.add(
+        leadership -> {
+          handOver.join();
+          task.run(leadership);
+        },
+        OnFailure.RETRY);
+    tasks.look();
+    awaitEndOfRun();
+    handOver.complete("refused");
+    ObservedTask.Run run = task.awaitRun();
+
+    CompletableFuture<Void> ended = tasks.ended(3);
+    tasks.look();
+
+    assertThat(ended).isNotDone();
+    run.returns();
+  }
+
+  private void renewAfter(Duration pause) {
+    leadAfter(pause, 3);
+  }
+
+  private void leadAfter(Duration pause, long term) {
+    node.clock.advance(pause);
+    node.leads(term);
     tasks.look();
   }
 
