@@ -140,7 +140,15 @@ public final class ElectionStateMachine {
    * timings give.
    */
   public long leaseNanos() {
-    return node.pace.leaseNanos();
+    LeaderState leader = node.leading();
+    long asked = node.pace.leaseNanos();
+    // D4: followers may promise less than they are asked for.
+    return leader == null ? asked : Math.min(asked, leader.lease().lengthNanos());
+  }
+
+  /** When the present drain ends at the latest; null if this node does not drain (rule R3). */
+  public @Nullable Long drainUntilNanos() {
+    return handOverRule.drainUntilNanos();
   }
 
   private boolean hasOverslept() {

@@ -1,32 +1,32 @@
 package io.election.engine;
 
-import io.election.api.HandOverResult;
-import io.election.api.HandOverResult.HandedOver;
 import io.election.api.HandOverResult.NotHandedOver;
 import io.election.api.HandOverResult.NotLeading;
 import io.election.api.HandOverResult.UnknownMember;
+import io.election.api.LossReason;
 import io.election.api.transport.TableRequest;
 import io.election.api.transport.TableResponse;
 import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.TransferToken;
+import io.election.engine.HandOver.Phase;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Hands leadership over (dissertation §3.10, rules H1 to H3). */
+/** Drains a leader and hands leadership over (dissertation §3.10, rules H1 to H3, R2 to R4). */
 final class HandOverRule {
+
+  private static final String NO_SUCCESSOR = "no other node could lead now";
 
   private final NodeState node;
   private final TermRule termRule;
   private final ShippingRule shippingRule;
+  private final HandOverWishes wishes;
 
-  /** The wish whose outcome is still open, whatever became of this node's role meanwhile. */
+  /** The one whose outcome is still open, whatever became of this node's role meanwhile. */
   private @Nullable HandOver handOver;
-
-  /** Whether this node goes on leading for now, as if nobody had wished anything. */
-  private boolean isPreparing;
 
   /** What the target is told until it answers. */
   private @Nullable TimeoutNowRequest word;
@@ -34,43 +34,68 @@ final class HandOverRule {
   private long wordIntervalNanos;
   private long nextWordAtNanos;
 
+  /** When the target has had its time, which counts from the end of the drain (rule H3). */
+  private long untilNanos;
+
   HandOverRule(NodeState node, TermRule termRule) {
     this.node = node;
     this.termRule = termRule;
     this.shippingRule = new ShippingRule(node);
+    this.wishes = new HandOverWishes(node);
   }
 
   /** A wish that cannot be met changes nothing. */
   void requested(Input.HandOverRequested wish) {
-    Integer wanted = wish.target();
-    LeaderState leader = node.leading();
-    if (wanted != null && node.membership().member(wanted) == null) {
-      refuse(wish, new UnknownMember(wanted));
-    } else if (leader == null || !node.holdsLease() || handOver != null && !isPreparing) {
-      refuse(wish, new NotLeading());
-    } else if (wanted != null && wanted == node.self.nodeId()) {
-      refuse(wish, new NotHandedOver(String.format(Locale.ROOT, "node %d leads already", wanted)));
-    } else {
-      Successors successors = leader.successors();
-      Optional<String> refusal =
-          wanted == null ? Optional.empty() : successors.refusal(wanted, node.now());
-      Optional<Integer> target = wanted == null ? successors.best(node.now()) : Optional.of(wanted);
-      if (refusal.isPresent()) {
-        refuse(wish, new NotHandedOver(goesOn(refusal.get())));
-      } else if (target.isEmpty()) {
-        refuse(wish, new NotHandedOver(goesOn("no other node could lead now")));
-      } else {
-        prepare(wish, leader, target.get());
-      }
+    if (wish.reason() == LossReason.STOPPED
+        && node.role() instanceof LeaderState elected
+        && !elected.isAnnounced()) {
+      // Its first lease would start work that nobody waits for any more.
+      node.stepDown(LossReason.STOPPED);
     }
+    Integer wanted = wish.target();
+    LeaderState leader = node.holdsLease() ? node.leading() : null;
+    String refusal = leader == null || wanted == null ? null : refusal(leader, wanted);
+    if (wanted != null && node.membership().member(wanted) == null) {
+      wishes.refuse(wish, new UnknownMember(wanted));
+    } else if (refusal != null) {
+      wishes.refuse(wish, new NotHandedOver(refusal));
+    } else if (handOver != null && handOver.phase() != Phase.SERVING) {
+      join(wish, handOver, leader);
+    } else if (leader == null || handOver != null) {
+      wishes.refuse(wish, new NotLeading());
+    } else {
+      begin(wish, leader);
+    }
+  }
+
+  private @Nullable String refusal(LeaderState leader, int wanted) {
+    if (wanted == node.self.nodeId()) {
+      return String.format(
+          Locale.ROOT,
+          handOver == null ? "node %d leads already" : "node %d is handing over",
+          wanted);
+    }
+    return leader
+        .successors()
+        .refusal(wanted, node.now())
+        .map(reason -> handOver == null ? goesOn(reason) : reason)
+        .orElse(null);
   }
 
   private String goesOn(String reason) {
     return reason + String.format(Locale.ROOT, "; node %d goes on leading", node.self.nodeId());
   }
 
-  private void refuse(Input.HandOverRequested wish, HandOverResult result) {
-    node.outbox.add(new Effect.HandOverEnded(wish.request(), result));
+  /** R2: no deadline moves. The latest target that was named counts until the drain is over. */
+  private void join(Input.HandOverRequested wish, HandOver begun, @Nullable LeaderState leader) {
+    wishes.add(wish);
+    Integer wanted = wish.target();
+    boolean mayChoose = begun.phase() == Phase.PREPARING || begun.phase() == Phase.DRAINING;
+    if (wanted != null && !wanted.equals(begun.target()) && leader != null && mayChoose) {
+      wishes.supersedeBy(wanted);
+      handOver = begun.to(wanted);
+      shippingRule.begin(wanted, leader.intervalNanos(), false);
+    }
   }
 
   /**
@@ -78,71 +103,115 @@ final class HandOverRule {
    * the holders of names would have to wait for an heir that knows nothing (rule N17). Where there
    * are none it takes no time.
    */
-  private void prepare(Input.HandOverRequested wish, LeaderState leader, int target) {
-    giveUp("somebody wants another hand-over");
-    long capMillis = node.membership().configuration().leaseCapMillis();
-    long untilNanos = node.now() + capMillis * 1_000_000;
+  private void begin(Input.HandOverRequested wish, LeaderState leader) {
+    Integer target = wish.target();
+    if (target == null && wish.wantsSuccessor()) {
+      target = leader.successors().best(node.now()).orElse(null);
+    }
+    if (target == null && wish.reason() != LossReason.STOPPED) {
+      wishes.refuse(wish, new NotHandedOver(goesOn(NO_SUCCESSOR)));
+      return;
+    }
+    long drainNanos = node.timings.drainTimeout().toNanos();
+    long capNanos = node.membership().configuration().leaseCapMillis() * 1_000_000;
+    wishes.add(wish);
     handOver =
         new HandOver(
-            wish.request(),
-            node.record.term(),
-            target,
-            wish.target() == null,
-            wish.reason(),
-            untilNanos,
-            untilNanos);
-    isPreparing = true;
+            Phase.PREPARING, target, wish.reason(), node.now() + drainNanos, node.now() + capNanos);
     node.slowDown();
-    shippingRule.begin(target, leader.intervalNanos());
-    beginIfPrepared();
+    shippingRule.begin(target, leader.intervalNanos(), false);
+    drainIfPrepared();
   }
 
-  private void beginIfPrepared() {
-    if (isPreparing
-        && handOver != null
+  private void drainIfPrepared() {
+    if (handOver != null
+        && handOver.phase() == Phase.PREPARING
         && node.role() instanceof LeaderState leader
-        && (shippingRule.isAbreast() || node.now() >= handOver.untilNanos())) {
-      Optional<String> refusal = leader.successors().refusal(handOver.target(), node.now());
-      if (refusal.isPresent() && !handOver.anyWillDo()) {
-        giveUp(goesOn(refusal.get()));
+        && (shippingRule.isAbreast() || node.now() >= handOver.phaseUntilNanos())) {
+      if (!wishes.anyWillDo() && !wishes.includeStop() && successor(handOver, leader) == null) {
+        giveUp(goesOn(whyNot(handOver, leader)));
         return;
       }
-      isPreparing = false;
-      // Work is told that it has half a lease to stop, and a tuned one may be longer than a
-      // timeout.
-      long longest =
-          Math.max(
-              node.timings.timeoutMaxNanos(),
-              node.pace.lengthNanos(node.self.nodeId(), node.now()));
-      handOver = handOver.within(node.now() + longest / 2, node.now() + longest);
+      // R3: whatever the timeout, work may rely on the lease that it was shown.
+      long drainUntilNanos = Math.max(handOver.drainUntilNanos(), leader.lease().untilNanos());
+      handOver = handOver.in(Phase.DRAINING, drainUntilNanos);
       node.release(leader, handOver.target(), handOver.reason());
     }
   }
 
+  /** When the present drain ends at the latest; null if this node does not drain. */
+  @Nullable Long drainUntilNanos() {
+    return handOver != null && handOver.phase() == Phase.DRAINING
+        ? handOver.phaseUntilNanos()
+        : null;
+  }
+
   /** Nobody acts as the leader of this term any more: the lease may go (rule H1). */
   void workStopped(long term) {
-    if (node.role() instanceof HandingOverState && node.record.term() == term) {
-      shippingRule.workStopped();
-      dropLeaseIfNothingIsLeft();
+    if (handOver != null
+        && handOver.phase() == Phase.DRAINING
+        && node.role() instanceof HandingOverState handingOver
+        && node.record.term() == term) {
+      endDrain(handOver, handingOver.leader());
     }
+  }
+
+  /** The work took its time: the target may have been paused or lost meanwhile (rule H2). */
+  private void endDrain(HandOver drained, LeaderState leader) {
+    long longest = longestNanos();
+    untilNanos = node.now() + longest;
+    Integer target = successor(drained, leader);
+    if (target != null) {
+      handOver = drained.to(target).in(Phase.FINISHING, node.now() + longest / 2);
+      shippingRule.workStopped(target, leader.intervalNanos());
+      dropLeaseIfNothingIsLeft();
+    } else if (wishes.includeStop() && node.membership().configuration().leaseCapMillis() > 0) {
+      wishes.answerAll(new NotHandedOver(whyNot(drained, leader)));
+      shippingRule.begin(null, 0, true);
+      handOver = drained.in(Phase.SERVING, Math.max(drained.drainUntilNanos(), untilNanos));
+    } else {
+      dropLease(drained, leader);
+    }
+  }
+
+  /** A tuned lease may be longer than a timeout. */
+  private long longestNanos() {
+    return Math.max(
+        node.timings.timeoutMaxNanos(), node.pace.lengthNanos(node.self.nodeId(), node.now()));
+  }
+
+  /** The target if it can lead, else the best member if any will do; null if there is none. */
+  private @Nullable Integer successor(HandOver begun, LeaderState leader) {
+    Integer target = begun.target();
+    if (target != null && leader.successors().refusal(target, node.now()).isEmpty()) {
+      return target;
+    }
+    return wishes.anyWillDo() ? leader.successors().best(node.now()).orElse(null) : null;
+  }
+
+  private String whyNot(HandOver begun, LeaderState leader) {
+    return Optional.ofNullable(begun.target())
+        .flatMap(target -> leader.successors().refusal(target, node.now()))
+        .orElse(NO_SUCCESSOR);
   }
 
   /** The heir is to know this too (rule N17). */
   void tableWritten(Input.TableWritten written) {
     shippingRule.written(written);
-    beginIfPrepared();
+    drainIfPrepared();
   }
 
   void answered(TableRequest request, TableResponse response) {
     if (request.term() == node.record.term()) {
       shippingRule.answered(request, response);
-      beginIfPrepared();
+      drainIfPrepared();
       dropLeaseIfNothingIsLeft();
     }
   }
 
   private void dropLeaseIfNothingIsLeft() {
     if (handOver != null
+        && handOver.phase() == Phase.FINISHING
         && shippingRule.isDone()
         && node.role() instanceof HandingOverState handingOver) {
       dropLease(handOver, handingOver.leader());
@@ -150,21 +219,17 @@ final class HandOverRule {
   }
 
   private void dropLease(HandOver begun, LeaderState leader) {
-    Successors successors = leader.successors();
-    Optional<String> refusal = successors.refusal(begun.target(), node.now());
-    // The work took its time to stop: the target may have been paused or lost meanwhile (rule H2).
-    Optional<Integer> another = begun.anyWillDo() ? successors.best(node.now()) : Optional.empty();
-    Optional<Integer> target = refusal.isEmpty() ? Optional.of(begun.target()) : another;
+    Integer target = successor(begun, leader);
     node.dropLease(begun.reason());
-    if (target.isPresent()) {
+    if (target != null) {
       // If the target fails, the followers let the leader that they lost come back first (rule P3).
       node.timer.expireAt(node.now() + node.timings.askedNanos());
       // While their promises run, nobody else stands: a word that is lost is told again in time.
       wordIntervalNanos = leader.intervalNanos();
-      handOver = begun.to(target.get());
-      tellToStand(target.get(), leader.token());
+      handOver = begun.to(target).in(Phase.AWAITING, untilNanos);
+      tellToStand(target, leader.token());
     } else {
-      askAtOnce(refusal.orElseThrow());
+      askAtOnce(whyNot(begun, leader));
     }
   }
 
@@ -195,33 +260,54 @@ final class HandOverRule {
     if (handOver == null) {
       return;
     }
-    if (isPreparing) {
+    if (handOver.phase() == Phase.PREPARING) {
       shippingRule.act();
-      beginIfPrepared();
+      drainIfPrepared();
     } else if (node.role() instanceof HandingOverState handingOver) {
       shippingRule.act();
-      if (shippingRule.isDone() || node.now() >= handOver.workUntilNanos()) {
-        dropLease(handOver, handingOver.leader());
-        // A tuned lease may outlast a stall that has used up the target's time, too.
-        if (handOver != null && node.now() >= handOver.untilNanos()) {
-          giveUp("this node stood still for too long");
-        }
-      }
-    } else if (node.now() >= handOver.untilNanos()) {
-      giveUp(String.format(Locale.ROOT, "node %d was not elected in time", handOver.target()));
+      actWithLease(handOver, handingOver.leader());
+    } else if (node.now() >= handOver.phaseUntilNanos()) {
+      giveUp(notElected(handOver));
     } else if (isTelling() && node.now() >= nextWordAtNanos) {
-      tellToStand(handOver.target(), Objects.requireNonNull(word).token());
+      tellToStand(targetOf(handOver), Objects.requireNonNull(word).token());
     }
+  }
+
+  private void actWithLease(HandOver begun, LeaderState leader) {
+    if (node.now() < begun.phaseUntilNanos()) {
+      dropLeaseIfNothingIsLeft();
+    } else if (begun.phase() == Phase.DRAINING) {
+      endDrain(begun, leader);
+    } else if (begun.phase() == Phase.SERVING) {
+      node.stepDown(begun.reason());
+    } else {
+      dropLease(begun, leader);
+      // A tuned lease may outlast a stall that has used up the target's time, too.
+      if (node.now() >= untilNanos) {
+        giveUp("this node stood still for too long");
+      }
+    }
+  }
+
+  private static int targetOf(HandOver begun) {
+    return Objects.requireNonNull(begun.target());
+  }
+
+  private static String notElected(HandOver begun) {
+    return begun.target() == null
+        ? NO_SUCCESSOR
+        : String.format(Locale.ROOT, "node %d was not elected in time", begun.target());
   }
 
   long nextNanos() {
     if (handOver == null) {
       return Long.MAX_VALUE;
     }
-    if (isPreparing || node.role() instanceof HandingOverState) {
-      return Math.min(handOver.workUntilNanos(), shippingRule.nextNanos());
+    long phaseUntilNanos = handOver.phaseUntilNanos();
+    if (handOver.phase() != Phase.AWAITING) {
+      return Math.min(phaseUntilNanos, shippingRule.nextNanos());
     }
-    return isTelling() ? Math.min(nextWordAtNanos, handOver.untilNanos()) : handOver.untilNanos();
+    return isTelling() ? Math.min(nextWordAtNanos, phaseUntilNanos) : phaseUntilNanos;
   }
 
   /** The target stands, or will not: then this node is the first to ask. */
@@ -230,7 +316,7 @@ final class HandOverRule {
       return;
     }
     if (termRule.isLater(response.term())) {
-      termRule.moveTo(response.term(), handOver.target());
+      termRule.moveTo(response.term(), targetOf(handOver));
     } else if (response.accepted()) {
       word = null;
     } else {
@@ -238,36 +324,34 @@ final class HandOverRule {
     }
   }
 
-  /** A leader is known: it is the one that was wanted, or it is not. */
+  /** The lease may have been lost (rule R4), or a leader may be known. */
   void leaderMayBeKnown() {
+    if (handOver == null || node.role() instanceof HandingOverState) {
+      return;
+    }
+    Phase phase = handOver.phase();
     Integer leader = node.role().leaderId();
-    if (isPreparing && handOver != null) {
+    if (phase == Phase.PREPARING || phase == Phase.SERVING) {
       if (!(node.role() instanceof LeaderState)) {
-        end(handOver, new NotLeading());
+        wishes.answerAll(new NotLeading());
+        end();
       }
-      return;
-    }
-    if (handOver == null || leader == null) {
-      return;
-    }
-    if (leader == handOver.target() || handOver.anyWillDo() && leader != node.self.nodeId()) {
-      end(handOver, new HandedOver(leader, node.record.term()));
-    } else {
-      giveUp(String.format(Locale.ROOT, "node %d was elected", leader));
+    } else if (leader != null) {
+      wishes.answerThatItLeads(leader);
+      end();
+    } else if (phase != Phase.AWAITING) {
+      handOver = handOver.in(Phase.AWAITING, node.now() + longestNanos());
     }
   }
 
   /** Whoever waits for the outcome is told that there is none. */
   void giveUp(String reason) {
-    if (handOver != null) {
-      end(handOver, new NotHandedOver(reason));
-    }
+    wishes.answerAll(new NotHandedOver(reason));
+    end();
   }
 
-  private void end(HandOver ended, HandOverResult result) {
-    isPreparing = false;
+  private void end() {
     handOver = null;
     word = null;
-    node.outbox.add(new Effect.HandOverEnded(ended.request(), result));
   }
 }

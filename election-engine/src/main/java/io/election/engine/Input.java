@@ -57,10 +57,19 @@ public sealed interface Input {
    *
    * @param request a number of the driver's choice that the answer will carry
    * @param target who is to lead; null for whoever suits best (rule H2)
-   * @param reason what is told as the reason of the loss
+   * @param reason what is told as the reason of the loss. With {@link LossReason#STOPPED} the node
+   *     drains also where nobody could take over (rule R2)
+   * @param wantsSuccessor false if a node that stops is only to drain
    */
-  record HandOverRequested(long request, @Nullable Integer target, LossReason reason)
-      implements Input {}
+  record HandOverRequested(
+      long request, @Nullable Integer target, LossReason reason, boolean wantsSuccessor)
+      implements Input {
+
+    /** A wish that another node lead. */
+    public HandOverRequested(long request, @Nullable Integer target, LossReason reason) {
+      this(request, target, reason, true);
+    }
+  }
 
   /**
    * Somebody wants another list of members. Answered by exactly one {@link

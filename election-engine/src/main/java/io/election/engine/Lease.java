@@ -26,6 +26,10 @@ final class Lease {
   private final NavigableMap<Long, Long> sentAtByRound = new TreeMap<>();
   private final Map<Integer, Long> promisedNanos = new HashMap<>();
   private final Map<Integer, Long> endNanos = new HashMap<>();
+
+  /** What a majority promises at present; null if that is not known, or this node is one. */
+  private @Nullable Long grantedNanos;
+
   private long askedNanos;
   private Quorum quorum;
   private long untilNanos = View.NO_LEASE;
@@ -91,6 +95,30 @@ final class Lease {
     if (end != null) {
       untilNanos = end;
     }
+    findWhatIsGranted();
+  }
+
+  /**
+   * A follower that is half of its promise behind the latest answer may be gone. Its longer promise
+   * must not set the pace and the margins for the shorter ones that carry the lease next.
+   */
+  private void findWhatIsGranted() {
+    long latestNanos = Long.MIN_VALUE;
+    for (Map.Entry<Integer, Long> promise : promisedNanos.entrySet()) {
+      latestNanos = Math.max(latestNanos, endOf(promise.getKey()) - worth(promise.getValue()));
+    }
+    Map<Integer, Long> fresh = new HashMap<>();
+    for (Map.Entry<Integer, Long> promise : promisedNanos.entrySet()) {
+      if (endOf(promise.getKey()) - worth(promise.getValue()) / 2 >= latestNanos) {
+        fresh.put(promise.getKey(), promise.getValue());
+      }
+    }
+    Long granted = reachedByAMajority(quorum, fresh);
+    grantedNanos = granted == null ? reachedByAMajority(quorum, promisedNanos) : granted;
+  }
+
+  private long endOf(int follower) {
+    return Objects.requireNonNull(endNanos.get(follower));
   }
 
   /** When the lease would end if these were the voters (rules C5, C7). */
@@ -113,12 +141,12 @@ final class Lease {
     promisedNanos.keySet().retainAll(same);
     untilNanos = untilUnder(voters);
     quorum = voters;
+    findWhatIsGranted();
   }
 
   /** How long a lease is that was just renewed. */
   long lengthNanos() {
-    Long promised = reachedByAMajority(quorum, promisedNanos);
-    return worth(promised == null ? askedNanos : promised);
+    return worth(grantedNanos == null ? askedNanos : grantedNanos);
   }
 
   long electedAtNanos() {
@@ -151,8 +179,7 @@ final class Lease {
    * as what is asked for while there is none (rule D2).
    */
   long longestIntervalNanos() {
-    Long promised = reachedByAMajority(quorum, promisedNanos);
-    return Math.max(1, (promised == null ? askedNanos : promised) / 3);
+    return Math.max(1, (grantedNanos == null ? askedNanos : grantedNanos) / 3);
   }
 
   /** Whether this follower's promise still runs: it can be relied on to be there. */

@@ -400,11 +400,13 @@ final class NodeState {
    * Leads no more for whoever asks, from this instant, but keeps the lease and the followers'
    * loyalty until the leader's work has stopped (rule H1).
    */
-  void release(LeaderState leader, int target, LossReason reason) {
+  void release(LeaderState leader, @Nullable Integer target, LossReason reason) {
     outbox.add(new Effect.LeadershipEnded(record.term(), reason));
     become(
         new HandingOverState(leader),
-        String.format(Locale.ROOT, "node %d hands over to node %d", self.nodeId(), target));
+        target == null
+            ? String.format(Locale.ROOT, "node %d is stopping", self.nodeId())
+            : String.format(Locale.ROOT, "node %d hands over to node %d", self.nodeId(), target));
   }
 
   void send(int peer, PeerRequest request) {

@@ -3,6 +3,7 @@ package io.election.engine;
 import io.election.api.transport.Recipient;
 import io.election.api.transport.TableRequest;
 import io.election.api.transport.TableResponse;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ShippingRule {
 
   private final NodeState node;
-  private int heir;
+  private @Nullable Integer heir;
   private long intervalNanos;
   private boolean workHasStopped;
   private boolean isAbreast;
@@ -31,23 +32,34 @@ final class ShippingRule {
     this.node = node;
   }
 
-  /** This node begins to hand over to the heir. */
-  void begin(int target, long betweenTriesNanos) {
-    heir = target;
+  /**
+   * Begins the table anew.
+   *
+   * @param target null if there is no heir
+   */
+  void begin(@Nullable Integer target, long betweenTriesNanos, boolean afterTheWork) {
+    // N4: where the longest lease is 0 nobody leads a name.
+    heir = node.membership().configuration().leaseCapMillis() == 0 ? null : target;
     intervalNanos = betweenTriesNanos;
-    workHasStopped = false;
+    workHasStopped = afterTheWork;
     isAbreast = false;
     underWay = null;
     parts = 0;
-    // N4: where it is 0 nobody leads a name.
-    isOver = node.membership().configuration().leaseCapMillis() == 0;
+    isOver = heir == null;
     askForMore();
   }
 
-  /** Nobody on this node acts as the leader any more. */
-  void workStopped() {
-    workHasStopped = true;
-    askForMore();
+  /**
+   * Nobody on this node acts as the leader any more. The target gets the whole table if it became
+   * the target during the drain, or if names came into use then.
+   */
+  void workStopped(int target, long betweenTriesNanos) {
+    if (heir == null || heir != target) {
+      begin(target, betweenTriesNanos, true);
+    } else {
+      workHasStopped = true;
+      askForMore();
+    }
   }
 
   private void askForMore() {
@@ -79,7 +91,7 @@ final class ShippingRule {
 
   private void send(TableRequest part) {
     nextTryAtNanos = node.now() + intervalNanos;
-    node.send(heir, part);
+    node.send(Objects.requireNonNull(heir), part);
   }
 
   void answered(TableRequest request, TableResponse response) {

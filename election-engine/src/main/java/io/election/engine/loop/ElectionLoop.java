@@ -307,10 +307,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             new LeadershipAcquired(
                 ++lastSequence, driver.shown().leadershipOf(began.term()), now()));
       } else if (effect instanceof Effect.LeadershipEnded ended) {
-        work.leadershipEnded(
-                new LeadershipLost(
-                    ++lastSequence, ended.term(), Role.FOLLOWER, ended.reason(), now()))
-            .thenRun(() -> driver.put(new Input.WorkStopped(ended.term())));
+        endWork(ended);
       } else if (effect instanceof Effect.LeaderKnown known) {
         log.leaderKnown(known);
         work.changed(leaderChanged(known));
@@ -340,6 +337,17 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
         log.conflict(conflict);
       }
     }
+  }
+
+  private void endWork(Effect.LeadershipEnded ended) {
+    CompletionStage<Void> stopped =
+        work.leadershipEnded(
+            new LeadershipLost(++lastSequence, ended.term(), Role.FOLLOWER, ended.reason(), now()));
+    Long drainUntilNanos = driver.drainUntilNanos();
+    if (drainUntilNanos != null) {
+      work.reportDrain(stopped, drainUntilNanos);
+    }
+    stopped.thenRun(() -> driver.put(new Input.WorkStopped(ended.term())));
   }
 
   private void send(Member peer, PeerRequest request) {

@@ -52,21 +52,33 @@ public final class LoopControl implements ElectionControl, MembersControl {
   }
 
   /**
-   * Hands leadership over, if this node has it, before the node is stopped, and takes none any more
-   * (rule H4).
+   * Drains and hands leadership over, if this node has it, before the node is stopped, and takes
+   * none any more (rule H4). It drains also if no other node could lead.
    *
-   * @return completes with what came of it: within about the longest election timeout, and where
-   *     clients lead names, within about their longest lease more
+   * @return completes with what came of it: within about the longest election timeout after the
+   *     drain, and where clients lead names, within about their longest lease more
    */
   public CompletionStage<HandOverResult> handOverBeforeStop() {
     pause();
     return handOver(null, LossReason.STOPPED);
   }
 
+  /** The same as {@link #handOverBeforeStop}, but no other node is told to take over. */
+  public CompletionStage<HandOverResult> drainBeforeStop() {
+    pause();
+    return handOver(null, LossReason.STOPPED, false);
+  }
+
   private CompletionStage<HandOverResult> handOver(@Nullable Integer target, LossReason reason) {
+    return handOver(target, reason, true);
+  }
+
+  private CompletionStage<HandOverResult> handOver(
+      @Nullable Integer target, LossReason reason, boolean wantsSuccessor) {
     CompletableFuture<HandOverResult> result = new HeldUp<>();
     wishes.ask(
-        wish -> inbox.accept(new Input.HandOverRequested(wish, target, reason)), result::complete);
+        wish -> inbox.accept(new Input.HandOverRequested(wish, target, reason, wantsSuccessor)),
+        result::complete);
     return result;
   }
 

@@ -162,6 +162,11 @@ public final class MachineDriver {
     return leaseNanos;
   }
 
+  /** When the present drain ends at the latest, if there is one. For the thread that turns. */
+  @Nullable Long drainUntilNanos() {
+    return machine.drainUntilNanos();
+  }
+
   LoopProgress progress() {
     return progress;
   }
