@@ -2,7 +2,9 @@ package io.election.etcd;
 
 import com.google.protobuf.ByteString;
 import io.election.api.Leader;
+import io.election.api.lease.Grant;
 import io.election.api.lease.Owner;
+import io.election.api.lease.TokenFloor;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Compare.CompareResult;
 import io.etcd.jetcd.api.Compare.CompareTarget;
@@ -51,17 +53,38 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
         .build();
   }
 
-  /** What stands in the key of a leader: a line each for name, address and instance. */
-  static ByteString value(Owner owner) {
-    return ByteString.copyFromUtf8(
-        String.join("\n", owner.name(), owner.address(), owner.instance()));
+  /**
+   * What stands in the key of a leader: a line each for name, address and instance, and one for the
+   * floor under which it was elected, if there was one.
+   */
+  private static ByteString value(Owner owner, long floor) {
+    String lines = String.join("\n", owner.name(), owner.address(), owner.instance());
+    return ByteString.copyFromUtf8(floor == TokenFloor.NONE ? lines : lines + "\n" + floor);
+  }
+
+  /** Whether this key of a leader is the owner's. */
+  static boolean isOf(Owner owner, KeyValue key) {
+    return key.getValue().equals(value(owner, floor(key)));
+  }
+
+  /** The token of a leader: its floor, plus the revision in which its key was made (rule F2). */
+  static long token(KeyValue key) {
+    return floor(key) + key.getCreateRevision();
+  }
+
+  private static long floor(KeyValue key) {
+    String[] lines = key.getValue().toStringUtf8().split("\n", -1);
+    try {
+      return lines.length > 3 ? TokenFloor.parse(lines[lines.length - 1]) : TokenFloor.NONE;
+    } catch (IllegalArgumentException notOurs) {
+      return TokenFloor.NONE;
+    }
   }
 
   /** What {@link #value} says. */
   static Leader leader(KeyValue key) {
     String[] lines = key.getValue().toStringUtf8().split("\n", -1);
-    return new Leader(
-        lines[0], lines.length > 1 ? lines[1] : "", key.getCreateRevision(), Instant.now());
+    return new Leader(lines[0], lines.length > 1 ? lines[1] : "", token(key), Instant.now());
   }
 
   /** Reads both keys. */
@@ -69,23 +92,28 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
     return List.of(range(leader), range(wanted));
   }
 
-  private static RequestOp range(ByteString key) {
+  static RequestOp range(ByteString key) {
     return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
   }
 
-  /** Leads if nobody does. */
-  RequestOp take(Owner owner, long lease) {
-    return step(0, put(leader, value(owner), lease), delete(wanted));
+  /** Leads if nobody does, and the floor is still this one. */
+  RequestOp take(Owner owner, EtcdFloor floor, long lease) {
+    return step(
+        List.of(madeIn(0), floor.isUnchanged()),
+        put(leader, value(owner, floor.value()), lease),
+        delete(wanted));
   }
 
-  /** Leads no more. */
-  RequestOp free(long token) {
-    return step(token, delete(leader));
+  /** Leads no more, if the leader's key was made in this revision. */
+  RequestOp free(long revision) {
+    return step(List.of(madeIn(revision)), delete(leader));
   }
 
-  /** Leads by another lease from now on. */
-  RequestOp move(Owner owner, long token, long lease) {
-    return step(token, put(leader, value(owner), lease));
+  /** Leads by another lease from now on, if the leader's key was made in this revision. */
+  RequestOp move(Grant grant, long revision, long lease) {
+    return step(
+        List.of(madeIn(revision)),
+        put(leader, value(grant.owner(), grant.token() - revision), lease));
   }
 
   /** Keeps the election for somebody, until the lease is over. */
@@ -94,23 +122,25 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
   }
 
   /**
-   * @param token the revision in which the leader's key was made; 0 if there is to be none
+   * @param revision in which the leader's key was made; 0 if there is to be none
    */
-  private RequestOp step(long token, RequestOp... then) {
-    return RequestOp.newBuilder()
-        .setRequestTxn(
-            TxnRequest.newBuilder()
-                .addCompare(
-                    Compare.newBuilder()
-                        .setKey(leader)
-                        .setTarget(CompareTarget.CREATE)
-                        .setResult(CompareResult.EQUAL)
-                        .setCreateRevision(token))
-                .addAllSuccess(List.of(then)))
+  private Compare madeIn(long revision) {
+    return Compare.newBuilder()
+        .setKey(leader)
+        .setTarget(CompareTarget.CREATE)
+        .setResult(CompareResult.EQUAL)
+        .setCreateRevision(revision)
         .build();
   }
 
-  private static RequestOp put(ByteString key, ByteString value, long lease) {
+  static RequestOp step(List<Compare> conditions, RequestOp... then) {
+    return RequestOp.newBuilder()
+        .setRequestTxn(
+            TxnRequest.newBuilder().addAllCompare(conditions).addAllSuccess(List.of(then)))
+        .build();
+  }
+
+  static RequestOp put(ByteString key, ByteString value, long lease) {
     return RequestOp.newBuilder()
         .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
         .build();

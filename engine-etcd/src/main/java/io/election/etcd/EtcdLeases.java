@@ -6,6 +6,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.api.lease.TokenFloor;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.RangeResponse;
@@ -15,6 +16,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Leases of etcd. Who leads a name has a key there, which is gone when its lease ends. The token is
- * the revision in which the key was made.
+ * the revision in which the key was made, plus the floor for tokens at that time.
  *
  * <p>Names that are won together get a lease of their own, and join the others of the process when
  * they are renewed. So if nobody hears that they were won, nobody renews them, and they come free.
@@ -47,6 +49,9 @@ public final class EtcdLeases implements LeaseBackend {
   /** By which lease each name is held. */
   private final Map<Grant, Long> leases = new ConcurrentHashMap<>();
 
+  /** A floor that etcd may not have yet. */
+  private volatile long unstoredFloor = TokenFloor.NONE;
+
   /**
    * What stands in the keys of an election.
    *
@@ -56,7 +61,7 @@ public final class EtcdLeases implements LeaseBackend {
   private record Seen(String name, @Nullable KeyValue leader, @Nullable KeyValue wanted) {
 
     boolean isLedBy(Owner owner) {
-      return leader != null && leader.getValue().equals(EtcdKeys.value(owner));
+      return leader != null && EtcdKeys.isOf(owner, leader);
     }
 
     boolean isWantedBy(Owner owner) {
@@ -79,6 +84,7 @@ public final class EtcdLeases implements LeaseBackend {
   @Override
   public List<Grant> acquire(Collection<String> names, Owner owner, Duration ttl)
       throws LeaseException {
+    storeFloor();
     List<String> free = new ArrayList<>();
     List<RequestOp> forgotten = new ArrayList<>();
     for (Seen seen : look(names, new HashSet<>())) {
@@ -93,18 +99,42 @@ public final class EtcdLeases implements LeaseBackend {
       return List.of();
     }
     change(forgotten);
+    EtcdFloor floor = storedFloor();
     long lease = newLease(ttl);
     List<Long> revisions =
-        change(free.stream().map(name -> EtcdKeys.of(name).take(owner, lease)).toList());
+        change(free.stream().map(name -> EtcdKeys.of(name).take(owner, floor, lease)).toList());
     List<Grant> grants = new ArrayList<>();
     for (int index = 0; index < free.size(); index++) {
       if (revisions.get(index) > 0) {
-        grants.add(new Grant(free.get(index), owner, ttl, revisions.get(index)));
+        grants.add(new Grant(free.get(index), owner, ttl, floor.value() + revisions.get(index)));
       }
     }
     leases.keySet().removeIf(before -> free.contains(before.name()));
     grants.forEach(grant -> leases.put(grant, lease));
     return grants;
+  }
+
+  @Override
+  public void raiseTokenFloor(long floor) {
+    unstoredFloor = Math.max(unstoredFloor, TokenFloor.check(floor));
+  }
+
+  private void storeFloor() throws LeaseException {
+    for (int tries = 0; unstoredFloor != TokenFloor.NONE; tries++) {
+      if (tries == MOST_TRIES) {
+        throw new LeaseException("the floor for tokens is changed by others all the time", null);
+      }
+      EtcdFloor stored = storedFloor();
+      if (stored.value() >= unstoredFloor
+          || change(List.of(stored.raise(unstoredFloor))).get(0) > 0) {
+        unstoredFloor = TokenFloor.NONE;
+      }
+    }
+  }
+
+  private EtcdFloor storedFloor() throws LeaseException {
+    return EtcdFloor.of(
+        value(etcd.transact(TxnRequest.newBuilder().addSuccess(EtcdFloor.look()).build()), 0));
   }
 
   /** etcd counts in whole seconds. */
@@ -179,7 +209,7 @@ public final class EtcdLeases implements LeaseBackend {
         for (Grant grant : grants) {
           judge(grant, found.get(index++), alive, renewals);
         }
-        gather(renewals.keySet());
+        gather(renewals.keySet(), found);
         return renewals;
       }
     }
@@ -210,7 +240,7 @@ public final class EtcdLeases implements LeaseBackend {
 
   private void judge(Grant grant, Seen seen, Set<Long> alive, Map<Grant, Renewal> renewals) {
     KeyValue leader = seen.leader();
-    if (leader == null || leader.getCreateRevision() != grant.token()) {
+    if (leader == null || EtcdKeys.token(leader) != grant.token()) {
       leases.remove(grant);
       renewals.put(grant, Renewal.LOST);
       return;
@@ -224,14 +254,17 @@ public final class EtcdLeases implements LeaseBackend {
   }
 
   /** Has one lease hold all of them, so that the next renewal asks for that one alone. */
-  private void gather(Collection<Grant> grants) throws LeaseException {
+  private void gather(Collection<Grant> grants, List<Seen> found) throws LeaseException {
     Set<Long> several = leasesOf(grants);
     if (several.size() > 1) {
       long common = several.iterator().next();
       change(
-          grants.stream()
-              .filter(grant -> leases.getOrDefault(grant, common) != common)
-              .map(grant -> EtcdKeys.of(grant.name()).move(grant.owner(), grant.token(), common))
+          revisions(grants, found).entrySet().stream()
+              .filter(held -> leases.getOrDefault(held.getKey(), common) != common)
+              .map(
+                  held ->
+                      EtcdKeys.of(held.getKey().name())
+                          .move(held.getKey(), held.getValue(), common))
               .toList());
     }
   }
@@ -239,7 +272,29 @@ public final class EtcdLeases implements LeaseBackend {
   @Override
   public void release(Collection<Grant> grants) throws LeaseException {
     leases.keySet().removeAll(grants);
-    change(grants.stream().map(grant -> EtcdKeys.of(grant.name()).free(grant.token())).toList());
+    List<Seen> found = look(grants.stream().map(Grant::name).toList(), new HashSet<>());
+    change(
+        revisions(grants, found).entrySet().stream()
+            .map(held -> EtcdKeys.of(held.getKey().name()).free(held.getValue()))
+            .toList());
+  }
+
+  /** The revision in which its key was made, for each of these grants that still has one. */
+  private static Map<Grant, Long> revisions(Collection<Grant> grants, List<Seen> found) {
+    Map<String, KeyValue> keys = new HashMap<>();
+    for (Seen seen : found) {
+      if (seen.leader() != null) {
+        keys.put(seen.name(), seen.leader());
+      }
+    }
+    Map<Grant, Long> revisions = new LinkedHashMap<>();
+    for (Grant grant : grants) {
+      KeyValue key = keys.get(grant.name());
+      if (key != null && EtcdKeys.token(key) == grant.token()) {
+        revisions.put(grant, key.getCreateRevision());
+      }
+    }
+    return revisions;
   }
 
   @Override

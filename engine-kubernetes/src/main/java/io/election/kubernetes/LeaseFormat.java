@@ -2,6 +2,7 @@ package io.election.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -30,6 +31,9 @@ final class LeaseFormat {
   private static final String ADDRESS = "election/address";
   private static final String INSTANCE = "election/instance";
   private static final String WANTED = "election/wanted";
+
+  /** Holds a token that does not fit into the 32 bits of {@code leaseTransitions} (rule F2). */
+  private static final String TOKEN = "election/token";
 
   /** What an object may be called. */
   private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
@@ -62,7 +66,8 @@ final class LeaseFormat {
   static Lease lease(LeaseRecord record, String version) {
     Owner holder = record.holder();
     LeaseSpec spec = new LeaseSpec();
-    spec.setLeaseTransitions(Math.toIntExact(record.token()));
+    // A replica of 0.1.0 cannot count on from the highest int, so it never grants a lower token.
+    spec.setLeaseTransitions((int) Math.min(record.token(), Integer.MAX_VALUE));
     // For people and other tools; nobody here decides by it.
     spec.setRenewTime(ZonedDateTime.now(ZoneOffset.UTC));
     if (!record.ttl().isZero()) {
@@ -86,13 +91,17 @@ final class LeaseFormat {
                 holder == null ? "" : holder.instance(),
                 WANTED,
                 record.wanted()))
+        .addToAnnotations(
+            record.token() > Integer.MAX_VALUE
+                ? Map.of(TOKEN, Long.toString(record.token()))
+                : Map.of())
         .endMetadata()
         .withSpec(spec)
         .build();
   }
 
   /** Somebody else may have made it, so anything may be missing. */
-  static LeaseRecord record(String name, Lease lease) {
+  static LeaseRecord record(String name, Lease lease) throws LeaseException {
     LeaseSpec spec = Objects.requireNonNullElseGet(lease.getSpec(), LeaseSpec::new);
     Map<String, String> annotations =
         Objects.requireNonNullElse(lease.getMetadata().getAnnotations(), Map.of());
@@ -105,9 +114,23 @@ final class LeaseFormat {
                 holder,
                 annotations.getOrDefault(ADDRESS, ""),
                 annotations.getOrDefault(INSTANCE, "")),
-        number(spec.getLeaseTransitions()),
+        Math.max(number(spec.getLeaseTransitions()), token(name, annotations)),
         Duration.ofSeconds(number(spec.getLeaseDurationSeconds())),
         annotations.getOrDefault(WANTED, ""));
+  }
+
+  private static long token(String name, Map<String, String> annotations) throws LeaseException {
+    try {
+      return Long.parseLong(annotations.getOrDefault(TOKEN, "0"));
+    } catch (NumberFormatException noNumber) {
+      throw new LeaseException(
+          "the annotation "
+              + TOKEN
+              + " of the Lease "
+              + objectName(name)
+              + " is no number; set it to the highest token that was granted",
+          noNumber);
+    }
   }
 
   private static int number(@Nullable Integer written) {

@@ -69,6 +69,22 @@ public interface LeaseBackend extends AutoCloseable {
    */
   default void onChange(Runnable hint) {}
 
+  /**
+   * Raises the {@linkplain TokenFloor floor for tokens} (rule F1). The next successful {@link
+   * #acquire} stores it in the server, before it grants anything. From then on every grant, of any
+   * name and to any process, has a higher token. A lower floor than the stored one changes nothing.
+   * Called before the first {@link #acquire}, and never blocks.
+   *
+   * @throws IllegalArgumentException if this engine cannot reach that floor; the message is one
+   *     line for people
+   */
+  default void raiseTokenFloor(long floor) {
+    if (floor != TokenFloor.NONE) {
+      throw new IllegalArgumentException(
+          "this engine cannot keep a floor for tokens: " + description());
+    }
+  }
+
   /** What this engine is, and what it cannot promise, in one line for people. */
   String description();
 

@@ -25,6 +25,14 @@ public record LeaseRecord(
     ElectionName.check(name);
   }
 
+  static LeaseRecord unused(String name) {
+    return new LeaseRecord(name, null, 0, Duration.ZERO, "");
+  }
+
+  LeaseRecord raisedTo(long floor) {
+    return new LeaseRecord(name, holder, Math.max(token, floor), ttl, wanted);
+  }
+
   boolean isHeldBy(Grant grant) {
     return token == grant.token() && grant.owner().equals(holder);
   }

@@ -6,6 +6,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.api.lease.TokenFloor;
 import io.election.client.lease.LeaseRecords.Stored;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +35,14 @@ public final class RecordBackend implements LeaseBackend {
   /** Stands for the version of a record that was just written. No server gives it. */
   private static final String WRITTEN_HERE = "written here";
 
+  /** The token of the record with this name is the floor for all others (rule F1). */
+  private static final String FLOOR = "election-token-floor";
+
   private final LeaseRecords records;
   private final LongSupplier clock;
+
+  /** A floor that the server may not have yet. */
+  private volatile long unstoredFloor = TokenFloor.NONE;
 
   /** What was seen last of each name. Guarded by itself. */
   private final Map<String, Sighting> sightings = new HashMap<>();
@@ -63,15 +70,19 @@ public final class RecordBackend implements LeaseBackend {
   @Override
   public List<Grant> acquire(Collection<String> names, Owner owner, Duration ttl)
       throws LeaseException {
+    storeFloor();
     Map<String, Stored> found = records.read(names);
     // After the answer: the holder may have renewed it while the question was under way.
     long now = clock.getAsLong();
     List<Grant> grants = new ArrayList<>();
+    Long floor = null;
     for (String name : names) {
       Stored stored = found.get(name);
       Sighting sighting = see(name, stored, now);
       if (isFree(stored, sighting, owner, now)) {
-        Grant grant = new Grant(name, owner, ttl, sighting.token() + 1);
+        // Read only for a grant, so that a replica that waits costs no further request.
+        floor = floor == null ? storedFloor() : floor;
+        Grant grant = new Grant(name, owner, ttl, Math.max(floor, sighting.token()) + 1);
         LeaseRecord record = new LeaseRecord(name, owner, grant.token(), ttl, "");
         if (records.write(record, sighting.version())) {
           // G4: its own token counts as seen, should somebody delete the record.
@@ -81,6 +92,25 @@ public final class RecordBackend implements LeaseBackend {
       }
     }
     return grants;
+  }
+
+  @Override
+  public void raiseTokenFloor(long floor) {
+    unstoredFloor = Math.max(unstoredFloor, TokenFloor.check(floor));
+  }
+
+  private void storeFloor() throws LeaseException {
+    long floor = unstoredFloor;
+    if (floor != TokenFloor.NONE) {
+      change(
+          FLOOR, record -> (record == null ? LeaseRecord.unused(FLOOR) : record).raisedTo(floor));
+      unstoredFloor = TokenFloor.NONE;
+    }
+  }
+
+  private long storedFloor() throws LeaseException {
+    Stored stored = records.read(List.of(FLOOR)).get(FLOOR);
+    return stored == null ? TokenFloor.NONE : stored.record().token();
   }
 
   private Sighting see(String name, @Nullable Stored stored, long nowNanos) {
@@ -144,10 +174,7 @@ public final class RecordBackend implements LeaseBackend {
   @Override
   public void prefer(String name, String candidate) throws LeaseException {
     change(
-        name,
-        record ->
-            (record == null ? new LeaseRecord(name, null, 0, Duration.ZERO, "") : record)
-                .wantedBy(candidate));
+        name, record -> (record == null ? LeaseRecord.unused(name) : record).wantedBy(candidate));
   }
 
   /** Somebody else may write at the same time: the change is then made to what that one wrote. */
