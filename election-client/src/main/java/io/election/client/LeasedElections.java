@@ -5,6 +5,7 @@ import io.election.api.lease.BackendElections;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
+import io.election.api.lease.TokenFloor;
 import io.election.api.named.Client;
 import io.election.client.lease.LeaseSession;
 import io.election.engine.loop.Container;
@@ -82,6 +83,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     private double maxClockDrift = 0.05;
     private @Nullable String name;
     private String address = "";
+    private long tokenFloor = TokenFloor.NONE;
 
     private Builder(Function<LongSupplier, LeaseBackend> backend) {
       this.backend = backend;
@@ -129,6 +131,17 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       return this;
     }
 
+    /**
+     * A number that all later tokens exceed, of every name. The server stores it when this client
+     * first asks for a name, and never lowers it.
+     *
+     * @throws IllegalArgumentException if it is negative, or above {@link TokenFloor#HIGHEST}
+     */
+    public Builder tokenFloor(long floor) {
+      this.tokenFloor = TokenFloor.check(floor);
+      return this;
+    }
+
     /** What runs listeners and tasks; needed only where an application has such a one. */
     public Builder container(Container container) {
       this.container = container;
@@ -140,6 +153,12 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       Client client = new Client(name == null ? ClientElections.nameOfProcess() : name, address);
       LongSupplier clock = new SuspensionAwareClock();
       LeaseBackend opened = backend.apply(clock);
+      try {
+        opened.raiseTokenFloor(tokenFloor);
+      } catch (IllegalArgumentException unreachable) {
+        opened.close();
+        throw unreachable;
+      }
       LOG.log(
           Level.INFO,
           () -> "client " + client.name() + ": who leads is decided by " + opened.description());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What every server promises by which leaders are elected. */
-public abstract class LeaseBackendContract {
+public abstract class LeaseBackendContract extends TokenFloorContract {
 
   private static final List<String> BILLING = List.of("billing");
 
@@ -30,6 +30,7 @@ public abstract class LeaseBackendContract {
   private LeaseBackend second;
 
   /** A server without any record. */
+  @Override
   protected abstract LeaseServer startServer() throws Exception;
 
   /** Seeds of the trial; more where the server is quick. */
