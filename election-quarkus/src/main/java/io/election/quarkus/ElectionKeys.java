@@ -117,6 +117,15 @@ public interface ElectionKeys {
   @WithDefault("false")
   ConfigValue dashboard();
 
+  /**
+   * All later fencing tokens are higher than this number. Set it when you change the engine. The
+   * engine stores it, and never lowers it. Nodes raise their term to it, up to 2130706432.
+   */
+  @WithDefault("0")
+  ConfigValue tokenFloor();
+
+  Schedule schedule();
+
   Named named();
 
   Client client();
@@ -149,12 +158,31 @@ public interface ElectionKeys {
     ConfigValue ceiling();
   }
 
+  /** The keys {@code election.schedule.*}. */
+  interface Schedule {
+
+    /**
+     * The largest difference between two replicas' wall clocks. A hand-over waits for so long after
+     * the start of a {@code @LeaderOnly} cron job, so that the next leader does not repeat the
+     * firing. Keep it below {@code election.drain-timeout}. In dev mode it is {@code 0s}.
+     */
+    @WithDefault("5s")
+    ConfigValue maxClockSkew();
+  }
+
   /** The keys {@code election.named.*}. */
   interface Named {
 
     /** The longest lease that a client of a named election may have; 1 s at least. */
     @WithDefault("15s")
     ConfigValue maxTtl();
+
+    /**
+     * Like {@code election.token-floor}, for named elections alone. Nodes need it for a floor that
+     * their term cannot reach.
+     */
+    @WithDefault("0")
+    ConfigValue tokenFloor();
   }
 
   /** The keys {@code election.client.*}. */

@@ -51,6 +51,7 @@ final class ElectionNode implements AutoCloseable {
    * Opens the store, counts this start in the record there and prepares everything; {@link #start}
    * sets the node going.
    *
+   * @param floor what all tokens have to exceed
    * @param measures measures this node
    * @param application runs what the application hands in
    * @throws StartRefused if there is no such store or transport, or it cannot be used
@@ -59,6 +60,7 @@ final class ElectionNode implements AutoCloseable {
       NodeConfiguration configuration,
       List<ElectionStoreFactory> stores,
       List<PeerTransportFactory> transports,
+      NodeTokenFloor floor,
       Measures.Factory measures,
       Container application) {
     releasePatience =
@@ -108,7 +110,7 @@ final class ElectionNode implements AutoCloseable {
       loop =
           new ElectionLoop(
               description,
-              record.restored(),
+              floor.raise(record.restored(), store, configuration.nodeId()),
               metrics.timed(store),
               peers,
               metrics.electionMeter(),

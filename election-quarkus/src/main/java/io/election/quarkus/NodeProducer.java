@@ -61,6 +61,7 @@ class NodeProducer {
             ? Stream.concat(stores.stream(), Stream.of(new MemoryStoreFactory())).toList()
             : stores.stream().toList(),
         transports.stream().toList(),
+        NodeTokenFloor.read(KeyValues.keys(config.unwrap(SmallRyeConfig.class))),
         measures.isResolvable() ? measures.get() : Measures.Factory.NONE,
         application);
   }

@@ -256,6 +256,7 @@ class NodeRecordTest {
             configuration,
             List.of(new Stores()),
             List.of(new Transports()),
+            NodeTokenFloor.NONE,
             Measures.Factory.NONE,
             Container.NONE)) {
       story.add("ready");

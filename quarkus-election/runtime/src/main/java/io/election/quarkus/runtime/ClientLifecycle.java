@@ -7,6 +7,7 @@ import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Elections;
 import io.election.api.Leader;
 import io.election.api.lease.LeaseBackendFactory;
+import io.election.api.lease.TokenFloor;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.transport.TransportSettings;
 import io.election.client.ElectionClient;
@@ -73,6 +74,10 @@ public class ClientLifecycle {
   void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup) {
     ClientSettings settings = ClientSettings.read(config);
     KeyValues.otherEngine(config).ifPresent(engine -> engine(engine, settings));
+    if (KeyValues.areOfClient(config) && settings.tokenFloor() != TokenFloor.NONE) {
+      throw new StartRefused(
+          "a client of election.client.urls cannot raise the floor for tokens; set election.token-floor or election.named.token-floor on the nodes, and not here");
+    }
     if (KeyValues.areOfClient(config) && isOfNode() && !uses.ofOwnElection().isEmpty()) {
       throw new StartRefused(
           "%s asks for the election between the members, and this application is none, but a client of election.client.urls; name an election there, like @Named(\"billing\") or @LeaderOnly(\"billing\"), or say which member this is with node.id",
@@ -102,6 +107,7 @@ public class ClientLifecycle {
           LeasedElections.on(clock -> engine.open(clock, settings.ttl()))
               .ttl(settings.ttl())
               .maxClockDrift(settings.maxClockDrift())
+              .tokenFloor(settings.tokenFloor())
               .container(application);
       settings.name().ifPresent(builder::name);
       LeasedElections opened = builder.open();

@@ -4,6 +4,7 @@ import static io.election.quarkus.KeyValues.optional;
 import static io.election.quarkus.KeyValues.value;
 
 import io.election.api.DurationFormat;
+import io.election.api.lease.TokenFloor;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.client.ElectionClient;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param name what the client is called; empty if nothing is said
  * @param user as whom it logs in with a password; empty if it does not
  * @param maxClockDrift counts where no cluster of ours decides
+ * @param tokenFloor what all tokens have to exceed where no cluster of ours decides
  */
 record ClientSettings(
     Optional<ElectionClient.Builder> cluster,
@@ -36,7 +38,8 @@ record ClientSettings(
     Optional<String> name,
     String user,
     NodeAccess access,
-    double maxClockDrift) {
+    double maxClockDrift,
+    long tokenFloor) {
 
   /**
    * In dev mode and in tests nobody but the application's own node is asked, so what is needed for
@@ -54,7 +57,10 @@ record ClientSettings(
         optional(keys.name(), name -> new Client(name, "").name()),
         asksOthers ? optional(keys.user(), Function.identity()).orElse("") : "",
         asksOthers ? withCertificates(keys, withLogin(all, anonymous())) : anonymous(),
-        KeyValues.maxClockDrift(all));
+        KeyValues.maxClockDrift(all),
+        Math.max(
+            value(all.tokenFloor(), TokenFloor::parse),
+            value(all.named().tokenFloor(), TokenFloor::parse)));
   }
 
   private static NodeAccess anonymous() {

@@ -1,0 +1,53 @@
+package io.election.quarkus;
+
+import io.election.api.lease.TokenFloor;
+import io.election.api.store.ElectionStore;
+import io.election.api.store.PersistentState;
+import io.election.api.store.StoreException;
+import io.election.engine.RestoredState;
+import io.election.engine.TermFloor;
+import org.jboss.logging.Logger;
+
+/** Applies {@code election.token-floor} and {@code election.named.token-floor} to a node. */
+record NodeTokenFloor(TermFloor floor) {
+
+  static final NodeTokenFloor NONE = new NodeTokenFloor(new TermFloor(0));
+
+  private static final Logger LOG = Logger.getLogger("io.election");
+
+  /**
+   * @throws StartRefused if a value is no floor, or no term reaches it
+   */
+  static NodeTokenFloor read(ElectionKeys keys) {
+    TermFloor all =
+        KeyValues.value(keys.tokenFloor(), text -> TermFloor.ofAllTokens(TokenFloor.parse(text)));
+    TermFloor named =
+        KeyValues.value(
+            keys.named().tokenFloor(), text -> TermFloor.ofNamedTokens(TokenFloor.parse(text)));
+    return new NodeTokenFloor(all.term() >= named.term() ? all : named);
+  }
+
+  /**
+   * Raises the term on record, durably, if it is below the floor (rule F1).
+   *
+   * @throws StartRefused if the term cannot be raised now
+   */
+  RestoredState raise(RestoredState restored, ElectionStore store, int nodeId)
+      throws StoreException {
+    PersistentState raised;
+    try {
+      raised = floor.raise(restored.state(), nodeId);
+    } catch (IllegalArgumentException refused) {
+      throw new StartRefused(
+          refused, "node %s cannot raise its floor for tokens: %s", nodeId, refused.getMessage());
+    }
+    if (raised.term() == restored.state().term()) {
+      return restored;
+    }
+    store.save(raised);
+    LOG.infof(
+        "node %s raised its term from %s to %s, because of the floor for tokens",
+        nodeId, restored.state().term(), raised.term());
+    return new RestoredState(raised, restored.quietNanos());
+  }
+}
