@@ -36,6 +36,11 @@ public final class LeaderCalls {
     return call;
   }
 
+  /** The same for a call that the log may name, such as {@code org.acme.Billing#send}. */
+  public CompletableFuture<Void> begin(String description) {
+    return begin();
+  }
+
   /**
    * Does what the calling thread has to do for a call, which may go on elsewhere. If it waits for a
    * hand-over meanwhile, that does not wait for the call.
