@@ -53,6 +53,11 @@
       <artifactId>quarkus-scheduler-api</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-scheduler-common</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * begins.
  *
  * <p>A hand-over waits for the calls that run, see {@link LeaderCalls}; nothing else can: they are
- * not interrupted.
+ * not interrupted. A call runs until it returns, or until its {@link Uni} or stage has ended.
  *
  * <p>It stands outside transactions, request contexts, fault tolerance and metrics: a call that is
  * skipped begins no transaction and is no failure to retry. The build has seen to it that only what
@@ -76,7 +76,7 @@ class LeaderOnlyInterceptor {
     }
     Election election = election(context);
     LeaderCalls calls = calls(election);
-    CompletableFuture<Void> call = calls.begin();
+    CompletableFuture<Void> call = calls.begin(description(context));
     CompletionStage<?> end = call;
     try {
       Object result =
@@ -111,7 +111,7 @@ class LeaderOnlyInterceptor {
   private Uni<?> whenSubscribed(InvocationContext context) {
     Election election = election(context);
     LeaderCalls calls = calls(election);
-    CompletableFuture<Void> call = calls.begin();
+    CompletableFuture<Void> call = calls.begin(description(context));
     return begun(context, election, calls, call).onTermination().invoke(() -> call.complete(null));
   }
 
@@ -133,6 +133,11 @@ class LeaderOnlyInterceptor {
       // Whatever goes wrong, the call has to come to its end.
       return Uni.createFrom().failure(failure);
     }
+  }
+
+  private static String description(InvocationContext context) {
+    Method method = context.getMethod();
+    return method.getDeclaringClass().getName() + "." + method.getName() + "()";
   }
 
   private static boolean isSkipped(InvocationContext context) {

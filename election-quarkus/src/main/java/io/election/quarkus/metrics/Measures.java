@@ -63,5 +63,12 @@ public interface Measures extends AutoCloseable {
      * runs.
      */
     default void showReplica(ElectionMonitor monitor) {}
+
+    /**
+     * Shows how many firings of a cron job were missed (rule J3), as long as the application runs.
+     *
+     * @param job the value of the tag {@code method}
+     */
+    default void showMissedFirings(String job, LongSupplier missed) {}
   }
 }

@@ -2,10 +2,12 @@ package io.election.quarkus.metrics;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** Measures into the application's registry, if it has one. */
 @Singleton
@@ -22,6 +24,17 @@ class MicrometerMeasures implements Measures.Factory {
     return registries.isResolvable()
         ? new NodeMetrics(registries.get(), nodeId, peers)
         : NONE.measure(nodeId, peers);
+  }
+
+  @Override
+  public void showMissedFirings(String job, LongSupplier missed) {
+    if (registries.isResolvable()) {
+      // The registry holds the first argument weakly, and the function strongly.
+      FunctionCounter.builder("election.schedule.missed", missed, unused -> missed.getAsLong())
+          .description("Cron firings that this replica skipped while it knew no other leader")
+          .tag("method", job)
+          .register(registries.get());
+    }
   }
 
   @Override

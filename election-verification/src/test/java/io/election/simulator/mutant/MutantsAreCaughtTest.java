@@ -3,8 +3,10 @@ package io.election.simulator.mutant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.simulator.LeaseHarness;
+import io.election.simulator.ScheduleTrial;
 import io.election.simulator.SimulationHarness;
 import io.election.simulator.TestedCommit;
+import io.election.simulator.TokenFloorHarness;
 import io.election.simulator.invariant.Invariants;
 import io.election.simulator.invariant.WatchedCluster;
 import io.election.simulator.transcript.StoryHarness;
@@ -57,6 +59,12 @@ class MutantsAreCaughtTest {
   }
 
   private static String look(MutantClassLoader world, String judge) throws Exception {
+    if (judge.equals(ScheduleTrial.class.getSimpleName())) {
+      return world.run(ScheduleTrial.Seeds.class);
+    }
+    if (judge.equals(TokenFloorHarness.class.getSimpleName())) {
+      return world.run(TokenFloorHarness.class);
+    }
     if (judge.equals(LEASES)) {
       return world.run(LeaseHarness.class);
     }

@@ -3,18 +3,14 @@ package io.election.quarkus.deployment;
 import io.election.api.NotLeaderException;
 import io.election.quarkus.runtime.DashboardRoute;
 import io.election.quarkus.runtime.DevUiState;
-import io.election.quarkus.runtime.NotLeader;
 import io.election.quarkus.runtime.NotLeaderMapper;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
-import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.CustomScopeAnnotationsBuildItem;
 import io.quarkus.arc.deployment.ExcludedTypeBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.bootstrap.classloading.QuarkusClassLoader;
-import io.quarkus.deployment.Capabilities;
-import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.IsLocalDevelopment;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
@@ -26,24 +22,15 @@ import io.quarkus.devui.spi.page.Page;
 import io.quarkus.resteasy.reactive.spi.ExceptionMapperBuildItem;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Priorities;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.jboss.jandex.AnnotationInstance;
-import org.jboss.jandex.AnnotationTransformation;
-import org.jboss.jandex.AnnotationTransformation.TransformationContext;
-import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.DotName;
-import org.jboss.jandex.Type;
 
 /** The build steps of the extension. */
 class ElectionProcessor {
 
   static final DotName SCHEDULED = DotName.createSimple("io.quarkus.scheduler.Scheduled");
   static final DotName SCHEDULES = DotName.createSimple("io.quarkus.scheduler.Scheduled$Schedules");
-  private static final String SKIP = "skipExecutionIf";
 
   @BuildStep
   FeatureBuildItem feature() {
@@ -75,63 +62,6 @@ class ElectionProcessor {
         NotLeaderException.class.getName(),
         Priorities.USER + 1000,
         true);
-  }
-
-  @BuildStep
-  void skippedTurnsAreToldAsSkipped(
-      Capabilities capabilities,
-      CombinedIndexBuildItem index,
-      BuildProducer<AdditionalBeanBuildItem> beans,
-      BuildProducer<AnnotationsTransformerBuildItem> transformations) {
-    if (capabilities.isMissing(Capability.SCHEDULER)) {
-      return;
-    }
-    beans.produce(
-        AdditionalBeanBuildItem.builder()
-            .addBeanClass(NotLeader.class)
-            .setDefaultScope(DotName.createSimple(Singleton.class))
-            .setUnremovable()
-            .build());
-    LeaderOnlyGuard guard = new LeaderOnlyGuard(index.getIndex());
-    transformations.produce(
-        new AnnotationsTransformerBuildItem(
-            AnnotationTransformation.forMethods()
-                .whenAnyMatch(SCHEDULED, SCHEDULES)
-                .when(method -> guard.of(method.declaration().asMethod()) != null)
-                .transform(ElectionProcessor::skipWhereNobodyLeads)));
-  }
-
-  private static void skipWhereNobodyLeads(TransformationContext method) {
-    for (AnnotationInstance each : List.copyOf(method.annotations())) {
-      if (each.name().equals(SCHEDULED)) {
-        method.remove(each::equals);
-        method.add(skippedWhereNobodyLeads(each));
-      } else if (each.name().equals(SCHEDULES)) {
-        AnnotationValue[] schedules =
-            Stream.of(each.value().asNestedArray())
-                .map(ElectionProcessor::skippedWhereNobodyLeads)
-                .map(scheduled -> AnnotationValue.createNestedAnnotationValue("", scheduled))
-                .toArray(AnnotationValue[]::new);
-        method.remove(each::equals);
-        method.add(
-            AnnotationInstance.create(
-                SCHEDULES,
-                each.target(),
-                List.of(AnnotationValue.createArrayValue("value", schedules))));
-      }
-    }
-  }
-
-  /** Unless the application says itself when to skip it. */
-  private static AnnotationInstance skippedWhereNobodyLeads(AnnotationInstance scheduled) {
-    if (scheduled.value(SKIP) != null) {
-      return scheduled;
-    }
-    List<AnnotationValue> values = new ArrayList<>(scheduled.values());
-    values.add(
-        AnnotationValue.createClassValue(
-            SKIP, Type.create(DotName.createSimple(NotLeader.class), Type.Kind.CLASS)));
-    return AnnotationInstance.create(SCHEDULED, scheduled.target(), values);
   }
 
   /** Whatever would be passed over silently is refused. */

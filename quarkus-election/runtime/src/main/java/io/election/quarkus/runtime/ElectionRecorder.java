@@ -14,4 +14,9 @@ public class ElectionRecorder {
       List<String> ofOwnElection, Map<String, String> ofScheduledMethods) {
     return new RuntimeValue<>(new ElectionUses(ofOwnElection, ofScheduledMethods));
   }
+
+  /** See {@link OwnSkipPredicates}. */
+  public RuntimeValue<OwnSkipPredicates> ownSkipPredicates(Map<String, List<String>> byMethod) {
+    return new RuntimeValue<>(new OwnSkipPredicates(byMethod));
+  }
 }

@@ -1,0 +1,169 @@
+package io.election.quarkus.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.election.api.LeaderOnly;
+import io.election.api.Member;
+import io.election.quarkus.metrics.Measures;
+import io.election.test.FakeElection;
+import io.election.test.FakeElections;
+import io.quarkus.arc.Arc;
+import io.quarkus.runtime.BlockingOperationControl;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.Scheduled.SkipPredicate;
+import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.SkippedExecution;
+import io.quarkus.scheduler.SuccessfulExecution;
+import io.quarkus.test.QuarkusUnitTest;
+import io.smallrye.mutiny.Uni;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Rules J1 and J3 with the real scheduler. */
+class ScheduledJobsTest {
+
+  private static final Duration HANG_GUARD = Duration.ofSeconds(60);
+
+  @RegisterExtension
+  static final QuarkusUnitTest APPLICATION =
+      new QuarkusUnitTest()
+          .withApplicationRoot(
+              classes ->
+                  classes.addClasses(
+                      TestElection.class,
+                      TestElections.class,
+                      Jobs.class,
+                      Always.class,
+                      Shown.class))
+          .overrideConfigKey("quarkus.http.test-port", "0")
+          .overrideConfigKey("daily.every", "24h")
+          .overrideConfigKey("daily.id", "daily");
+
+  @Inject TestElection own;
+  @Inject TestElections named;
+  @Inject Jobs jobs;
+  @Inject Scheduler scheduler;
+  @Inject Shown shown;
+
+  @Singleton
+  static class TestElection extends FakeElection {}
+
+  @Singleton
+  static class TestElections extends FakeElections {}
+
+  @Singleton
+  @Alternative
+  @Priority(1)
+  static class Shown implements Measures.Factory {
+
+    final Map<String, LongSupplier> missed = new ConcurrentHashMap<>();
+
+    @Override
+    public Measures measure(int nodeId, List<Member> peers) {
+      return NONE.measure(nodeId, peers);
+    }
+
+    @Override
+    public void showMissedFirings(String job, LongSupplier count) {
+      missed.put(job, count);
+    }
+  }
+
+  /** No bean, so it is made by its constructor. */
+  public static class Always implements SkipPredicate {
+    @Override
+    public boolean test(ScheduledExecution execution) {
+      return true;
+    }
+  }
+
+  @Singleton
+  static class Jobs {
+
+    final List<String> runs = new CopyOnWriteArrayList<>();
+    final List<String> skipped = new CopyOnWriteArrayList<>();
+    final List<String> done = new CopyOnWriteArrayList<>();
+
+    @Scheduled(identity = "unwanted", every = "24h", skipExecutionIf = Always.class)
+    @Scheduled(identity = "${daily.id}", every = "${daily.every}")
+    @Scheduled(identity = "paused", every = "24h")
+    @Scheduled(identity = "delayed", every = "24h", delayed = "1h")
+    @Scheduled(every = "${unset.every:off}")
+    @LeaderOnly
+    void daily(ScheduledExecution firing) {
+      note(firing);
+    }
+
+    @Scheduled(identity = "reactive", every = "24h")
+    @LeaderOnly("billing")
+    Uni<Void> reactive(ScheduledExecution firing) {
+      return Uni.createFrom().voidItem().invoke(() -> note(firing));
+    }
+
+    @Scheduled(identity = "cron", cron = "* * * * * ?")
+    @LeaderOnly("reports")
+    void eachSecond() {}
+
+    private void note(ScheduledExecution firing) {
+      runs.add(
+          firing.getTrigger().getId()
+              + (BlockingOperationControl.isBlockingAllowed() ? " on a worker" : " on a loop")
+              + (Arc.container().requestContext().isActive() ? "" : " without a request"));
+    }
+
+    void skipped(@Observes SkippedExecution event) {
+      skipped.add(event.getExecution().getTrigger().getId());
+    }
+
+    void done(@Observes SuccessfulExecution event) {
+      done.add(event.getExecution().getTrigger().getId());
+    }
+  }
+
+  @Test
+  void skippedFirstFiringRunsOnceWhenTheReplicaLeads() {
+    await()
+        .atMost(HANG_GUARD)
+        .until(() -> jobs.skipped.containsAll(List.of("unwanted", "daily", "paused", "reactive")));
+    scheduler.pause("paused");
+
+    own.grant();
+    await().atMost(HANG_GUARD).until(() -> jobs.done.contains("daily"));
+    own.revoke();
+    own.grant();
+    named.election("billing").grant();
+    await().atMost(HANG_GUARD).until(() -> jobs.done.contains("reactive"));
+    assertThat(jobs.runs).containsExactly("daily on a worker", "reactive on a loop");
+
+    scheduler.resume("paused");
+    await().atMost(HANG_GUARD).until(() -> jobs.done.contains("paused"));
+    assertThat(jobs.runs)
+        .containsExactly("daily on a worker", "reactive on a loop", "paused on a worker");
+  }
+
+  @Test
+  void cronFiringIsMissedWhileNobodyLeads() {
+    FakeElection reports = named.election("reports");
+    LongSupplier missed = shown.missed.get(Jobs.class.getName() + "#eachSecond");
+    reports.grant();
+    await().atMost(HANG_GUARD).until(() -> jobs.done.contains("cron"));
+    long before = missed.getAsLong();
+
+    reports.nobodyLeads();
+
+    await().atMost(HANG_GUARD).until(() -> missed.getAsLong() > before);
+  }
+}
