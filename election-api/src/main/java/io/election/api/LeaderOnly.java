@@ -19,7 +19,8 @@ import java.lang.annotation.Target;
  *
  * <p>On a class it stands for all its business methods. The method is not interrupted when
  * leadership ends while it runs: long work belongs into {@link Election#runAsLeader}, and what is
- * written should carry the term.
+ * written should carry the term. A voluntary hand-over waits for running calls, for up to {@code
+ * election.drain-timeout}.
  */
 @Documented
 @Inherited
