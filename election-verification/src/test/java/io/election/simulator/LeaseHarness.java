@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 public final class LeaseHarness implements Callable<String> {
 
   /** More than a build tries without a mutant. */
-  private static final int MOST_SEEDS = 300;
+  private static final int MOST_SEEDS = 2_000;
 
   @Override
   public String call() {
