@@ -66,11 +66,6 @@ public final class LeaderCalls {
     this(true);
   }
 
-  /** The same for a call that the log may name, such as {@code org.acme.Billing#send}. */
-  public CompletableFuture<Void> begin(String description) {
-    return begin();
-  }
-
   /**
    * @param areOfNode whether the node's hand-over waits for them
    */
