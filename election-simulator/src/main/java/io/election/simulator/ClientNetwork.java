@@ -1,6 +1,9 @@
 package io.election.simulator;
 
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /** Carries what clients and nodes say to each other: late, twice or not at all. */
 final class ClientNetwork {
@@ -42,6 +45,23 @@ final class ClientNetwork {
   /** Which node a request reaches that was meant for this one. */
   SimulatedNode receiver(SimulatedNode node) {
     return isBalanced ? cluster.leader().orElse(node) : node;
+  }
+
+  /** Carries a request of a program that is never cut off, and each answer to it. */
+  void ask(SimulatedNode node, NamedRequest request, Consumer<NamedResponse> asker) {
+    carry(
+        Integer.MAX_VALUE,
+        () ->
+            receiver(node)
+                .ask(request, answer -> carry(Integer.MAX_VALUE, () -> asker.accept(answer))));
+  }
+
+  /** The same for a request that a proxy holds back, or sends once more, for up to so long. */
+  void askLate(SimulatedNode node, NamedRequest request, long longestNanos) {
+    if (random.nextBoolean()) {
+      ask(node, request, answer -> {});
+    }
+    agenda.after(random.nextLong(longestNanos), () -> ask(node, request, answer -> {}));
   }
 
   void carry(int client, Runnable delivery) {

@@ -17,13 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Clients lead names while everything fails, the cluster and themselves; then everything is mended,
  * each name that somebody wants has a leader soon, and no change of the cluster's leader takes a
- * name from anybody (rules N1 to N16).
+ * name from anybody (rules N1 to N24).
  */
 public final class NamedElectionsTrial implements Trial {
 
   private static final long SECOND = 1_000_000_000L;
   private static final long[] TTLS = {1_000, 1_500, 3_000, 5_000};
   private static final int CHANGES_OF_LEADER = 3;
+
+  /** Nobody else wants these, so their grants fill several pages of events. */
+  private static final List<String> NAMES_OF_SESSION =
+      IntStream.range(0, 8).mapToObj(i -> "own-" + i).toList();
 
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
@@ -52,6 +56,8 @@ public final class NamedElectionsTrial implements Trial {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final List<String> names;
     private final List<SimulatedScript> scripts = new ArrayList<>();
+    private final SimulatedHttpSession session;
+    private final PromisedLeases promises = new PromisedLeases();
     private final long longestTtlNanos;
     private boolean isCalm;
 
@@ -73,22 +79,39 @@ public final class NamedElectionsTrial implements Trial {
             new SimulatedClient(id, ttl, cluster, network, witness, random.split());
         client.clock.runAt(random.nextBoolean() ? 1 : fastest);
         clients.add(client);
-        witness.watch(client);
+        watch(client);
       }
       long ttl = TTLS[random.nextInt(TTLS.length)];
       longestTtlNanos = Math.max(longest, ttl) * 1_000_000;
       for (int id = 1; id <= 1 + random.nextInt(3); id++) {
-        SimulatedScript script =
-            new SimulatedScript(id, names.get(0), ttl, cluster, network, witness, random.split());
-        scripts.add(script);
-        witness.watch(script);
+        scripts.add(script(id, names.get(random.nextInt(names.size())), ttl));
       }
+      List<String> ofSession = new ArrayList<>(names);
+      ofSession.addAll(NAMES_OF_SESSION);
+      session =
+          new SimulatedHttpSession(
+              ofSession, ttl, cluster, network, witness, promises, random.split());
+      watch(session);
       cluster.beforeEveryNamedEffect(this::carriedOut);
+    }
+
+    private void watch(Contender contender) {
+      witness.watch(contender);
+      promises.watch(contender);
+    }
+
+    private SimulatedScript script(int id, String name, long ttlMillis) {
+      SimulatedScript script =
+          new SimulatedScript(
+              id, name, ttlMillis, cluster, network, witness, promises, random.split());
+      watch(script);
+      return script;
     }
 
     /** Just when a leader tells its heir everything, others do something else (rule N17). */
     private void carriedOut(SimulatedNode node, NamedEffect effect) {
       witness.carriedOut(node, effect);
+      promises.carriedOut(effect);
       if (!isCalm && isFirstWord(effect)) {
         network.cutOff(1 + random.nextInt(clients.size()));
         cluster.agenda().after(longestTtlNanos, () -> network.cutOff(0));
@@ -125,10 +148,13 @@ public final class NamedElectionsTrial implements Trial {
       network.disturb(share(0.3), share(0.3), share(0.3), 3 * longestTtlNanos);
       clients.forEach(client -> names.forEach(client::want));
       scripts.forEach(SimulatedScript::call);
+      session.call();
       strikeLater();
+      requestLater();
       cluster.run(Math.max(20 * longestTtlNanos, 30 * cluster.setting().timeoutMaxNanos()));
       isCalm = true;
       scripts.forEach(SimulatedScript::end);
+      session.end();
       chaos.end();
       network.disturb(0, 0, 0, 0);
       network.cutOff(0);
@@ -141,6 +167,8 @@ public final class NamedElectionsTrial implements Trial {
       heirComesTooLate();
       settle();
       scriptIsHeardTooLate();
+      settle();
+      handOverAgainAndAgain();
       settle();
       for (int i = 0; i < CHANGES_OF_LEADER; i++) {
         changeLeader();
@@ -174,6 +202,62 @@ public final class NamedElectionsTrial implements Trial {
         default -> changeMind();
       }
       strikeLater();
+    }
+
+    private void requestLater() {
+      cluster.agenda().after(random.nextLong(longestTtlNanos), this::request);
+    }
+
+    /** N21 to N23: requests that must not end a lease, in any order and however often they come. */
+    private void request() {
+      if (isCalm) {
+        return;
+      }
+      SimulatedScript script = scripts.get(random.nextInt(scripts.size()));
+      switch (random.nextInt(8)) {
+        case 0 -> script.repeat();
+        case 1, 2 -> script.giveUp();
+        case 3 -> session.attachAgain();
+        case 4 -> session.detach();
+        case 5 -> release(names.get(random.nextInt(names.size())));
+        default -> release(NAMES_OF_SESSION.get(random.nextInt(NAMES_OF_SESSION.size())));
+      }
+      requestLater();
+    }
+
+    /** An operator takes a name away. */
+    private void release(String name) {
+      cluster.leader().ifPresent(leader -> leader.ask(new NamedRequest.Revoke(name), answer -> {}));
+    }
+
+    /**
+     * N24: neither a dead holder nor one whose name was released keeps it, though no leader stays
+     * for as long as a lease.
+     */
+    private void handOverAgainAndAgain() {
+      long ttlMillis = longestTtlNanos / 1_000_000;
+      SimulatedScript dead = script(7, "of the dead", ttlMillis);
+      SimulatedScript released = script(8, "released", ttlMillis);
+      dead.call();
+      released.call();
+      for (int i = 0;
+          i < 100 && !(dead.isLeader("of the dead") && released.isLeader("released"));
+          i++) {
+        cluster.run(longestTtlNanos / 5);
+      }
+      long ofDead = promises.token("of the dead");
+      long ofReleased = promises.token("released");
+      dead.end();
+      release("released");
+      for (int i = 0; i < 4; i++) {
+        cluster.run(longestTtlNanos / 2);
+        SimulatedNode leader = cluster.leader().orElseThrow();
+        leader.steer(ElectionControl::resign);
+        awaitLeaderAfter(leader);
+      }
+      require(promises.hasEnded(ofDead), "N24: a dead holder keeps its name for two ttls");
+      require(promises.hasEnded(ofReleased), "N24: a released name stays taken for two ttls");
+      released.end();
     }
 
     /** Where what is said and what is over come close together. */
@@ -255,9 +339,7 @@ public final class NamedElectionsTrial implements Trial {
      * may have granted the name to somebody else.
      */
     private void scriptIsHeardTooLate() {
-      SimulatedScript script =
-          new SimulatedScript(9, "late", TTLS[0], cluster, network, witness, random.split());
-      witness.watch(script);
+      SimulatedScript script = script(9, "late", TTLS[0]);
       script.call();
       cluster.run(2 * SECOND);
       NamedRequest late = script.write();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A script that wants to lead one name, with nothing but one call that it repeats: what the guide
- * for scripts shows, line by line.
+ * for scripts shows, line by line. It may also repeat a call, and give up and stand again.
  */
 final class SimulatedScript implements Contender {
 
@@ -22,12 +22,20 @@ final class SimulatedScript implements Contender {
   private final SimulatedCluster cluster;
   private final ClientNetwork network;
   private final ClientWitness witness;
+  private final PromisedLeases promises;
   private final SplittableRandom random;
   private final SimulatedClock clock;
   private String instance;
   private int asked = 1;
   private long number;
   private long term;
+
+  /** Counts what makes the script stop waiting for an answer. */
+  private long calls;
+
+  /** How many of the next calls have the number of the last one. */
+  private int repeats;
+
   private @Nullable Hold hold;
   private long leaseEndNanos = Long.MIN_VALUE;
   private boolean isOver;
@@ -39,6 +47,7 @@ final class SimulatedScript implements Contender {
       SimulatedCluster cluster,
       ClientNetwork network,
       ClientWitness witness,
+      PromisedLeases promises,
       SplittableRandom random) {
     this.id = "script " + id;
     this.name = name;
@@ -46,6 +55,7 @@ final class SimulatedScript implements Contender {
     this.cluster = cluster;
     this.network = network;
     this.witness = witness;
+    this.promises = promises;
     this.random = random;
     this.clock = new SimulatedClock(cluster.agenda(), random.nextLong(1L << 50));
     this.instance = Long.toHexString(random.nextLong());
@@ -73,6 +83,24 @@ final class SimulatedScript implements Contender {
     instance = Long.toHexString(random.nextLong());
     number = 0;
     term = 0;
+    repeats = 0;
+    calls++;
+  }
+
+  /** Its next calls are retries, for longer than a lease. */
+  void repeat() {
+    repeats = number == 0 ? 0 : 1 + random.nextInt(10);
+  }
+
+  /** It gives up, with or without a number, and stands again with its next call. */
+  void giveUp() {
+    lose();
+    calls++;
+    repeats = 0;
+    network.askLate(
+        cluster.node(asked),
+        new NamedRequest.Resignation(name, id, instance, random.nextBoolean() ? ++number : 0),
+        ttlMillis * 1_000_000);
   }
 
   private void lose() {
@@ -91,7 +119,12 @@ final class SimulatedScript implements Contender {
     }
     NamedRequest.Held held =
         hold == null || term == 0 ? null : new NamedRequest.Held(term, hold.token(), hold.ticket());
-    return new NamedRequest.Candidacy(name, id, instance, ++number, ttlMillis, "", held);
+    if (repeats > 0) {
+      repeats--;
+    } else {
+      number++;
+    }
+    return new NamedRequest.Candidacy(name, id, instance, number, ttlMillis, "", held);
   }
 
   /** Asks, and goes on to ask. */
@@ -101,24 +134,15 @@ final class SimulatedScript implements Contender {
     }
     long sentAtNanos = clock.read();
     NamedRequest request = write();
-    long call = number;
-    String asker = instance;
-    SimulatedNode node = cluster.node(asked);
-    network.carry(
-        Integer.MAX_VALUE,
-        () ->
-            network
-                .receiver(node)
-                .ask(
-                    request,
-                    answer ->
-                        network.carry(
-                            Integer.MAX_VALUE,
-                            () -> {
-                              if (!isOver && call == number && asker.equals(instance)) {
-                                take(answer, sentAtNanos);
-                              }
-                            })));
+    long call = ++calls;
+    network.ask(
+        cluster.node(asked),
+        request,
+        answer -> {
+          if (!isOver && call == calls) {
+            take(answer, sentAtNanos);
+          }
+        });
     cluster.agenda().after(ttlMillis * 150_000 + random.nextLong(ttlMillis * 50_000), this::call);
   }
 
@@ -144,6 +168,9 @@ final class SimulatedScript implements Contender {
       boolean isNew = hold == null;
       hold = granted;
       leaseEndNanos = sentAtNanos + candidature.leaseMillis() * 1_000_000;
+      if (isLeader(name)) {
+        promises.promised(this, granted);
+      }
       witness.turned(
           this,
           isNew ? List.of(new Change.Acquired(Objects.requireNonNull(hold))) : List.of(),

@@ -14,21 +14,34 @@ public sealed interface NamedRequest {
   long SHORTEST_TTL_MILLIS = 1_000;
 
   /**
-   * Begins an incarnation of a session. Whatever it led or wanted in an earlier one at this leader
-   * is over (rule N6).
+   * Begins an incarnation of a session. Its wishes of an earlier one are over (rule N6). A name
+   * that it led then is free when that lease has run out, unless it reasserts or releases the name
+   * (rule N22).
    *
    * @param session drawn at random by the client when it starts
    * @param number rises with each attach of the session, from 1; the same number is the same attach
    *     asked again
    * @param ttlMillis how long everything stays the session's after its last request
    * @param client who it is
+   * @param term the term of the leader that it speaks to, as that leader has said it (rule N14);
+   *     counts only if {@code claims} reassert a name
+   * @param claims the first operations of the incarnation, at most {@link #MOST_OPERATIONS}
    */
-  record Attach(UUID session, long number, long ttlMillis, Client client) implements NamedRequest {
+  record Attach(
+      UUID session, long number, long ttlMillis, Client client, long term, List<Operation> claims)
+      implements NamedRequest {
+
+    /** An attach without operations. */
+    public Attach(UUID session, long number, long ttlMillis, Client client) {
+      this(session, number, ttlMillis, client, 0, List.of());
+    }
 
     /**
      * @throws IllegalArgumentException if a value is out of bounds
      */
     public Attach {
+      claims = List.copyOf(claims);
+      requireOnePage(claims);
       requireFromOne("number", number);
       requireTtl(ttlMillis);
     }
@@ -60,10 +73,7 @@ public sealed interface NamedRequest {
     public KeepAlive {
       operations = List.copyOf(operations);
       requireFromOne("firstOperation", firstOperation);
-      if (operations.size() > MOST_OPERATIONS) {
-        throw new IllegalArgumentException(
-            "a request has at most " + MOST_OPERATIONS + " operations, not " + operations.size());
-      }
+      requireOnePage(operations);
       if (acknowledged < 0 || waitMillis < 0) {
         throw new IllegalArgumentException(
             "acknowledged and waitMillis must not be negative: "
@@ -74,8 +84,19 @@ public sealed interface NamedRequest {
     }
   }
 
-  /** The session ends for good and leads nothing any more, since before this was written. */
-  record Detach(UUID session) implements NamedRequest {}
+  /**
+   * The session ends and leads nothing any more, since before this was written (rule N23).
+   *
+   * @param incarnation the incarnation that ends; {@link Numbered#NONE} if the client never
+   *     attaches with this session again
+   */
+  record Detach(UUID session, long incarnation) implements NamedRequest {
+
+    /** The session ends for good. */
+    public Detach(UUID session) {
+      this(session, Numbered.NONE);
+    }
+  }
 
   /**
    * A session of one name behind one call, for scripts: repeated each third of the ttl.
@@ -117,8 +138,20 @@ public sealed interface NamedRequest {
    */
   record Held(long term, long token, String ticket) {}
 
-  /** A script gives up, and leads nothing any more. */
-  record Resignation(String name, String id, String instance) implements NamedRequest {}
+  /**
+   * A script gives up, and leads nothing any more (rule N23).
+   *
+   * @param number higher than that of each earlier call of the script and lower than that of each
+   *     later one; 0 if the script does not say, and then the name may stay taken until its lease
+   *     has run out
+   */
+  record Resignation(String name, String id, String instance, long number) implements NamedRequest {
+
+    /** A resignation without a number. */
+    public Resignation(String name, String id, String instance) {
+      this(name, id, instance, 0);
+    }
+  }
 
   /** Who leads this name. */
   record Show(String name) implements NamedRequest {}
@@ -153,6 +186,13 @@ public sealed interface NamedRequest {
   private static void requireFromOne(String what, long value) {
     if (value < 1) {
       throw new IllegalArgumentException(what + " is a number from 1, not " + value);
+    }
+  }
+
+  private static void requireOnePage(List<Operation> operations) {
+    if (operations.size() > MOST_OPERATIONS) {
+      throw new IllegalArgumentException(
+          "a request has at most " + MOST_OPERATIONS + " operations, not " + operations.size());
     }
   }
 

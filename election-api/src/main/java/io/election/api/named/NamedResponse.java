@@ -14,9 +14,17 @@ public sealed interface NamedResponse {
    *     before it was sent (rule N2)
    * @param inheritingMillis how long nothing is granted yet, since an earlier leader's holders may
    *     come (rule N13); 0 if nobody is waited for
+   * @param claims what became of the operations that came with the attach; null if none came
    */
-  record Attached(long incarnation, long leaseMillis, long inheritingMillis)
-      implements NamedResponse {}
+  record Attached(
+      long incarnation, long leaseMillis, long inheritingMillis, @Nullable KeptAlive claims)
+      implements NamedResponse {
+
+    /** The answer to an attach without operations. */
+    public Attached(long incarnation, long leaseMillis, long inheritingMillis) {
+      this(incarnation, leaseMillis, inheritingMillis, null);
+    }
+  }
 
   /**
    * The session and all that it leads are renewed.
@@ -24,7 +32,8 @@ public sealed interface NamedResponse {
    * @param applied the number of the last operation that was applied; what comes after it is to be
    *     sent again
    * @param firstEvent the number of the first of {@code events}
-   * @param events what was not acknowledged yet, in order; perhaps not all
+   * @param events what was not acknowledged yet, in order; perhaps not all, but always each {@link
+   *     SessionEvent.Lost} of a name that is being taken away (rule N21)
    */
   record KeptAlive(long applied, long firstEvent, List<SessionEvent> events)
       implements NamedResponse {}

@@ -5,6 +5,7 @@ import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
+import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class CandidacyRule {
   NamedResponse stand(String principal, NamedRequest.Candidacy request, long ttlMillis) {
     Session.Key key = new Session.Key.OfScript(request.name(), request.id());
     Session session = sessionRule.live(key);
+    boolean isNew = session == null;
     if (session == null) {
       NamedResponse refusal = refuse(request);
       if (refusal != null) {
@@ -48,21 +50,31 @@ final class CandidacyRule {
           0,
           (session.endNanos() - reign.now()) / 1_000_000);
     }
-    if (request.number() > session.attach) {
-      session.attach = request.number();
-      sessionRule.renew(session);
-    }
-    return standing(session, request.name());
+    // N3: a repeated call is answered with a whole lease too, so it renews the session too.
+    session.attach = request.number();
+    sessionRule.renew(session);
+    NamedResponse.Candidature standing = standing(session, request.name());
+    session.mayHaveReturned |= !continues(request, standing, isNew);
+    return standing;
+  }
+
+  /**
+   * N23: whether the script cannot have given up before this call. That is so for its very first
+   * call, and for one that shows the grant that it still has. A script that waits shows nothing.
+   */
+  private static boolean continues(
+      NamedRequest.Candidacy request, NamedResponse.Candidature standing, boolean isNew) {
+    NamedRequest.Held shown = request.held();
+    Hold held = standing.held();
+    return isNew
+        ? request.number() == 1
+        : shown != null && held != null && shown.token() == held.token();
   }
 
   private @Nullable NamedResponse refuse(NamedRequest.Candidacy request) {
     NamedRequest.Held held = request.held();
     if (held != null && held.term() != reign.term) {
-      return new NamedResponse.Refused(
-          Reason.WRONG_TERM,
-          "this is the leader of term " + reign.term + "; repeat, addressed to it",
-          reign.term,
-          0);
+      return reign.wrongTerm();
     }
     if (held == null && reign.inherits()) {
       return new NamedResponse.Refused(
@@ -81,6 +93,8 @@ final class CandidacyRule {
     Client client = new Client(request.id(), request.address());
     Session session = sessionRule.begin(key, principal, client, ttlMillis);
     session.instance = request.instance();
+    session.attach = request.number();
+    session.mayHaveReturned = reign.departures.include(session);
     NamedRequest.Held held = request.held();
     if (held != null) {
       inheritanceRule.reassert(
@@ -93,7 +107,7 @@ final class CandidacyRule {
     return session.principal.equals(principal) && session.instance.equals(instance);
   }
 
-  private NamedResponse standing(Session session, String name) {
+  private NamedResponse.Candidature standing(Session session, String name) {
     session.acknowledge(Long.MAX_VALUE);
     NamedElection election = reign.election(name);
     if (election.holder == session && !session.isToLeave(election)) {
@@ -126,8 +140,14 @@ final class CandidacyRule {
   NamedResponse resign(String principal, NamedRequest.Resignation request) {
     Session.Key key = new Session.Key.OfScript(request.name(), request.id());
     Session session = sessionRule.live(key);
-    return session != null && isSpokenFor(session, principal, request.instance())
-        ? sessionRule.detach(principal, key)
-        : new NamedResponse.Ended();
+    boolean isNumbered = request.number() > 0;
+    if (session != null
+        && isSpokenFor(session, principal, request.instance())
+        && (!isNumbered || request.number() >= session.attach)) {
+      // A grant that no answer has shown yet is under no lease.
+      boolean isUntold = session.events.stream().anyMatch(SessionEvent.Granted.class::isInstance);
+      sessionRule.giveUp(session, request.number() > session.attach || isUntold);
+    }
+    return new NamedResponse.Ended();
   }
 }

@@ -23,7 +23,7 @@ final class GrantRule {
   /** N13: while holders of an earlier leader may still come, a name that seems free may not be. */
   void serve(NamedElection election) {
     Waiting next = election.next();
-    while (next != null && next.session().hasEnded) {
+    while (next != null && !next.session().isCandidate()) {
       leaveQueue(next);
       next = election.next();
     }
@@ -68,6 +68,17 @@ final class GrantRule {
     election.token = token;
     election.sinceNanos = reign.now();
     reign.add(new NamedEffect.Changed(new ElectionChange(election.name, session.client, token)));
+  }
+
+  /** N22: the grant goes on, in a later incarnation of its holder. */
+  void pass(NamedElection election, Session from, Session to, long wish) {
+    from.leadNoMore(election);
+    to.lead(election);
+    election.wish = wish;
+    if (!from.client.equals(to.client)) {
+      reign.add(
+          new NamedEffect.Changed(new ElectionChange(election.name, to.client, election.token)));
+    }
   }
 
   /** Nobody leads it any more: the next one does. */

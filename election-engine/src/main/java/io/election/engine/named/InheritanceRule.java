@@ -3,7 +3,9 @@ package io.election.engine.named;
 import io.election.api.named.Hold;
 import io.election.api.named.SessionEvent;
 
-/** Who led a name under an earlier leader leads it on, if it comes in time (rules N12 to N16). */
+/**
+ * Who led a name under an earlier leader leads it on, if it comes in time (rules N12 to N16, N22).
+ */
 final class InheritanceRule {
 
   private final Reign reign;
@@ -19,13 +21,32 @@ final class InheritanceRule {
    * to this leader is certain, since the incarnation that it comes in is this leader's.
    */
   void reassert(Session session, Hold hold) {
-    if (reign.inherits()
+    NamedElection election = reign.elections.get(hold.name());
+    Session holder = election == null || election.token != hold.token() ? null : election.holder;
+    if (election != null && holder != null && (holder == session || session.succeeds(holder))) {
+      resume(session, hold, election, holder);
+    } else if (reign.inherits()
         && reign.tickets.isGood(hold.ticket(), session, hold.name(), hold.token())
         && outlives(session, hold)) {
       grantRule.seat(session, reign.election(hold.name()), hold.wish(), hold.token());
       reign.tell(session, new SessionEvent.Kept(hold.name(), hold.token()));
     } else {
       reign.tell(session, new SessionEvent.Lost(hold.name(), hold.token()));
+    }
+  }
+
+  /**
+   * N22: this leader knows the grant already, from this or an earlier incarnation of the session.
+   * It goes on unless it is being taken away, or would end sooner than was promised.
+   */
+  private void resume(Session session, Hold hold, NamedElection election, Session holder) {
+    if (holder.isToLeave(election)
+        || holder.endNanos() > session.endNanos()
+        || !reign.tickets.isGood(hold.ticket(), session, hold.name(), hold.token())) {
+      reign.tell(session, new SessionEvent.Lost(hold.name(), hold.token()));
+    } else {
+      grantRule.pass(election, holder, session, hold.wish());
+      reign.tell(session, new SessionEvent.Kept(hold.name(), hold.token()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.election.engine.named;
 
+import io.election.api.named.NamedRequest;
 import java.time.Duration;
 import java.util.List;
 
@@ -25,9 +26,20 @@ public record NamedSettings(
    * @param namesAStep how many names become free, or are read or granted after a change of leader,
    *     in one step
    * @param grantsATerm how many grants there are in one term (rule N19)
+   * @param eventsAPage how many events an answer has, apart from those of rule N21
    */
   public record Limits(
-      int names, int sessions, int namesOfASession, int namesAStep, long grantsATerm) {
+      int names,
+      int sessions,
+      int namesOfASession,
+      int namesAStep,
+      long grantsATerm,
+      int eventsAPage) {
+
+    /** Limits with the product's size of a page. */
+    public Limits(int names, int sessions, int namesOfASession, int namesAStep, long grantsATerm) {
+      this(names, sessions, namesOfASession, namesAStep, grantsATerm, NamedRequest.MOST_OPERATIONS);
+    }
 
     /** Those of the product. */
     public static final Limits DEFAULT = new Limits(100_000, 20_000, 20_000, 500, 0xFFFF_FFFFL);

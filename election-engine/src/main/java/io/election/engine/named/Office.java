@@ -52,7 +52,7 @@ final class Office {
 
   private NamedResponse answer(String principal, NamedRequest request) {
     if (request instanceof NamedRequest.Detach detach) {
-      return sessionRule.detach(principal, new Session.Key.OfClient(detach.session()));
+      return sessionRule.detach(principal, detach);
     } else if (request instanceof NamedRequest.Resignation resignation) {
       return candidacyRule.resign(principal, resignation);
     } else if (request instanceof NamedRequest.Browse browse) {

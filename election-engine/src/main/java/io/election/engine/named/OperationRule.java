@@ -1,6 +1,5 @@
 package io.election.engine.named;
 
-import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
 import io.election.api.named.Operation;
@@ -27,12 +26,12 @@ final class OperationRule {
    *
    * @return why nothing was; null if it was
    */
-  @Nullable NamedResponse apply(Session session, NamedRequest.KeepAlive request) {
-    long known = session.applied + 1 - request.firstOperation();
-    if (known < 0 || known >= request.operations().size()) {
+  @Nullable NamedResponse apply(Session session, long firstOperation, List<Operation> operations) {
+    long known = session.applied + 1 - firstOperation;
+    if (known < 0 || known >= operations.size()) {
       return null;
     }
-    List<Operation> fresh = request.operations().subList((int) known, request.operations().size());
+    List<Operation> fresh = operations.subList((int) known, operations.size());
     List<String> wished =
         fresh.stream()
             .flatMap(
@@ -94,7 +93,8 @@ final class OperationRule {
   /** N10: only the very grant that it names. */
   private void release(Session session, Operation.Release release) {
     NamedElection election = reign.elections.get(release.name());
-    if (election != null && election.holder == session && election.token == release.token()) {
+    Session holder = election == null || election.token != release.token() ? null : election.holder;
+    if (election != null && holder != null && (holder == session || session.succeeds(holder))) {
       grantRule.free(election);
     }
   }

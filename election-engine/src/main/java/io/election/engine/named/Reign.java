@@ -30,6 +30,8 @@ final class Reign {
   /** N13: until then holders of an earlier leader may come, and nothing is granted. */
   final long inheritsUntilNanos;
 
+  final Departures departures;
+
   private final TreeSet<Session> alarms = new TreeSet<>();
   private final Set<Session> told = new LinkedHashSet<>();
 
@@ -37,6 +39,7 @@ final class Reign {
   private final NavigableMap<Long, String> unread;
 
   private final long aheadNanos;
+  private final Deadlines deadlines;
 
   private List<NamedEffect> effects = new ArrayList<>();
   private Mandate mandate;
@@ -58,6 +61,8 @@ final class Reign {
     this.inheritsUntilNanos = nowNanos + Math.min(longestNanos, toldNanos);
     this.unread = table == null ? new TreeMap<>() : table.sessions();
     this.aheadNanos = table == null ? 0 : nowNanos - table.atNanos();
+    this.deadlines = table == null ? new Deadlines("") : new Deadlines(table.deadlines());
+    this.departures = table == null ? new Departures() : Departures.read(table.departures());
   }
 
   /**
@@ -68,7 +73,10 @@ final class Reign {
   void readTable(long names) {
     for (long left = names; left > 0 && !unread.isEmpty(); ) {
       Map.Entry<Long, String> next = unread.pollFirstEntry();
-      left -= 1 + SessionText.read(next.getValue(), next.getKey(), aheadNanos, this).names();
+      Session session = SessionText.read(next.getValue(), next.getKey(), aheadNanos, this);
+      deadlines.shorten(session, nowNanos);
+      watch(session);
+      left -= 1 + session.names();
     }
   }
 
@@ -97,6 +105,15 @@ final class Reign {
 
   long inheritsForMillis() {
     return inherits() ? (inheritsUntilNanos - nowNanos + 999_999) / 1_000_000 : 0;
+  }
+
+  /** N14: the answer to a holder that speaks to the leader of another term. */
+  NamedResponse wrongTerm() {
+    return new NamedResponse.Refused(
+        NamedResponse.Reason.WRONG_TERM,
+        "this is the leader of term " + term + "; repeat, addressed to it",
+        term,
+        0);
   }
 
   long nextIncarnation() {
@@ -156,15 +173,30 @@ final class Reign {
    * @return the number of the event
    */
   long tell(Session session, SessionEvent event) {
+    wake(session);
+    return session.tell(event);
+  }
+
+  /** The same for a name that is taken away (rule N21). */
+  long tellAtOnce(Session session, SessionEvent.Lost lost) {
+    wake(session);
+    return session.tellAtOnce(lost, settings.limits().eventsAPage());
+  }
+
+  private void wake(Session session) {
     if (session.poll != null) {
       told.add(session);
     }
-    return session.tell(event);
+  }
+
+  /** The next page of a session's events. */
+  NamedResponse.KeptAlive news(Session session) {
+    return session.news(settings.limits().eventsAPage());
   }
 
   /** Who waited for news has them at the end of the step, all at once. */
   void answerWhoWasTold() {
-    told.forEach(session -> answerPoll(session, session.news()));
+    told.forEach(session -> answerPoll(session, news(session)));
     told.clear();
   }
 

@@ -1,7 +1,6 @@
 package io.election.engine.named;
 
 import io.election.api.named.Client;
-import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.SessionEvent;
 import java.util.ArrayDeque;
@@ -19,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Session implements Comparable<Session> {
 
-  final Key key;
+  /** Changes once at most, when it is {@linkplain Key.Retired retired}. */
+  Key key;
+
   final String principal;
   final Client client;
   final long incarnation;
@@ -41,8 +42,17 @@ final class Session implements Comparable<Session> {
 
   long acknowledged;
 
+  /** N21: every answer has the events up to this one, until they are acknowledged. */
+  long urgentUpTo;
+
   /** The number of its attach, or of a script's last call. */
   long attach;
+
+  /**
+   * N23: whether its client may have given up and come back. A request to end it that has no number
+   * may then be older than its lease.
+   */
+  boolean mayHaveReturned;
 
   long applied;
   long renewedAtNanos;
@@ -75,6 +85,14 @@ final class Session implements Comparable<Session> {
         return "script " + id;
       }
     }
+
+    /**
+     * N22: no request reaches this session any more. It only keeps its names until its lease has
+     * run out.
+     *
+     * @param text that of its earlier key
+     */
+    record Retired(String text, long incarnation) implements Key {}
   }
 
   /** A request that waits for an event. */
@@ -98,6 +116,19 @@ final class Session implements Comparable<Session> {
   /** N3: when it ends, unless it is heard of again. */
   long endNanos() {
     return renewedAtNanos + ttlNanos;
+  }
+
+  /** Whether it may still be granted a name. */
+  boolean isCandidate() {
+    return !hasEnded && !(key instanceof Key.Retired);
+  }
+
+  /** N22: whether this is a later incarnation of a retired session. */
+  boolean succeeds(Session earlier) {
+    return earlier.key instanceof Key.Retired retired
+        && retired.text().equals(key.text())
+        && earlier.principal.equals(principal)
+        && earlier.attach <= attach;
   }
 
   /** When something has to be done for it. */
@@ -147,6 +178,38 @@ final class Session implements Comparable<Session> {
     return acknowledged + events.size();
   }
 
+  /**
+   * N21: tells it that a name is taken away, in its very next answer. The events of that name move
+   * ahead of all others that no answer has had yet, so the page grows by no more than those.
+   *
+   * @return the number of the event
+   */
+  long tellAtOnce(SessionEvent.Lost lost, int eventsAPage) {
+    Deque<SessionEvent> ahead = new ArrayDeque<>(List.of(lost));
+    Deque<SessionEvent> behind = new ArrayDeque<>();
+    while (events.size() > pageLength(eventsAPage)) {
+      SessionEvent unsent = events.removeLast();
+      (nameOf(unsent).equals(lost.name()) ? ahead : behind).addFirst(unsent);
+    }
+    events.addAll(ahead);
+    urgentUpTo = acknowledged + events.size();
+    events.addAll(behind);
+    return urgentUpTo;
+  }
+
+  private static String nameOf(SessionEvent event) {
+    if (event instanceof SessionEvent.Granted granted) {
+      return granted.hold().name();
+    }
+    return event instanceof SessionEvent.Kept kept
+        ? kept.name()
+        : ((SessionEvent.Lost) event).name();
+  }
+
+  private long pageLength(int eventsAPage) {
+    return Math.max(eventsAPage, urgentUpTo - acknowledged);
+  }
+
   boolean hasNews() {
     return !events.isEmpty();
   }
@@ -159,9 +222,9 @@ final class Session implements Comparable<Session> {
     }
   }
 
-  NamedResponse news() {
+  NamedResponse.KeptAlive news(int eventsAPage) {
     return new NamedResponse.KeptAlive(
-        applied, acknowledged + 1, events.stream().limit(NamedRequest.MOST_OPERATIONS).toList());
+        applied, acknowledged + 1, events.stream().limit(pageLength(eventsAPage)).toList());
   }
 
   @Override

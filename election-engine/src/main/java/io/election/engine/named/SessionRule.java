@@ -4,19 +4,21 @@ import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
+import io.election.api.named.Numbered;
+import io.election.api.named.Operation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** How long a session lives, and what becomes of what it leads (rules N3, N6). */
+/** How long a session lives, and what becomes of what it leads (rules N3, N6, N22, N23). */
 final class SessionRule {
 
   private final Reign reign;
   private final GrantRule grantRule;
   private final OperationRule operationRule;
 
-  /** Ended sessions that still stand as the holders of names, since there were so many. */
+  /** Ended and retired sessions whose names or wishes are not all removed yet. */
   private final Deque<Session> ended = new ArrayDeque<>();
 
   SessionRule(Reign reign, GrantRule grantRule, OperationRule operationRule) {
@@ -25,27 +27,41 @@ final class SessionRule {
     this.operationRule = operationRule;
   }
 
-  /** N6: whoever attaches leads nothing at this leader, whatever it led in an earlier life. */
+  /** N6: a new incarnation leads only what it reasserts or is granted. */
   NamedResponse attach(String principal, NamedRequest.Attach request, long ttlMillis) {
+    if (request.term() != reign.term
+        && request.claims().stream().anyMatch(Operation.Reassert.class::isInstance)) {
+      return reign.wrongTerm();
+    }
     Session.Key key = new Session.Key.OfClient(request.session());
     Session present = live(key);
     if (present != null && (request.number() < present.attach || !isOf(present, principal))) {
       return hasEnded();
     }
     if (present == null || request.number() > present.attach) {
+      boolean replaces = present != null;
       if (present != null) {
-        end(present);
+        retire(present);
       } else if (isFull()) {
         return tooMany();
       }
       present = begin(key, principal, request.client(), ttlMillis);
       present.attach = request.number();
+      present.mayHaveReturned = replaces || reign.departures.include(present);
+    } else if (present.urgentUpTo > present.acknowledged) {
+      // N21: the answer to an attach cannot say that a name is taken away.
+      return hasEnded();
     }
     renew(present);
+    NamedResponse refusal = operationRule.apply(present, 1, request.claims());
+    if (refusal != null) {
+      return refusal;
+    }
     return new NamedResponse.Attached(
         present.incarnation,
         reign.settings.leaseMillis(present.ttlNanos / 1_000_000),
-        reign.inheritsForMillis());
+        reign.inheritsForMillis(),
+        request.claims().isEmpty() ? null : reign.news(present));
   }
 
   boolean isFull() {
@@ -83,15 +99,16 @@ final class SessionRule {
       reign.answer(exchange, hasEnded());
       return;
     }
-    reign.answerPoll(session, session.news());
+    reign.answerPoll(session, reign.news(session));
     renew(session);
     session.acknowledge(request.acknowledged());
     freeWhatLeft(session, each -> each.event() <= request.acknowledged());
-    NamedResponse refusal = operationRule.apply(session, request);
+    NamedResponse refusal =
+        operationRule.apply(session, request.firstOperation(), request.operations());
     if (refusal != null) {
       reign.answer(exchange, refusal);
     } else if (session.hasNews() || request.waitMillis() == 0) {
-      reign.answer(exchange, session.news());
+      reign.answer(exchange, reign.news(session));
     } else {
       long waitNanos = Math.min(request.waitMillis() * 1_000_000, session.ttlNanos / 3);
       session.poll = new Session.Poll(exchange, reign.now() + waitNanos);
@@ -99,13 +116,44 @@ final class SessionRule {
     }
   }
 
-  /** The session ends, if it is this principal's. */
-  NamedResponse detach(String principal, Session.Key key) {
-    Session session = live(key);
-    if (session != null && isOf(session, principal)) {
-      end(session);
+  /** The session ends, if it is this principal's and the request is not for another incarnation. */
+  NamedResponse detach(String principal, NamedRequest.Detach request) {
+    Session session = live(new Session.Key.OfClient(request.session()));
+    boolean isNumbered = request.incarnation() != Numbered.NONE;
+    if (session != null
+        && isOf(session, principal)
+        && (!isNumbered || request.incarnation() == session.incarnation)) {
+      giveUp(session, isNumbered);
     }
     return new NamedResponse.Ended();
+  }
+
+  /**
+   * N23: its names are free at once only if the request cannot be older than its lease.
+   *
+   * @param isCertain whether the caller knows that already, as from the request's number
+   */
+  void giveUp(Session session, boolean isCertain) {
+    reign.departures.add(session);
+    if (isCertain || !session.mayHaveReturned) {
+      end(session);
+    } else {
+      retire(session);
+    }
+  }
+
+  /** N22: it wants and hears nothing more, and keeps its names until its time is over. */
+  private void retire(Session session) {
+    if (session.leads.isEmpty()) {
+      end(session);
+      return;
+    }
+    reign.sessions.remove(session.key);
+    session.key = new Session.Key.Retired(session.key.text(), session.incarnation);
+    reign.sessions.put(session.key, session);
+    reign.answerPoll(session, hasEnded());
+    session.events.clear();
+    ended.add(session);
   }
 
   /** The session that goes by this; null if there is none, or none any more. */
@@ -145,7 +193,7 @@ final class SessionRule {
   void freeWhatIsLeft() {
     for (int left = reign.settings.limits().namesAStep(); left > 0 && !ended.isEmpty(); left--) {
       Session session = ended.element();
-      NamedElection led = session.anyLed();
+      NamedElection led = session.hasEnded ? session.anyLed() : null;
       if (led != null) {
         grantRule.free(led);
       } else if (!session.wishes.isEmpty()) {
@@ -163,7 +211,7 @@ final class SessionRule {
         end(due);
       } else {
         if (due.poll != null && reign.now() >= due.poll.untilNanos()) {
-          reign.answerPoll(due, due.news());
+          reign.answerPoll(due, reign.news(due));
         }
         freeWhatLeft(due, each -> reign.now() >= each.untilNanos());
         reign.watch(due);

@@ -8,7 +8,8 @@ import java.util.UUID;
 
 /**
  * A session as one leader tells it to the next (rule N17). What it leads, wants and has to hear is
- * all there; how long it lives is not, since it starts anew.
+ * all there; how long it lives is in the {@link Deadlines}. A node of version 0.1.0 ignores words
+ * after the wishes.
  */
 final class SessionText {
 
@@ -28,6 +29,9 @@ final class SessionText {
     } else if (session.key instanceof Session.Key.OfClient client) {
       UUID id = client.session();
       words.add(CLIENT).add(id.getMostSignificantBits()).add(id.getLeastSignificantBits());
+    } else {
+      // Version 0.1.0 reads a script that never calls again, since no election has an empty name.
+      words.add(SCRIPT).add("").add(session.incarnation + " " + session.key.text());
     }
     words
         .add(session.principal)
@@ -48,8 +52,9 @@ final class SessionText {
     for (Session.Leaving leaving : session.leaving) {
       words.add(leaving.election().name).add(leaving.event());
     }
-    words.add(session.wishes.size());
-    for (Map.Entry<Long, Waiting> wish : session.wishes.entrySet()) {
+    Map<Long, Waiting> wishes = session.isCandidate() ? session.wishes : Map.of();
+    words.add(wishes.size());
+    for (Map.Entry<Long, Waiting> wish : wishes.entrySet()) {
       Waiting waiting = wish.getValue();
       words
           .add(wish.getKey())
@@ -57,6 +62,7 @@ final class SessionText {
           .add(waiting.priority())
           .add(waiting.madeAtNanos());
     }
+    words.add(session.mayHaveReturned ? 1 : 0);
     return text.toString();
   }
 
@@ -80,7 +86,7 @@ final class SessionText {
     WordReader words = new WordReader(text);
     Session session =
         new Session(
-            key(words),
+            key(words, incarnation),
             words.text(),
             new Client(words.text(), words.text()),
             incarnation,
@@ -91,7 +97,11 @@ final class SessionText {
     session.applied = words.number();
     session.acknowledged = words.number();
     for (int left = words.count(); left > 0; left--) {
-      session.events.add(event(words));
+      SessionEvent event = event(words);
+      long number = session.tell(event);
+      if (event instanceof SessionEvent.Lost) {
+        session.urgentUpTo = number;
+      }
     }
     for (int left = words.count(); left > 0; left--) {
       NamedElection election = reign.election(words.text());
@@ -114,15 +124,21 @@ final class SessionText {
           (int) words.number(),
           words.number() + aheadNanos);
     }
+    session.mayHaveReturned =
+        words.isAtEnd() ? session.key instanceof Session.Key.OfScript : words.number() != 0;
     reign.sessions.put(session.key, session);
-    reign.watch(session);
     return session;
   }
 
-  private static Session.Key key(WordReader words) {
-    return words.text().equals(SCRIPT)
-        ? new Session.Key.OfScript(words.text(), words.text())
-        : new Session.Key.OfClient(new UUID(words.number(), words.number()));
+  private static Session.Key key(WordReader words, long incarnation) {
+    if (!words.text().equals(SCRIPT)) {
+      return new Session.Key.OfClient(new UUID(words.number(), words.number()));
+    }
+    String name = words.text();
+    String id = words.text();
+    return name.isEmpty()
+        ? new Session.Key.Retired(id.substring(id.indexOf(' ') + 1), incarnation)
+        : new Session.Key.OfScript(name, id);
   }
 
   private static SessionEvent event(WordReader words) {

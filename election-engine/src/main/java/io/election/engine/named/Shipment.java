@@ -2,6 +2,7 @@ package io.election.engine.named;
 
 import io.election.api.transport.TableRequest;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -71,10 +72,22 @@ final class Shipment {
       write(incarnation, "");
       written.remove(incarnation);
     }
+    String annex = Table.annex(deadlines(), reign.departures.write());
+    words.add(Table.ANNEX).addWords(annex).add(Table.ANNEX).addWords("");
     words
         .add(Table.END)
         .add(reign.now())
         .add(Math.max(0, reign.inheritsUntilNanos - reign.now()))
-        .add(Table.digest(written));
+        .add(Table.digest(written.values()));
+  }
+
+  /** N24: in the order in which the heir reads the sessions. */
+  private String deadlines() {
+    StringBuilder deadlines = new StringBuilder();
+    WordWriter writer = new WordWriter(deadlines);
+    reign.sessions.values().stream()
+        .sorted(Comparator.comparingLong(session -> session.incarnation))
+        .forEach(session -> Deadlines.write(session, reign.now(), writer));
+    return deadlines.toString();
   }
 }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -14,14 +15,27 @@ import java.util.TreeMap;
  * @param sessions each {@linkplain SessionText in words}, by incarnation
  * @param atNanos when that was, by its clock
  * @param inheritingNanos how long it would still have waited for holders of an earlier leader
+ * @param deadlines its {@link Deadlines} in words; empty if it told none
+ * @param departures its {@link Departures} in words
  */
-record Table(NavigableMap<Long, String> sessions, long atNanos, long inheritingNanos) {
+record Table(
+    NavigableMap<Long, String> sessions,
+    long atNanos,
+    long inheritingNanos,
+    String deadlines,
+    String departures) {
 
   /** How it is written. A leader that knows another way waits as after a crash (rule N13). */
   static final long VERSION = 1;
 
   /** Stands where otherwise an incarnation does, before the end. */
   static final long END = 0;
+
+  /**
+   * Stands where otherwise an incarnation does, before what version 0.1.0 does not know. It is told
+   * like a session that ends at once, so such a node drops it and finds the digest right.
+   */
+  static final long ANNEX = -1;
 
   /**
    * Puts together what was told in parts: of a session that was told of twice, the last word
@@ -33,17 +47,39 @@ record Table(NavigableMap<Long, String> sessions, long atNanos, long inheritingN
     WordReader words = new WordReader(String.join("", parts));
     require(words.number() == VERSION, "it is of another version");
     NavigableMap<Long, String> sessions = new TreeMap<>();
+    String annex = "";
     for (long next = words.number(); next != END; next = words.number()) {
       String session = words.words();
       if (session.isEmpty()) {
         sessions.remove(next);
+      } else if (next == ANNEX) {
+        annex = session;
       } else {
         sessions.put(next, session);
       }
     }
-    Table table = new Table(sessions, words.number(), words.number());
-    require(words.number() == digest(sessions) && words.isAtEnd(), "something is missing");
+    long atNanos = words.number();
+    long inheritingNanos = words.number();
+    require(words.number() == digest(sessions.values()) && words.isAtEnd(), "something is missing");
+    if (annex.isEmpty()) {
+      return new Table(sessions, atNanos, inheritingNanos, "", "");
+    }
+    WordReader added = new WordReader(annex);
+    Table table = new Table(sessions, atNanos, inheritingNanos, added.words(), added.words());
+    require(
+        added.number() == digest(List.of(table.deadlines, table.departures)),
+        "the annex is damaged");
     return table;
+  }
+
+  /** The words of the {@link #ANNEX}, with a digest of their own. */
+  static String annex(String deadlines, String departures) {
+    StringBuilder text = new StringBuilder();
+    new WordWriter(text)
+        .addWords(deadlines)
+        .addWords(departures)
+        .add(digest(List.of(deadlines, departures)));
+    return text.toString();
   }
 
   private static void require(boolean isRight, String complaint) {
@@ -53,12 +89,10 @@ record Table(NavigableMap<Long, String> sessions, long atNanos, long inheritingN
   }
 
   /** By this both leaders know that they have the same: the first 8 bytes of a SHA-256. */
-  static long digest(NavigableMap<Long, String> sessions) {
+  static long digest(Collection<String> texts) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      sessions
-          .values()
-          .forEach(session -> digest.update(session.getBytes(StandardCharsets.US_ASCII)));
+      texts.forEach(text -> digest.update(text.getBytes(StandardCharsets.US_ASCII)));
       return ByteBuffer.wrap(digest.digest()).getLong();
     } catch (NoSuchAlgorithmException everyPlatformHasIt) {
       throw new IllegalStateException(everyPlatformHasIt);

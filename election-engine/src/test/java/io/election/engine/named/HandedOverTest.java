@@ -82,6 +82,41 @@ class HandedOverTest {
   }
 
   @Test
+  void n24SilenceAddsUpAcrossHandOvers() {
+    leader.attach(ALICE);
+    leader.say(ALICE, want(1, "billing"));
+    leader.after(1_000);
+    write();
+    inherit(8);
+
+    heir.after(TTL - 1_001);
+    assertThat(heir.holder("billing")).isEqualTo(ALICE.toString());
+    heir.after(1);
+    assertThat(heir.holder("billing")).isNull();
+  }
+
+  /** A table as version 0.1.0 writes it: no annex, and no word after the wishes. */
+  @Test
+  void tableOfTheFirstReleaseGivesEachSessionItsFullTime() {
+    String session = "script billing job  job  3000000000 x 1 0 1 0 1 billing 1 30064771073 0 0 0 ";
+    parts.add(
+        "1 30064771073 "
+            + session.length()
+            + " "
+            + session
+            + "0 1000000000 0 "
+            + Table.digest(List.of(session))
+            + " ");
+    inherit(8);
+
+    heir.ask(new NamedRequest.Resignation("billing", "job", "x"));
+    heir.after(TTL - 1);
+    assertThat(heir.holder("billing")).isEqualTo("job");
+    heir.after(1);
+    assertThat(heir.holder("billing")).isNull();
+  }
+
+  @Test
   void manyNamesGoInManyParts() {
     leader.attach(ALICE);
     for (int page = 0; page < 4; page++) {

@@ -92,12 +92,94 @@ class NamedElectionsTest {
   }
 
   @Test
-  void n6WhoAttachesAgainLeadsNothing() {
+  void n22NameOfAnEarlierIncarnationIsFreeWhenItsLeaseIsOver() {
     leads(ALICE, "billing");
     leader.after(1);
     leader.attach(ALICE);
 
+    leader.after(TTL - 2);
+    assertThat(leader.say(ALICE)).isEmpty();
+    assertThat(leader.show("billing").state()).isEqualTo(State.HELD);
+    leader.after(1);
     assertThat(leader.show("billing").state()).isEqualTo(State.FREE);
+  }
+
+  @Test
+  void n22LaterIncarnationReassertsOrReleases() {
+    Hold kept = leads(ALICE, "billing");
+    Hold released = granted(leader.say(ALICE, want(2, "mail")));
+    leader.after(1);
+    leader.attach(ALICE);
+
+    assertThat(
+            leader.say(
+                ALICE,
+                new Operation.Reassert(kept),
+                new Operation.Release("mail", released.token())))
+        .containsExactly(new SessionEvent.Kept("billing", kept.token()));
+    assertThat(leader.holder("mail")).isNull();
+    leader.after(TTL - 1);
+    assertThat(leader.show("billing").token()).isEqualTo(kept.token());
+  }
+
+  @Test
+  void n21EveryAnswerSaysThatANameIsTakenAway() {
+    Leading paged = new Leading(new NamedSettings.Limits(9, 9, 9, 9, 9, 1));
+    paged.elected(7, 0);
+    paged.attach(ALICE);
+    paged.say(ALICE, want(1, "a"), want(2, "b"), want(3, "c"));
+    paged.ask(new NamedRequest.Revoke("c"));
+
+    assertThat(paged.say(ALICE))
+        .extracting(
+            event -> event instanceof SessionEvent.Granted grant ? grant.hold().name() : event)
+        .containsExactly("a", "c", new SessionEvent.Lost("c", Numbered.of(7, 3)));
+  }
+
+  @Test
+  void n3RepeatedCallOfAScriptRenewsItsSession() {
+    leader.ask(candidacy("x", 1, null));
+    leader.after(TTL - 1);
+    leader.ask(candidacy("x", 1, null));
+    leader.after(TTL - 1);
+
+    assertThat(leader.holder("billing")).isEqualTo("job");
+  }
+
+  @Test
+  void n23ResignationEndsOnlyALeaseThatIsOlder() {
+    leader.ask(candidacy("x", 3, null));
+
+    leader.ask(new NamedRequest.Resignation("billing", "job", "x", 2));
+    assertThat(leader.holder("billing")).isEqualTo("job");
+    leader.ask(new NamedRequest.Resignation("billing", "job", "x", 4));
+    assertThat(leader.holder("billing")).isNull();
+  }
+
+  @Test
+  void n23ResignationWithoutANumberWaitsIfTheScriptStoodAgain() {
+    NamedRequest resignation = new NamedRequest.Resignation("billing", "job", "x");
+    leader.ask(candidacy("x", 1, null));
+    leader.ask(resignation);
+    assertThat(leader.holder("billing")).isNull();
+
+    leader.ask(candidacy("x", 1, null));
+    leader.ask(resignation);
+    leader.after(TTL - 1);
+    assertThat(leader.holder("billing")).isEqualTo("job");
+    leader.after(1);
+    assertThat(leader.holder("billing")).isNull();
+  }
+
+  @Test
+  void n23RepeatedDetachDoesNotEndTheLeaseOfALaterIncarnation() {
+    leader.attach(ALICE);
+    leader.ask(new NamedRequest.Detach(ALICE));
+    leads(ALICE, "billing");
+
+    leader.ask(new NamedRequest.Detach(ALICE));
+
+    assertThat(leader.holder("billing")).isEqualTo(ALICE.toString());
   }
 
   @Test
@@ -321,7 +403,7 @@ class NamedElectionsTest {
     assertThat(((NamedResponse.Candidature) leader.ask(candidacy("x", 4, held))).held().token())
         .isEqualTo(hold.token());
 
-    leader.ask(new NamedRequest.Resignation("billing", "job", "x"));
+    leader.ask(new NamedRequest.Resignation("billing", "job", "x", 5));
     assertThat(leader.holder("billing")).isNull();
   }
 
