@@ -42,7 +42,7 @@ public final class SimulatedNode {
 
   /** Two names a step: what takes many steps with many names does so here with a few. */
   private static final NamedSettings.Limits LIMITS =
-      new NamedSettings.Limits(100_000, 20_000, 20_000, 2, 0xFFFF_FFFFL);
+      new NamedSettings.Limits(100_000, 20_000, 20_000, 2, 0xFFFF_FFFFL, 1);
 
   final int id;
   private final String name;
