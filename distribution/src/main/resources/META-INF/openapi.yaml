@@ -524,6 +524,7 @@ paths:
         - {$ref: "#/components/parameters/ElectionName"}
         - {$ref: "#/components/parameters/CandidateId"}
         - {name: instance, in: query, description: "As in the candidacy. It may stand in the body instead.", schema: {type: string}}
+        - {name: seq, in: query, description: "The next number of its calls. Without it the name may stay taken until the lease is over.", schema: {type: integer, format: int64, minimum: 1}}
       responses:
         "200": {$ref: "#/components/responses/Ended"}
         "400": {$ref: "#/components/responses/BadRequest"}
@@ -538,6 +539,7 @@ paths:
       summary: The session is over, and whatever it led is free.
       parameters:
         - {$ref: "#/components/parameters/SessionId"}
+        - {name: incarnation, in: query, description: "The incarnation that ends. A client that attaches with this id again must say it.", schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/Ended"}
         "400": {$ref: "#/components/responses/BadRequest"}
@@ -550,7 +552,7 @@ paths:
       tags: [sessions]
       operationId: attach
       summary: Begins an incarnation of a session.
-      description: What comes with it, holds and wishes, is its first keep-alive, with the operations 1, 2, and so on, the holds first.
+      description: What comes with it, holds and wishes, is its first keep-alive, with the operations 1, 2, and so on, the holds first. A name that an earlier incarnation led and that is not in holds is free when that lease is over.
       parameters:
         - {$ref: "#/components/parameters/SessionId"}
       requestBody:
@@ -788,7 +790,7 @@ components:
       name: name
       in: path
       required: true
-      description: 1 to 255 bytes, percent-encoded, slashes included.
+      description: 1 to 255 bytes of UTF-8, percent-encoded, slashes included.
       schema: {type: string, minLength: 1}
     CandidateId:
       name: id
@@ -867,7 +869,7 @@ components:
           schema: {$ref: "#/components/schemas/NamedRefusal"}
           example: {status: 429, title: Too Many Requests, detail: "there would be more than 100000 names, the most of a cluster", reason: LIMIT}
     NameNotAllowed:
-      description: Who asks has not the role elect, or may not lead this name, or a browser asks. Nothing has changed.
+      description: Who asks has not the role elect, or may not lead this name, or the name has a lone surrogate, or a browser asks. Nothing has changed.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NameRefusal"}

@@ -12,6 +12,7 @@ import io.election.http.json.UnreadableMessageException;
 import io.election.http.named.AnswerWriter;
 import io.election.http.named.Inquiry;
 import io.election.http.named.RequestReader;
+import io.election.http.named.Target;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
@@ -24,7 +25,6 @@ import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -54,9 +54,10 @@ public class NamedElectionsResource {
   /** Some of the names that somebody leads or wants, in the order of their characters. */
   @GET
   public Uni<Response> elections(
-      @QueryParam("prefix") @DefaultValue("") String prefix,
-      @QueryParam("after") @DefaultValue("") String after,
-      @QueryParam("limit") @DefaultValue("1000") String limit) {
+      @QueryParam("limit") @DefaultValue("1000") String limit, @Context RoutingContext request) {
+    Target target = Target.of(request).withoutName();
+    String prefix = target.text("prefix");
+    String after = target.text("after");
     int most = limit.matches("[0-9]{1,9}") ? Integer.parseInt(limit) : -1;
     return inquiry.answer(
         "",
@@ -68,10 +69,10 @@ public class NamedElectionsResource {
   /** Who leads a name. */
   @GET
   @Path("/{name}")
-  public Uni<Response> election(@PathParam("name") String name) {
+  public Uni<Response> election(@Context RoutingContext request) {
     return inquiry.answer(
         "",
-        new NamedRequest.Show(RequestReader.name(name)),
+        new NamedRequest.Show(RequestReader.name(Target.of(request).name())),
         NamedResponse.Election.class,
         AnswerWriter::election);
   }
@@ -81,13 +82,13 @@ public class NamedElectionsResource {
   @Path("/{name}/release")
   @Takes(Demand.STEER)
   public Uni<Response> release(
-      @PathParam("name") String name,
+      @Context RoutingContext request,
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
       byte @Nullable [] body) {
     SteeringResource.read(contentType, body).allowOnly();
     return inquiry.answer(
         "",
-        new NamedRequest.Revoke(RequestReader.name(name)),
+        new NamedRequest.Revoke(RequestReader.name(Target.of(request).name())),
         NamedResponse.Election.class,
         AnswerWriter::election);
   }
@@ -97,11 +98,11 @@ public class NamedElectionsResource {
   @Path("/{name}/candidates/{id}")
   @Takes(Demand.ELECT)
   public Uni<Response> stand(
-      @PathParam("name") String name,
-      @PathParam("id") String id,
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
       byte @Nullable [] body,
       @Context RoutingContext request) {
+    Target target = Target.of(request);
+    String name = target.name();
     Applicant applicant = Applicant.of(request);
     Optional<Problem> refused = applicant.refuse(name);
     if (refused.isPresent()) {
@@ -111,7 +112,7 @@ public class NamedElectionsResource {
         applicant.principal(),
         RequestReader.candidacy(
             name,
-            id,
+            target.candidate(),
             SteeringResource.read(contentType, body),
             request.request().remoteAddress().hostAddress()),
         NamedResponse.Candidature.class,
@@ -123,18 +124,20 @@ public class NamedElectionsResource {
   @Path("/{name}/candidates/{id}")
   @Takes(Demand.ELECT)
   public Uni<Response> giveUp(
-      @PathParam("name") String name,
-      @PathParam("id") String id,
-      @QueryParam("instance") @Nullable String instance,
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
       byte @Nullable [] body,
       @Context RoutingContext request) {
     JsonFields fields = SteeringResource.read(contentType, body);
     fields.allowOnly("instance");
+    Target target = Target.of(request);
+    String instance = target.parameter("instance");
     return inquiry.answer(
         Applicant.of(request).principal(),
         new NamedRequest.Resignation(
-            RequestReader.name(name), id, instance == null ? fields.text("instance") : instance),
+            RequestReader.name(target.name()),
+            target.candidate(),
+            instance == null ? fields.text("instance") : instance,
+            target.number("seq")),
         NamedResponse.Ended.class,
         ended -> Json.object());
   }

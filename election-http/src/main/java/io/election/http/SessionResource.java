@@ -1,22 +1,22 @@
 package io.election.http;
 
+import io.election.api.named.ElectionName;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Attached;
 import io.election.api.named.NamedResponse.KeptAlive;
-import io.election.api.named.NamedResponse.Reason;
-import io.election.api.named.NamedResponse.Refused;
-import io.election.api.named.Numbered;
 import io.election.api.named.Operation;
 import io.election.http.access.Applicant;
 import io.election.http.access.Demand;
 import io.election.http.access.Takes;
 import io.election.http.json.Json;
 import io.election.http.json.JsonFields;
+import io.election.http.json.Problem;
 import io.election.http.json.UnreadableMessageException;
 import io.election.http.named.AnswerWriter;
 import io.election.http.named.Inquiry;
 import io.election.http.named.RequestReader;
+import io.election.http.named.Target;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
@@ -68,47 +68,21 @@ public class SessionResource {
       @Context RoutingContext request) {
     Applicant applicant = Applicant.of(request);
     JsonFields fields = read(contentType, body);
-    NamedRequest.Attach attach = RequestReader.attach(session(id), fields);
-    List<Operation> claims = RequestReader.claims(fields);
-    boolean hasHolds = claims.stream().anyMatch(Operation.Reassert.class::isInstance);
-    long addressee = hasHolds ? fields.whole("term", 1, Long.MAX_VALUE) : 0;
-    Optional<Response> refused = refuse(applicant, claims);
-    if (refused.isPresent()) {
-      return Uni.createFrom().item(refused.get());
+    UUID session = session(id);
+    Optional<Response> malformed = refuseMalformed(fields, "holds", "wishes");
+    if (malformed.isPresent()) {
+      return Uni.createFrom().item(malformed.get());
     }
-    return inquiry
-        .ask(applicant.principal(), attach)
-        .flatMap(
-            answer -> {
-              if (!(answer instanceof Attached attached)) {
-                return Uni.createFrom().item(inquiry.refuse((Refused) answer));
-              }
-              long term = Numbered.term(attached.incarnation());
-              if (hasHolds && addressee != term) {
-                return Uni.createFrom().item(inquiry.refuse(wrongTerm(term)));
-              }
-              return claims.isEmpty()
-                  ? Uni.createFrom().item(Inquiry.done(AnswerWriter.attached(attached, null)))
-                  : inquiry.answer(
-                      applicant.principal(),
-                      firstKeepAlive(attach.session(), attached, claims),
-                      KeptAlive.class,
-                      told -> AnswerWriter.attached(attached, told));
-            });
-  }
-
-  /** N15: what is held is told to a leader that has said itself which term it leads. */
-  private static Refused wrongTerm(long term) {
-    return new Refused(
-        Reason.WRONG_TERM,
-        "this is the leader of term " + term + "; repeat, addressed to it",
-        term,
-        0);
-  }
-
-  private static NamedRequest.KeepAlive firstKeepAlive(
-      UUID session, Attached attached, List<Operation> claims) {
-    return new NamedRequest.KeepAlive(session, attached.incarnation(), 1, claims, 0, 0);
+    NamedRequest.Attach attach = RequestReader.attach(session, fields);
+    return refuse(applicant, attach.claims())
+        .map(refused -> Uni.createFrom().item(refused))
+        .orElseGet(
+            () ->
+                inquiry.answer(
+                    applicant.principal(),
+                    attach,
+                    Attached.class,
+                    attached -> AnswerWriter.attached(attached, attached.claims())));
   }
 
   /** Renews the session, and tells it what is new, now or a little later. */
@@ -120,8 +94,13 @@ public class SessionResource {
       byte @Nullable [] body,
       @Context RoutingContext request) {
     Applicant applicant = Applicant.of(request);
-    NamedRequest.KeepAlive keepAlive =
-        RequestReader.keepAlive(session(id), read(contentType, body));
+    UUID session = session(id);
+    JsonFields fields = read(contentType, body);
+    Optional<Response> malformed = refuseMalformed(fields, "ops");
+    if (malformed.isPresent()) {
+      return Uni.createFrom().item(malformed.get());
+    }
+    NamedRequest.KeepAlive keepAlive = RequestReader.keepAlive(session, fields);
     return refuse(applicant, keepAlive.operations())
         .map(refused -> Uni.createFrom().item(refused))
         .orElseGet(
@@ -135,9 +114,24 @@ public class SessionResource {
   public Uni<Response> detach(@PathParam("id") String id, @Context RoutingContext request) {
     return inquiry.answer(
         Applicant.of(request).principal(),
-        new NamedRequest.Detach(session(id)),
+        new NamedRequest.Detach(session(id), Target.of(request).number("incarnation")),
         NamedResponse.Ended.class,
         ended -> Json.object());
+  }
+
+  /**
+   * Refuses a name with a lone surrogate like one that the client may not lead. A client of version
+   * 0.1.0 may send one: after a 403 it does without that name, and after a 400 it would lose all.
+   */
+  private static Optional<Response> refuseMalformed(JsonFields fields, String... arrays) {
+    Problem problem = new Problem(403, ElectionName.LONE_SURROGATE);
+    return Stream.of(arrays)
+        .flatMap(array -> fields.objects(array).stream())
+        .filter(entry -> !entry.textOrNothing("op").equals("RELEASE"))
+        .map(entry -> entry.textOrNothing("name"))
+        .filter(ElectionName::hasLoneSurrogate)
+        .findFirst()
+        .map(name -> problem.toResponse(problem.toJson().put("name", name)));
   }
 
   /** Names the first name that the client may not lead, so that it can do without. */

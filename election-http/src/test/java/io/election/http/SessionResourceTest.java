@@ -22,6 +22,7 @@ import io.election.api.named.Wish;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,14 +78,17 @@ class SessionResourceTest {
   @Test
   void tellsWhatItLedAndWants() {
     node.answerWith(
-        new Attached(INCARNATION, 4_750, 2_000),
-        new KeptAlive(
-            3,
-            1,
-            List.of(
-                new SessionEvent.Kept("a", 5),
-                new SessionEvent.Lost("b", 6),
-                new SessionEvent.Granted(new Hold("c", 9, 7, "f00")))));
+        new Attached(
+            INCARNATION,
+            4_750,
+            2_000,
+            new KeptAlive(
+                3,
+                1,
+                List.of(
+                    new SessionEvent.Kept("a", 5),
+                    new SessionEvent.Lost("b", 6),
+                    new SessionEvent.Granted(new Hold("c", 9, 7, "f00"))))));
 
     String holds = HELD_IN_JSON + "," + HELD_IN_JSON.replace("\"a\"", "\"b\"");
     post(
@@ -102,30 +106,65 @@ class SessionResourceTest {
 
     assertThat(node.requests())
         .containsExactly(
-            new Attach(SESSION, 1, 6_000, new Client("", "")),
-            new KeepAlive(
+            new Attach(
                 SESSION,
-                INCARNATION,
                 1,
+                6_000,
+                new Client("", ""),
+                8,
                 List.of(
                     new Operation.Reassert(HELD),
                     new Operation.Reassert(new Hold("b", 4, HELD.token(), "5ea1")),
-                    new Operation.Want(new Wish(9, "c", -2, 70))),
-                0,
-                0));
+                    new Operation.Want(new Wish(9, "c", -2, 70)))));
   }
 
   /** N15: it may have lost everything between the word of one leader and that of the next. */
   @Test
   void whatItLedIsToldOnlyToTheLeaderThatItIsAddressedTo() {
-    node.answerWith(new Attached(INCARNATION, 4_750, 2_000));
+    node.answerWith(new Refused(Reason.WRONG_TERM, "this is the leader of term 8", 8, 0));
 
     post("attach", "{\"term\":7,\"op\":1,\"holds\":[" + HELD_IN_JSON + "]}")
         .statusCode(409)
         .body("reason", equalTo("WRONG_TERM"))
         .body("term", equalTo(8));
 
-    assertThat(node.requests()).hasSize(1);
+    assertThat(node.requests()).singleElement().hasFieldOrPropertyWithValue("term", 7L);
+  }
+
+  @Test
+  void loneSurrogateCostsOnlyItsOwnName() {
+    String start = "{\"incarnation\":\"1\",\"op\":1,\"ops\":[{\"name\":\"a\\ud800\",";
+    node.answerWith(new KeptAlive(1, 1, List.of()));
+
+    post("keep-alive", start + "\"op\":\"WISH\",\"wish\":1}]}")
+        .statusCode(403)
+        .body("name", equalTo("a" + (char) 0xD800));
+    post("keep-alive", start + "\"op\":\"RELEASE\",\"token\":\"1\"}]}").statusCode(200);
+  }
+
+  @Test
+  void overlongUtf8IsRefused() {
+    byte[] body =
+        "{\"op\":1,\"wishes\":[{\"wish\":1,\"name\":\"??\"}]}".getBytes(StandardCharsets.UTF_8);
+    body[body.length - 6] = (byte) 0xC1;
+    body[body.length - 5] = (byte) 0xA1;
+
+    given()
+        .contentType("application/json")
+        .body(body)
+        .post("/named/v1/sessions/" + SESSION + "/attach")
+        .then()
+        .statusCode(400)
+        .body(containsString("UTF-8"));
+  }
+
+  @Test
+  void detachNamesItsIncarnation() {
+    node.answerWith(new NamedResponse.Ended());
+
+    given().delete("/named/v1/sessions/" + SESSION + "?incarnation=7").then().statusCode(200);
+
+    assertThat(node.requests()).containsExactly(new Detach(SESSION, 7));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.election.cli.elections;
 
 import io.election.api.Leader;
+import io.election.api.named.ElectionName;
 import io.election.cli.option.AccessOptions;
 import io.election.cli.option.ElectionNameOption;
 import io.election.cli.option.NodeAddresses;
@@ -20,6 +21,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,6 +58,9 @@ public final class ElectionsCommand implements Runnable {
 
   /** What they have in common: the leader is asked, wherever it is. */
   abstract static class Question implements Callable<Integer> {
+
+    private static final Pattern UNPRINTABLE =
+        Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
     private static final String ROW = "%-30s %-8s %-30s %20s %8s";
 
@@ -93,13 +99,26 @@ public final class ElectionsCommand implements Runnable {
       Leader leader = election.holder();
       say(
           asJson
-              ? election.json().toString()
+              ? json(election)
               : row(
-                  election.name(),
+                  ElectionName.shown(election.name()),
                   election.state().toLowerCase(Locale.ROOT),
                   leader == null ? "-" : leader.id(),
                   leader == null ? "-" : String.valueOf(leader.term()),
                   String.valueOf(election.waiting())));
+    }
+
+    /** JSON keeps the value of a name; characters that could steer a terminal are escaped. */
+    static String json(NamedElectionStatus election) {
+      return UNPRINTABLE
+          .matcher(election.json().toString())
+          .replaceAll(
+              found ->
+                  found
+                      .group()
+                      .chars()
+                      .mapToObj(unit -> String.format(Locale.ROOT, "\\\\u%04x", unit))
+                      .collect(Collectors.joining()));
     }
 
     private static String row(String... values) {
@@ -210,7 +229,7 @@ public final class ElectionsCommand implements Runnable {
       try {
         NamedElectionStatus election;
         while ((election = events.next()) != null) {
-          if (!say(asJson ? election.json().toString() : sentence(election))) {
+          if (!say(asJson ? json(election) : sentence(election))) {
             return false;
           }
         }
@@ -224,7 +243,7 @@ public final class ElectionsCommand implements Runnable {
       Leader leader = election.holder();
       return TimeText.ofDay(Clock.systemDefaultZone())
           + "  "
-          + election.name()
+          + ElectionName.shown(election.name())
           + ": "
           + (leader == null
               ? "nobody leads"
@@ -252,7 +271,10 @@ public final class ElectionsCommand implements Runnable {
     @Override
     void ask(NodeClient leader) throws NodeException {
       NamedElectionStatus election = leader.releaseElection(name);
-      say(asJson ? election.json().toString() : election.name() + " was taken from whoever led it");
+      say(
+          asJson
+              ? json(election)
+              : ElectionName.shown(election.name()) + " was taken from whoever led it");
     }
   }
 }

@@ -2,15 +2,18 @@ package io.election.engine.loop;
 
 import io.election.api.Registration;
 import io.election.api.named.ElectionChange;
+import io.election.api.named.LookalikeWarnings;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
+import io.election.api.named.Operation;
 import io.election.engine.Effect;
 import io.election.engine.Mandate;
 import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
 import io.election.engine.named.NamedInput;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +37,9 @@ final class NamedDriver implements NamedRequestHandler {
   private final List<Consumer<? super ElectionChange>> watchers = new CopyOnWriteArrayList<>();
   private final OpenQuestions<NamedResponse> requests =
       new OpenQuestions<>(MOST_REQUESTS, NamedDriver::unavailable, Runnable::run);
+  private final LookalikeWarnings lookalikes =
+      new LookalikeWarnings(
+          warning -> System.getLogger(NamedDriver.class.getName()).log(Level.WARNING, warning));
   private long term;
 
   /**
@@ -53,9 +59,27 @@ final class NamedDriver implements NamedRequestHandler {
 
   @Override
   public CompletionStage<NamedResponse> handle(String principal, NamedRequest request) {
+    checkNames(request);
     CompletableFuture<NamedResponse> answer = new CompletableFuture<>();
     ask(principal, request, answer::complete);
     return answer;
+  }
+
+  /** On the caller's thread, so that the election's does not wait for it. */
+  private void checkNames(NamedRequest request) {
+    if (request instanceof NamedRequest.Candidacy candidacy) {
+      lookalikes.check(candidacy.name());
+    } else if (request instanceof NamedRequest.Attach attach) {
+      attach.claims().forEach(this::checkName);
+    } else if (request instanceof NamedRequest.KeepAlive keepAlive) {
+      keepAlive.operations().forEach(this::checkName);
+    }
+  }
+
+  private void checkName(Operation operation) {
+    if (operation instanceof Operation.Want want) {
+      lookalikes.check(want.wish().name());
+    }
   }
 
   void ask(String principal, NamedRequest request, Consumer<? super NamedResponse> asker) {

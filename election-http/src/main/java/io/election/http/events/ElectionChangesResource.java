@@ -2,14 +2,14 @@ package io.election.http.events;
 
 import io.election.http.access.Demand;
 import io.election.http.access.Takes;
+import io.election.http.json.UnreadableMessageException;
+import io.election.http.named.Target;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.security.PermitAll;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 
@@ -27,8 +27,12 @@ public class ElectionChangesResource {
   }
 
   @GET
-  public Uni<Response> changes(
-      @QueryParam("prefix") @DefaultValue("") String prefix, @Context RoutingContext request) {
-    return StreamResource.answer(request, asked -> watchers.add(asked, prefix));
+  public Uni<Response> changes(@Context RoutingContext request) {
+    try {
+      String prefix = Target.of(request).withoutName().text("prefix");
+      return StreamResource.answer(request, asked -> watchers.add(asked, prefix));
+    } catch (UnreadableMessageException unreadable) {
+      return Uni.createFrom().item(unreadable.problem().toResponse());
+    }
   }
 }

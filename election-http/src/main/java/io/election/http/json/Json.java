@@ -19,6 +19,8 @@ import jakarta.ws.rs.NotSupportedException;
 import jakarta.ws.rs.core.MediaType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +130,8 @@ public final class Json {
       if (parser.nextToken() != null) {
         throw new UnreadableMessageException("the body must end after the JSON object");
       }
+      // The parser lets overlong forms and encoded surrogates pass, which would be other names.
+      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body));
       return new JsonFields((ObjectNode) node);
     } catch (StreamConstraintsException e) {
       throw new UnreadableMessageException(

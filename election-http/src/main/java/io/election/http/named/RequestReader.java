@@ -72,9 +72,11 @@ public final class RequestReader {
         : null;
   }
 
-  /** The beginning of an incarnation; {@link #claims} says what comes with it. */
+  /** The beginning of an incarnation, with its {@link #claims}. */
   public static NamedRequest.Attach attach(UUID session, JsonFields fields) {
     JsonFields client = fields.optionalObject("client");
+    List<Operation> claims = claims(fields);
+    boolean hasHolds = claims.stream().anyMatch(Operation.Reassert.class::isInstance);
     return checked(
         () ->
             new NamedRequest.Attach(
@@ -83,7 +85,9 @@ public final class RequestReader {
                 ttl(fields),
                 client == null
                     ? client("", "")
-                    : client(client.textOrNothing("name"), client.textOrNothing("address"))));
+                    : client(client.textOrNothing("name"), client.textOrNothing("address")),
+                hasHolds ? positive(fields, "term") : 0,
+                claims));
   }
 
   /** What a session leads since an earlier leader's time and what it wants, in this order. */
@@ -122,11 +126,16 @@ public final class RequestReader {
       case "WITHDRAW" -> new Operation.Withdraw(positive(fields, "wish"));
       case "REASSERT" -> new Operation.Reassert(hold(fields));
       case "RELEASE" ->
-          new Operation.Release(name(fields.text("name")), fields.wholeInQuotes("token"));
+          new Operation.Release(released(fields.text("name")), fields.wholeInQuotes("token"));
       default ->
           throw new UnreadableMessageException(
               "an operation is WISH, WITHDRAW, REASSERT or RELEASE, nothing else");
     };
+  }
+
+  /** A client may give back a name with a lone surrogate that a node of version 0.1.0 granted. */
+  private static String released(String written) {
+    return ElectionName.hasLoneSurrogate(written) ? written : name(written);
   }
 
   private static Wish wish(JsonFields fields) {

@@ -1,3 +1,5 @@
+import { shown } from './words.js';
+
 const TIME = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' });
 const DAY = new Intl.DateTimeFormat(undefined, { month: 'short', day: 'numeric' });
 const DAY_MS = 86_400_000;
@@ -52,14 +54,14 @@ class Row {
   constructor(name, onRelease) {
     const head = document.createElement('th');
     head.scope = 'row';
-    head.textContent = name;
+    head.textContent = shown(name);
     this.element.prepend(head);
     this.#address.className = 'muted';
     this.#leader.append(this.#name, ' ', this.#address);
     this.#button.type = 'button';
     this.#button.className = 'quiet';
     this.#button.textContent = 'Release';
-    this.#button.setAttribute('aria-label', `Release ${name}`);
+    this.#button.setAttribute('aria-label', `Release ${shown(name)}`);
     this.#button.addEventListener('click', () => onRelease(this.#election));
     this.#cell().append(this.#button);
   }

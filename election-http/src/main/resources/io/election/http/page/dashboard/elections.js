@@ -1,7 +1,7 @@
 import { confirm } from './dialogs.js';
 import { ElectionsTable } from './elections-table.js';
 import { getJson, sendJson } from './http.js';
-import { sentence, verb } from './words.js';
+import { sentence, shown as shownName, verb } from './words.js';
 
 /** There may be a hundred thousand names: a person looks through some, and searches for the others. */
 const PAGE = 20;
@@ -145,17 +145,17 @@ export class Elections {
     this.#busy = true;
     try {
       const question = {
-        title: `Release ${name}?`,
+        title: `Release ${shownName(name)}?`,
         text: `${holder.name} leads it and is told to stop. The next one leads as soon as it has stopped, or its lease is over.`,
         yes: 'Release',
       };
       if (await confirm(this.#question, question)) {
-        this.#say('plain', `Releasing ${name}…`);
+        this.#say('plain', `Releasing ${shownName(name)}…`);
         await sendJson('POST', new URL(`elections/${encodeURIComponent(name)}/release`, this.#base(this.#leader.id)), {}, TIMEOUT_MS);
-        this.#say('good', `${name} was taken from ${holder.name}.`);
+        this.#say('good', `${shownName(name)} was taken from ${holder.name}.`);
       }
     } catch (failure) {
-      this.#say('bad', `${name} was not released: ${sentence(failure.message)}`);
+      this.#say('bad', `${shownName(name)} was not released: ${sentence(failure.message)}`);
     } finally {
       this.#busy = false;
       this.#ask();

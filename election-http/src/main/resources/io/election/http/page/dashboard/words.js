@@ -25,3 +25,13 @@ export function duration(ms) {
   }
   return `${Math.round(ms / 60_000)} min`;
 }
+
+const UNSEEN = /^["\x20]|\x20$|(?!\x20)[\p{Cc}\p{Cf}\p{Cs}\p{Z}\u2800\p{Default_Ignorable_Code_Point}]/u;
+
+/** The name of an election. One that looks like another is a JSON string in ASCII, as in the logs. */
+export function shown(name) {
+  if (!UNSEEN.test(name) && name === name.normalize('NFC')) {
+    return name;
+  }
+  return JSON.stringify(name).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
