@@ -1,6 +1,7 @@
 package io.election.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ public final class NamedElectionEvents implements AutoCloseable {
       if (event == null) {
         return null;
       }
-      ObjectNode json = NodeJson.object(event.data());
+      ObjectNode json = NodeJson.withNames(event.data().getBytes(StandardCharsets.UTF_8));
       switch (event.name()) {
         case "elections" ->
             json.path("elections")

@@ -270,7 +270,10 @@ public final class NodeClient {
   private ObjectNode ask(String method, String path, @Nullable ObjectNode order)
       throws NodeException {
     Answer answer = exchange(method, path, order, timeout);
-    ObjectNode json = NodeJson.object(answer.body());
+    ObjectNode json =
+        path.startsWith("/elections")
+            ? NodeJson.withNames(answer.body())
+            : NodeJson.object(answer.body());
     if (!answer.isDone()) {
       throw new HttpRefusal(url, path, answer.httpStatus(), json).explained(access);
     }

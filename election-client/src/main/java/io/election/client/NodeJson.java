@@ -1,6 +1,7 @@
 package io.election.client;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -43,6 +44,32 @@ final class NodeJson {
       // As told above.
     }
     return MAPPER.createObjectNode();
+  }
+
+  /**
+   * The same for an answer about named elections, in which their names keep their values: show
+   * those with {@link io.election.api.named.ElectionName#shown}.
+   */
+  static ObjectNode withNames(byte[] text) {
+    ObjectNode printable = object(text);
+    try {
+      JsonNode exact = MAPPER.reader().with(JsonNodeFactory.instance).readTree(text);
+      restore("name", exact, printable);
+      restore("next", exact, printable);
+      for (int index = 0; index < printable.path("elections").size(); index++) {
+        restore(
+            "name", exact.path("elections").path(index), printable.path("elections").path(index));
+      }
+    } catch (IOException noJson) {
+      // Then it has no names.
+    }
+    return printable;
+  }
+
+  private static void restore(String field, JsonNode exact, JsonNode printable) {
+    if (exact.path(field).isTextual() && printable instanceof ObjectNode object) {
+      object.set(field, exact.path(field));
+    }
   }
 
   static ObjectNode object(String text) {

@@ -3,6 +3,7 @@ package io.election.engine.loop;
 import io.election.api.Configuration;
 import io.election.api.Impediment;
 import io.election.api.Member;
+import io.election.api.named.ElectionName;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.Refusal;
 import io.election.engine.Effect;
@@ -122,7 +123,7 @@ final class ElectionLog {
                 Locale.ROOT,
                 "two clients say that they lead '%s'; the one with token %d goes on, the one with"
                     + " token %d has to stop. Look at how they count their leases",
-                conflict.name(),
+                ElectionName.shown(conflict.name()),
                 conflict.kept(),
                 conflict.lost())));
   }
