@@ -13,8 +13,10 @@ import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
 import io.election.engine.loop.Container;
 import io.election.http.access.Endpoints;
+import io.election.http.access.MemberPrincipal;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
+import io.quarkus.arc.Arc;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
@@ -149,9 +151,13 @@ public class ClientLifecycle {
           "the application brings an Election of its own and names others, which nobody decides; bring Elections, too (in tests: a @Mock that extends FakeElections)");
     }
     NamedRequestHandler handler = node.get();
+    String principal =
+        Arc.container()
+            .instance(MemberPrincipal.class)
+            .get()
+            .of(settings.user(), settings.sendsSecret(), settings.certificate().orElse(null));
     ElectionStatus status = monitor.get().status();
-    return ElectionClient.beside(
-            request -> handler.handle(settings.user(), request), this::otherLeader)
+    return ElectionClient.beside(request -> handler.handle(principal, request), this::otherLeader)
         .name(String.valueOf(status.nodeId()))
         .address(
             status.members().stream()

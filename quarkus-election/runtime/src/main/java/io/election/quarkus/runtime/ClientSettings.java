@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the nodes to ask; empty if none are named
  * @param name what the client is called; empty if nothing is said
  * @param user as whom it logs in with a password; empty if it does not
+ * @param sendsSecret whether it logs in with the shared secret of the members
+ * @param certificate what it shows, as PEM; empty if it shows none
  * @param maxClockDrift counts where no cluster of ours decides
  */
 record ClientSettings(
@@ -36,6 +38,8 @@ record ClientSettings(
     Optional<String> name,
     String user,
     NodeAccess access,
+    boolean sendsSecret,
+    Optional<String> certificate,
     double maxClockDrift) {
 
   /**
@@ -54,6 +58,10 @@ record ClientSettings(
         optional(keys.name(), name -> new Client(name, "").name()),
         asksOthers ? optional(keys.user(), Function.identity()).orElse("") : "",
         asksOthers ? withCertificates(keys, withLogin(all, anonymous())) : anonymous(),
+        asksOthers
+            && optional(keys.user(), Function.identity()).isEmpty()
+            && KeyValues.sharedSecret(all.security()).isPresent(),
+        asksOthers ? optional(keys.certificate(), ClientSettings::file) : Optional.empty(),
         KeyValues.maxClockDrift(all));
   }
 

@@ -1,0 +1,54 @@
+package io.election.http.access;
+
+import io.quarkus.arc.Unremovable;
+import jakarta.inject.Singleton;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The principal that other nodes see when this member takes part in named elections. The member
+ * asks its own node as the same one, because sessions and tickets belong to a principal, and the
+ * cluster's leadership moves to and from that node.
+ */
+@Singleton
+@Unremovable
+public class MemberPrincipal {
+
+  private final Logins logins;
+
+  MemberPrincipal(Logins logins) {
+    this.logins = logins;
+  }
+
+  /**
+   * Follows the order in which {@link AccessPolicy} looks at a request.
+   *
+   * @param user the user whose password the member sends; empty if it sends none
+   * @param sendsSecret whether it logs in with the members' shared secret
+   * @param certificate the chain that it shows, as PEM; null if it shows none
+   * @return empty where a request counts as nobody's in particular
+   */
+  public String of(String user, boolean sendsSecret, @Nullable String certificate) {
+    if (sendsSecret || !logins.arePossible()) {
+      return "";
+    }
+    return user.isEmpty() && certificate != null ? subjectOf(certificate) : user;
+  }
+
+  private static String subjectOf(String pem) {
+    try {
+      X509Certificate first =
+          (X509Certificate)
+              CertificateFactory.getInstance("X.509")
+                  .generateCertificate(
+                      new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
+      return first.getSubjectX500Principal().getName();
+    } catch (CertificateException unreadable) {
+      throw new IllegalArgumentException("the client's certificate cannot be read", unreadable);
+    }
+  }
+}
