@@ -4,8 +4,11 @@ import io.election.api.Configuration;
 import io.election.api.transport.Incarnation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,12 @@ public final class ElectionRecord {
    * @param location whose record it is; only this node can read it again
    */
   public static String encode(StoreLocation location, PersistentState state) {
+    return encode(location, state, FORMAT, "configuration " + state.configuration().toText());
+  }
+
+  /** Formats 2 and 3 differ only in the line about the members. */
+  private static String encode(
+      StoreLocation location, PersistentState state, int format, String members) {
     String content =
         String.format(
             Locale.ROOT,
@@ -40,17 +49,17 @@ public final class ElectionRecord {
         node %s
         directory %016x
         starts %s
-        configuration %s
+        %s
         term %s
         vote %s
         promise-cap-millis %s
         """,
-            FORMAT,
+            format,
             location.clusterId(),
             location.nodeId(),
             state.directory(),
             state.starts(),
-            state.configuration().toText(),
+            members,
             state.term(),
             encodeVote(state.vote()),
             state.promiseCapMillis());
@@ -58,14 +67,14 @@ public final class ElectionRecord {
   }
 
   /**
-   * Reads what a store has kept.
+   * Reads what a store has kept, in this format or any earlier one. The state of an earlier format
+   * is {@linkplain PersistentState#isIncomplete incomplete}.
    *
    * @param location whose record is wanted
    * @param file where the text was found, for the message
-   * @throws StoreException if the text is not exactly what {@link #encode} makes of some state for
-   *     this location: {@link StoreException.Problem#DAMAGED} (rule T4), {@link
-   *     StoreException.Problem#FOREIGN}, {@link StoreException.Problem#OLDER_FORMAT} or {@link
-   *     StoreException.Problem#NEWER_FORMAT}
+   * @throws StoreException if the text is not exactly what some version wrote for this location:
+   *     {@link StoreException.Problem#DAMAGED} (rule T4), {@link StoreException.Problem#FOREIGN} or
+   *     {@link StoreException.Problem#NEWER_FORMAT}
    */
   public static PersistentState decode(StoreLocation location, Path file, String text)
       throws StoreException {
@@ -75,21 +84,23 @@ public final class ElectionRecord {
     }
     try {
       List<String> lines = content.lines().toList();
-      requireThisFormat(file, Integer.parseInt(valueOf("election-record", lines.get(0))));
+      int format = Integer.parseInt(valueOf("election-record", lines.get(0)));
+      if (format > FORMAT) {
+        throw StoreException.newerFormat(file, String.valueOf(format), String.valueOf(FORMAT));
+      }
       StoreLocation owner =
           new StoreLocation(
               valueOf("cluster", lines.get(1)),
               Integer.parseInt(valueOf("node", lines.get(2))),
               location.directory());
-      PersistentState state =
-          new PersistentState(
-              Long.parseUnsignedLong(valueOf("directory", lines.get(3)), 16),
-              Long.parseLong(valueOf("starts", lines.get(4))),
-              Configuration.parse(valueOf("configuration", lines.get(5))),
-              Long.parseLong(valueOf("term", lines.get(6))),
-              decodeVote(valueOf("vote", lines.get(7))),
-              Long.parseLong(valueOf("promise-cap-millis", lines.get(8))));
-      if (!text.equals(encode(owner, state))) {
+      PersistentState state = format == 1 ? decodeFormat1(lines) : decodeLines(format, lines);
+      String written =
+          switch (format) {
+            case 1 -> encodeFormat1(owner, state);
+            case 2 -> encode(owner, state, 2, membersOfFormat2(lines.get(5)));
+            default -> encode(owner, state);
+          };
+      if (!text.equals(written)) {
         throw new IllegalArgumentException("it is not written the way this software writes it");
       }
       if (!owner.equals(location)) {
@@ -101,13 +112,51 @@ public final class ElectionRecord {
     }
   }
 
-  private static void requireThisFormat(Path file, int format) throws StoreException {
-    if (format > FORMAT) {
-      throw StoreException.newerFormat(file, String.valueOf(format), String.valueOf(FORMAT));
-    }
-    if (format >= 1 && format < FORMAT) {
-      throw StoreException.olderFormat(file, String.valueOf(format), String.valueOf(FORMAT));
-    }
+  private static PersistentState decodeLines(int format, List<String> lines) {
+    return new PersistentState(
+        Long.parseUnsignedLong(valueOf("directory", lines.get(3)), 16),
+        Long.parseLong(valueOf("starts", lines.get(4))),
+        format == 2
+            ? PersistentState.NOT_RECORDED
+            : Configuration.parse(valueOf("configuration", lines.get(5))),
+        Long.parseLong(valueOf("term", lines.get(6))),
+        decodeVote(valueOf("vote", lines.get(7))),
+        Long.parseLong(valueOf("promise-cap-millis", lines.get(8))));
+  }
+
+  private static PersistentState decodeFormat1(List<String> lines) {
+    String vote = valueOf("vote", lines.get(4));
+    return PersistentState.ofTermAndVote(
+        Long.parseLong(valueOf("term", lines.get(3))),
+        vote.equals(NO_VOTE) ? null : Integer.valueOf(vote));
+  }
+
+  private static String encodeFormat1(StoreLocation location, PersistentState state) {
+    String content =
+        String.format(
+            Locale.ROOT,
+            """
+            election-record 1
+            cluster %s
+            node %s
+            term %s
+            vote %s
+            """,
+            location.clusterId(),
+            location.nodeId(),
+            state.term(),
+            Objects.toString(state.votedFor(), NO_VOTE));
+    return content + checksumLine(content);
+  }
+
+  /** The line as format 2 wrote it. It has ids without addresses, so it is only checked. */
+  private static String membersOfFormat2(String line) {
+    return Arrays.stream(valueOf("members", line).split(" ", -1))
+        .map(Integer::valueOf)
+        .sorted()
+        .distinct()
+        .map(String::valueOf)
+        .collect(Collectors.joining(" ", "members ", ""));
   }
 
   private static String encodeVote(@Nullable Vote vote) {

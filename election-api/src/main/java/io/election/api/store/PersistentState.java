@@ -1,7 +1,9 @@
 package io.election.api.store;
 
 import io.election.api.Configuration;
+import io.election.api.transport.Incarnation;
 import io.election.api.transport.PromiseRequest;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,12 @@ public record PersistentState(
     long term,
     @Nullable Vote vote,
     long promiseCapMillis) {
+
+  /** Stands for the list that formats 1 and 2 lack. No other list is settled without a birth. */
+  static final Configuration NOT_RECORDED = new Configuration(0, 0, 0, true, List.of());
+
+  /** Stands for the number of a data directory, which format 1 lacks. */
+  private static final long NO_DIRECTORY = 0;
 
   /**
    * @throws IllegalArgumentException if a value is out of bounds
@@ -58,6 +66,40 @@ public record PersistentState(
    */
   public static PersistentState firstStart(long directory, Configuration configuration) {
     return new PersistentState(directory, 1, configuration, 0, null, 0);
+  }
+
+  /**
+   * What a record of format 1 holds. The vote names no incarnation, so no running process can claim
+   * it a second time. A node must {@linkplain #completedBy complete} this state before it uses it.
+   *
+   * @param votedFor the member that got the vote of this term; null if none did
+   */
+  public static PersistentState ofTermAndVote(long term, @Nullable Integer votedFor) {
+    Vote vote = votedFor == null ? null : new Vote(votedFor, new Incarnation(NO_DIRECTORY, 1, 0));
+    return new PersistentState(NO_DIRECTORY, 1, NOT_RECORDED, term, vote, 0);
+  }
+
+  /** Whether it was read from an earlier format, which has no list of members. */
+  public boolean isIncomplete() {
+    return configuration.equals(NOT_RECORDED);
+  }
+
+  /**
+   * Fills in what an earlier format lacks. A complete state stays as it is.
+   *
+   * @param first what the node would record if its directory were empty
+   */
+  public PersistentState completedBy(PersistentState first) {
+    if (!isIncomplete()) {
+      return this;
+    }
+    return new PersistentState(
+        directory == NO_DIRECTORY ? first.directory : directory,
+        starts,
+        first.configuration,
+        term,
+        vote,
+        promiseCapMillis);
   }
 
   /** Whether its starts can't be counted any further, since somebody told it so high a number. */

@@ -21,7 +21,7 @@ public class StoreException extends Exception {
     DAMAGED,
     /** The record is of another cluster or node. */
     FOREIGN,
-    /** The record was written by an earlier version of this software, and is not converted. */
+    /** A store cannot read what its earlier version wrote. The built-in stores always can. */
     OLDER_FORMAT,
     /** The record was written by a later version of this software. */
     NEWER_FORMAT,

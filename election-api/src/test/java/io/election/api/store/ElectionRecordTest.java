@@ -182,14 +182,39 @@ class ElectionRecordTest {
   }
 
   @Test
-  void earlierFormatIsRefusedWithTheWayOut() {
-    assertRefused(
-        withChecksum("election-record 1\ncluster local\nnode 2\nterm 7\nvote 3\n"),
-        Problem.OLDER_FORMAT,
-        FILE
-            + " was written by an earlier version of this software (format 1, this version reads"
-            + " 3), and this node's record cannot be carried over; stop all nodes of the cluster,"
-            + " empty their data directories and start them anew");
+  void format1KeepsTermAndVoteAndTakesTheRestFromAFirstStart() throws StoreException {
+    String content = "election-record 1\ncluster local\nnode 2\nterm 7\nvote 3\n";
+    PersistentState first = PersistentState.firstStart(99, listing(1, 2, 3));
+
+    PersistentState read = ElectionRecord.decode(LOCATION, FILE, withChecksum(content));
+
+    assertThat(read.isIncomplete()).isTrue();
+    assertThat(read.completedBy(first))
+        .isEqualTo(first.advanceTo(7).voteFor(new Vote(3, new Incarnation(0, 1, 0))));
+    assertThat(
+            ElectionRecord.decode(
+                LOCATION, FILE, withChecksum(content.replace("vote 3", "vote none"))))
+        .isEqualTo(PersistentState.ofTermAndVote(7, null));
+    assertDamaged(withChecksum(content.replace("term 7", "term 07")));
+    assertDamaged(withChecksum(content.replace("vote 3", "vote 0")));
+    assertDamaged(withChecksum(content + "more\n"));
+  }
+
+  @Test
+  void format2KeepsEverythingButTheMembers() throws StoreException {
+    String content =
+        CONTENT.replace("record 3", "record 2").replaceFirst("configuration .*", "members 1 2 3");
+
+    PersistentState read = ElectionRecord.decode(LOCATION, FILE, withChecksum(content));
+
+    assertThat(read.completedBy(PersistentState.firstStart(99, listing(1, 2, 3)))).isEqualTo(STATE);
+    assertDamaged(withChecksum(content.replace("members 1 2 3", "members one")));
+  }
+
+  @Test
+  void thePresentFormatTakesNothingFromAFirstStart() {
+    PersistentState waiting = STATE.withConfiguration(Configuration.NONE);
+    assertThat(waiting.completedBy(PersistentState.firstStart(99, listing(2)))).isEqualTo(waiting);
   }
 
   @Test

@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.DictionaryEntries;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.election.fuzzing.PlainText;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /**
@@ -21,8 +22,10 @@ class ElectionRecordFuzzTest {
   @FuzzTest(maxDuration = "30s")
   @DictionaryEntries({
     "election-record 1\\x0A",
+    "election-record 2\\x0A",
     "election-record 3\\x0A",
-    "election-record 3\\x0A",
+    "members 1 2 3\\x0A",
+    "vote 2\\x0A",
     "cluster local\\x0A",
     "node 1\\x0A",
     "directory 9f86d081884c7d65\\x0A",
@@ -51,13 +54,20 @@ class ElectionRecordFuzzTest {
     try {
       PersistentState state =
           ElectionRecord.decode(LOCATION, DIRECTORY.resolve("election.record"), text);
-      assertThat(ElectionRecord.encode(LOCATION, state)).isEqualTo(text);
+      if (text.startsWith("election-record 3\n")) {
+        assertThat(ElectionRecord.encode(LOCATION, state)).isEqualTo(text);
+      } else {
+        assertThat(state.isIncomplete()).isTrue();
+        assertThat(text)
+            .matches("(?s)election-record [12]\ncluster local\nnode 1\n.*")
+            .contains(
+                "\nterm " + state.term() + "\nvote " + Objects.toString(state.votedFor(), "none"));
+      }
     } catch (StoreException refused) {
       assertThat(refused.problem())
           .isIn(
               StoreException.Problem.DAMAGED,
               StoreException.Problem.FOREIGN,
-              StoreException.Problem.OLDER_FORMAT,
               StoreException.Problem.NEWER_FORMAT);
       PlainText.assertOneLine(refused.getMessage());
     }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.NodeDirectory;
+import io.election.api.store.PersistentState;
 import io.election.storage.tck.crash.CrashStateContract;
 import io.election.storage.tck.crash.LoggedFileSystem;
 import io.election.storage.tck.crash.ToleratedRefusals;
+import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -57,5 +59,11 @@ class FileCrashStateTest extends CrashStateContract {
   void twoSlotsOutlastPowerCutsButNotAFlippedBit() throws Exception {
     assertThat(violationAtPowerCuts(disk -> new TwoSlotStoreFactory())).isEmpty();
     assertThat(violationOverFlippedBits(disk -> new TwoSlotStoreFactory())).isNotEmpty();
+  }
+
+  @Test
+  void aPowerCutDuringTheMigrationKeepsTermAndVote() throws Exception {
+    assertMigrationSurvivesPowerCuts(
+        Path.of("../release/stored/62c5c3a/file/node-2"), PersistentState.ofTermAndVote(3, 2));
   }
 }

@@ -1,11 +1,19 @@
 package io.election.storage.h2;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import org.h2.jdbcx.JdbcDataSource;
 
 /** The database as a file: how H2 is told to open it, and what its refusals mean. */
@@ -13,8 +21,11 @@ final class DatabaseFile {
 
   static final String NAME = "election.mv.db";
 
-  /** H2 adds the rest of the file's name. */
-  private static final String NAME_FOR_H2 = "election";
+  /** The database that is being built to replace one of schema 1. */
+  static final String REPLACEMENT = "election-new.mv.db";
+
+  /** H2 adds this to the name in the URL. */
+  private static final String SUFFIX = ".mv.db";
 
   /**
    *
@@ -36,16 +47,22 @@ final class DatabaseFile {
       ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;RETENTION_TIME=0;MAX_COMPACT_TIME=0"
           + ";CACHE_SIZE=64;TRACE_LEVEL_FILE=0";
 
+  private final NodeDirectory directory;
+  private final String fileSystem;
   private final Path path;
   private final String url;
 
   DatabaseFile(NodeDirectory directory, String fileSystem) {
-    this.path = directory.file(NAME);
+    this(directory, fileSystem, NAME);
+  }
+
+  private DatabaseFile(NodeDirectory directory, String fileSystem, String name) {
+    this.directory = directory;
+    this.fileSystem = fileSystem;
+    this.path = directory.file(name);
+    String nameForH2 = name.substring(0, name.length() - SUFFIX.length());
     this.url =
-        "jdbc:h2:"
-            + fileSystem
-            + directory.file(NAME_FOR_H2).toAbsolutePath().normalize()
-            + SETTINGS;
+        "jdbc:h2:" + fileSystem + directory.file(nameForH2).toAbsolutePath().normalize() + SETTINGS;
   }
 
   Path path() {
@@ -74,6 +91,53 @@ final class DatabaseFile {
         closeQuietly(connection);
       }
     }
+  }
+
+  /**
+   * Reads a database of schema 1 without writing to it. H2 changes every file that it opens for
+   * writing, and a power cut at that moment can damage the file.
+   *
+   * @return empty for any other database
+   */
+  Optional<EarlierTable> readEarlier() throws StoreException {
+    JdbcDataSource source = new JdbcDataSource();
+    source.setURL(url + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r");
+    try {
+      // H2 keeps a damaged file locked after it failed to open it read-only, so it gets no others.
+      if (!Files.exists(path)
+          || !Files.readString(path, ISO_8859_1).contains(EarlierTable.DEFINITION)) {
+        return Optional.empty();
+      }
+      try (Connection connection = source.getConnection()) {
+        return Optional.of(EarlierTable.in(connection, path));
+      }
+    } catch (IOException | SQLException | RuntimeException e) {
+      throw DatabaseFailure.whenReading(path, e);
+    }
+  }
+
+  /** Syncs a database that is not open. */
+  void sync() throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+
+  /**
+   * Replaces the database by a new one that holds this row. The new one is complete and synced
+   * before it gets the name, so a crash leaves one of the two whole (rule T1).
+   */
+  void replaceBy(RecordRow row) throws StoreException, SQLException, IOException {
+    DatabaseFile replacement = new DatabaseFile(directory, fileSystem, REPLACEMENT);
+    Files.deleteIfExists(replacement.path);
+    Connection connection = replacement.connect(false);
+    try {
+      new RecordTable(connection).write(row);
+    } finally {
+      closeQuietly(connection);
+    }
+    Files.move(replacement.path, path, StandardCopyOption.ATOMIC_MOVE);
+    directory.sync();
   }
 
   /**

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One row in a database of its own, over one connection. After a failure the connection is dropped
  * and the next call opens the database anew, as H2 gives a database up that it could not write.
+ *
+ * <p>A database of schema 1 is only read. The first save replaces it as a whole.
  */
 final class H2ElectionStore implements ElectionStore {
 
@@ -48,7 +50,8 @@ final class H2ElectionStore implements ElectionStore {
   @Override
   public Optional<PersistentState> load() throws StoreException {
     try {
-      Optional<RecordRow> row = table().read();
+      Optional<EarlierTable> earlier = earlierTable();
+      Optional<RecordRow> row = earlier.isPresent() ? earlier.get().row() : table().read();
       return row.isPresent() ? Optional.of(stateIn(row.get())) : Optional.empty();
     } catch (SQLException | RuntimeException e) {
       disconnect();
@@ -62,16 +65,38 @@ final class H2ElectionStore implements ElectionStore {
 
   @Override
   public void save(PersistentState state) throws StoreException {
-    RecordTable table = table();
+    RecordTable table = earlierTable().isPresent() ? null : table();
     long count = saves + 1;
     try {
-      table.write(new RecordRow(ElectionRecord.encode(location, state), count));
+      RecordRow row = new RecordRow(ElectionRecord.encode(location, state), count);
+      if (table == null) {
+        database.replaceBy(row);
+      } else {
+        table.write(row);
+      }
       saveCount.write(count);
       saves = count;
     } catch (SQLException | RuntimeException | IOException e) {
       disconnect();
       throw StoreException.unavailable(database.path(), "be written", e);
     }
+  }
+
+  /** The table of schema 1, checked like the present one; empty if the database is not of it. */
+  private Optional<EarlierTable> earlierTable() throws StoreException {
+    Optional<EarlierTable> earlier = connection == null ? database.readEarlier() : Optional.empty();
+    if (earlier.isPresent()) {
+      long finishedSaves = saveCount.read();
+      if (check(earlier.get().row(), finishedSaves)) {
+        try {
+          database.sync();
+          finishInterruptedSave(finishedSaves);
+        } catch (IOException e) {
+          throw StoreException.unavailable(database.path(), "be made ready", e);
+        }
+      }
+    }
+    return earlier;
   }
 
   private RecordTable table() throws StoreException {
@@ -87,13 +112,9 @@ final class H2ElectionStore implements ElectionStore {
     boolean ready = false;
     try {
       RecordTable table = new RecordTable(opened);
-      Optional<RecordRow> row = table.read();
-      saves = row.map(RecordRow::saveCount).orElse(0L);
-      requireLatest(finishedSaves);
-      if (row.isPresent()) {
-        // Before anything is changed: what is refused stays as it was.
-        stateIn(row.get());
-        finishInterruptedSave(table, finishedSaves);
+      if (check(table.read(), finishedSaves)) {
+        table.sync();
+        finishInterruptedSave(finishedSaves);
       }
       ready = true;
       return opened;
@@ -108,6 +129,20 @@ final class H2ElectionStore implements ElectionStore {
     }
   }
 
+  /**
+   * Refuses a row that is not the latest of this node, before anything is changed.
+   *
+   * @return whether there is a row
+   */
+  private boolean check(Optional<RecordRow> row, long finishedSaves) throws StoreException {
+    saves = row.map(RecordRow::saveCount).orElse(0L);
+    requireLatest(finishedSaves);
+    if (row.isPresent()) {
+      stateIn(row.get());
+    }
+    return row.isPresent();
+  }
+
   /** The row may be one save ahead of the count, by a crash between the two, and nothing else. */
   private void requireLatest(long finishedSaves) throws StoreException {
     if (saves < finishedSaves || saves > finishedSaves + 1) {
@@ -120,11 +155,9 @@ final class H2ElectionStore implements ElectionStore {
 
   /**
    * What a process that was killed inside {@code save} has written will be acted upon from now on,
-   * so it must not vanish: neither unsynced nor unnoticed.
+   * so it must not vanish: neither unsynced nor unnoticed. The caller has synced the database.
    */
-  private void finishInterruptedSave(RecordTable table, long finishedSaves)
-      throws SQLException, IOException {
-    table.sync();
+  private void finishInterruptedSave(long finishedSaves) throws IOException {
     directory.sync();
     if (saves > finishedSaves) {
       saveCount.write(saves);

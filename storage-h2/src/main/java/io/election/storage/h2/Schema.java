@@ -10,7 +10,7 @@ import org.flywaydb.core.api.MigrationInfo;
 /** Brings the database to the present schema with Flyway. */
 final class Schema {
 
-  /** The version that had a column for each field; it is not converted. */
+  /** The version that had a column for each field; {@link EarlierTable} reads it. */
   private static final String EARLIER = "1";
 
   private static final String LATEST = "2";
@@ -48,7 +48,7 @@ final class Schema {
 
   private StoreException ofAnotherVersion(String found) {
     return found.equals(EARLIER)
-        ? StoreException.olderFormat(file, found, LATEST)
+        ? StoreException.damaged(file, "its table of schema 1 cannot be read", null)
         : StoreException.newerFormat(file, found, LATEST);
   }
 }

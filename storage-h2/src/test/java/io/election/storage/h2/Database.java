@@ -1,12 +1,15 @@
 package io.election.storage.h2;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import org.flywaydb.core.Flyway;
+import java.util.List;
 
 /** The database of a closed store, opened as an operator would. */
 final class Database {
@@ -21,15 +24,14 @@ final class Database {
     }
   }
 
-  /** Makes the database of a node that voted, with the schema of the earlier version. */
-  static void makeEarlierVersion(Path directory) throws SQLException {
-    Flyway.configure()
-        .loggers(SilentFlywayLog.class.getName())
-        .dataSource("jdbc:h2:" + directory.resolve("election"), "", "")
-        .locations("classpath:io/election/storage/h2/earlier")
-        .load()
-        .migrate();
-    execute(directory, "INSERT INTO election_state VALUES (TRUE, 'local', 2, 7, 3, 1, 4711)");
+  /** Copies the files of node 2 that a version with schema 1 wrote: term 3, vote for node 2. */
+  static void makeEarlierVersion(Path directory) throws IOException {
+    for (String name : List.of(DatabaseFile.NAME, SaveCount.FILE)) {
+      Files.copy(
+          Path.of("../release/stored/62c5c3a/h2/node-2", name),
+          directory.resolve(name),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
   }
 
   /** The one number that a query gives. */

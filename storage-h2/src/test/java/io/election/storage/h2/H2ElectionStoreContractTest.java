@@ -24,7 +24,6 @@ class H2ElectionStoreContractTest extends ElectionStoreContract {
   /** With the schema of the earlier version, as Flyway made it then. */
   @Override
   protected void writeOlderFormat(StoreLocation location) throws Exception {
-    Files.delete(recordFile(location.directory()));
     Database.makeEarlierVersion(location.directory());
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.election.api.store.ElectionRecord;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.NodeDirectory;
+import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreException.Problem;
 import io.election.api.store.StoreLocation;
@@ -191,22 +192,57 @@ class H2ElectionStoreTest {
   }
 
   @Test
-  void nothingOfTheEarlierVersionIsConverted() throws Exception {
-    Files.writeString(saveCount, "1\n");
+  void schema1IsReadWithoutAChangeAndReplacedByTheFirstSave() throws Exception {
     Database.makeEarlierVersion(directory);
-    assertThat(refusal())
-        .hasMessage(
-            database
-                + " was written by an earlier version of this software (format 1, this version"
-                + " reads 2), and this node's record cannot be carried over; stop all nodes of the"
-                + " cluster, empty their data directories and start them anew");
-    assertThat(Database.longOf(directory, "SELECT term FROM election_state")).isEqualTo(7);
-    assertThat(
-            Database.longOf(
-                directory,
-                "SELECT COUNT(*) FROM information_schema.tables"
-                    + " WHERE table_name = 'ELECTION_RECORD'"))
-        .isZero();
+    byte[] before = Files.readAllBytes(database);
+    try (ElectionStore store = factory.open(location)) {
+      assertThat(store.load()).contains(PersistentState.ofTermAndVote(3, 2));
+    }
+    assertThat(database).hasBinaryContent(before);
+
+    save(4);
+
+    // Version 0.1.0 refuses a database whose history has any other entry.
+    String versions = "SELECT SUM(CAST(\"version\" AS INT)) FROM \"flyway_schema_history\"";
+    assertThat(Database.longOf(directory, versions)).isEqualTo(2);
+    assertThat(directory.resolve(DatabaseFile.REPLACEMENT)).doesNotExist();
+  }
+
+  @Test
+  void schema1IsCheckedLikeThePresentOne() throws Exception {
+    Database.makeEarlierVersion(directory);
+    Database.execute(directory, "UPDATE election_state SET term = 2");
+    assertDamaged("its checksum does not match its content");
+
+    Database.makeEarlierVersion(directory);
+    long saves = Long.parseLong(Files.readString(saveCount).strip());
+    Files.writeString(saveCount, (saves + 1) + "\n");
+    assertDamaged("it shows save " + saves + ", but election.saves says " + (saves + 1));
+
+    Database.makeEarlierVersion(directory);
+    location = new StoreLocation("local", 3, directory);
+    assertThat(refusal().problem()).isEqualTo(Problem.FOREIGN);
+  }
+
+  @Test
+  void aSaveOfSchema1ThatWasNotCountedYetIsCountedOnOpening() throws Exception {
+    Database.makeEarlierVersion(directory);
+    long saves = Long.parseLong(Files.readString(saveCount).strip());
+    Files.writeString(saveCount, (saves - 1) + "\n");
+    factory.open(location).close();
+    assertThat(saveCount).hasContent(String.valueOf(saves));
+  }
+
+  @Test
+  void schema1OfANodeThatNeverSavedIsEmpty() throws Exception {
+    Database.makeEarlierVersion(directory);
+    Database.execute(directory, "DELETE FROM election_state");
+    Files.delete(saveCount);
+    try (ElectionStore store = factory.open(location)) {
+      assertThat(store.load()).isEmpty();
+      store.save(ExampleState.of(1, 2));
+      assertThat(store.load()).contains(ExampleState.of(1, 2));
+    }
   }
 
   @ParameterizedTest

@@ -229,12 +229,21 @@ public abstract class ElectionStoreContract extends StoreTrial {
   }
 
   @Test
-  void aRecordOfAnEarlierVersionIsRefusedAndNotConverted() throws Exception {
+  void aRecordOfAnEarlierVersionIsReadAndReplacedByTheNextSave() throws Exception {
     saveAndClose(OLD);
     writeOlderFormat(location);
     assertThat(factory().hasRecord(location)).isTrue();
-    assertRefused(Problem.OLDER_FORMAT, "stop all nodes", "empty their data directories");
-    assertRefused(Problem.OLDER_FORMAT);
+    try (ElectionStore store = open()) {
+      assertThat(store.load()).isPresent();
+      store.save(NEW);
+      assertThat(store.load()).contains(NEW);
+    } catch (StoreException refusal) {
+      // A store may give up a format of its own, but it must say so and not start afresh.
+      assertThat(refusal.problem()).as(refusal.getMessage()).isEqualTo(Problem.OLDER_FORMAT);
+      assertRefused(Problem.OLDER_FORMAT);
+      return;
+    }
+    assertLoads(NEW);
   }
 
   @Test

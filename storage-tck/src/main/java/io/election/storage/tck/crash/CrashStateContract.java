@@ -3,6 +3,7 @@ package io.election.storage.tck.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.store.ElectionStoreFactory;
+import io.election.api.store.PersistentState;
 import io.election.storage.tck.crash.CrashStates.NameOrder;
 import io.election.storage.tck.crash.DiskOperation.Force;
 import io.election.storage.tck.crash.DiskOperation.Link;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -130,6 +132,35 @@ public abstract class CrashStateContract {
             firstViolation(
                 refusalsAfterPowerCuts(), this::factory, judge -> powerCuts(log, FEW, judge)))
         .isNotEmpty();
+  }
+
+  /**
+   * Cuts the power at every point while a store opens a directory of an earlier version and saves
+   * for the first time. The store must show the old state or the new one and never refuse. It must
+   * also be able to save again, whatever the interrupted attempt has left.
+   *
+   * @param earlier a directory of node 2 of the cluster {@code local}; it is copied
+   * @param held what that directory holds
+   */
+  protected final void assertMigrationSurvivesPowerCuts(Path earlier, PersistentState held)
+      throws Exception {
+    Path root = Files.createTempDirectory(temporary, "earlier");
+    Path copy = Files.createDirectories(root.resolve("data").resolve("node-2"));
+    try (Stream<Path> files = Files.list(earlier)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(file.getFileName()));
+      }
+    }
+    LoggedFileSystem disk = new LoggedFileSystem(root);
+    new StoreHistory(disk, factory(disk), random).savesAndClose(1);
+    CrashTrial trial = trial(ToleratedRefusals.NEVER, this::factory).savingAgain();
+    for (NameOrder order : NameOrder.values()) {
+      new CrashStates(
+              disk.log().start(), PossibleStates.only(Optional.of(held)), order, oneIn(), random)
+          .ofEach(disk.log().entries(), trial::judge);
+    }
+    report("power cuts during a migration", trial);
+    assertKeepsItsPromise(trial);
   }
 
   /** The first promise that other stores break at a power cut. */

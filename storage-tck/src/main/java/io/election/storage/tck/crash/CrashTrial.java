@@ -39,6 +39,7 @@ final class CrashTrial {
   private final List<String> violations = new ArrayList<>();
   private int refusals;
   private int losses;
+  private boolean savesAgain;
 
   CrashTrial(
       ToleratedRefusals allowed,
@@ -47,6 +48,12 @@ final class CrashTrial {
     this.allowed = allowed;
     this.factories = factories;
     this.workplace = workplace;
+  }
+
+  /** From now on a store must also take a save after each crash. */
+  CrashTrial savingAgain() {
+    savesAgain = true;
+    return this;
   }
 
   /** How many different states were tried. */
@@ -99,6 +106,12 @@ final class CrashTrial {
         violations.add("shows " + shown + " instead of " + about(state));
       } else if (state.possible().somethingSaved() && !known) {
         violations.add("takes itself for new instead of " + about(state));
+      } else if (savesAgain) {
+        PersistentState next = shown.orElseThrow().nextStart();
+        store.save(next);
+        if (!store.load().equals(Optional.of(next))) {
+          violations.add("loses the next save after " + about(state));
+        }
       }
     } catch (StoreException e) {
       refuse(state, e);
