@@ -38,17 +38,18 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
           "node %s cannot count another start in %s: a member told it so high a number; once all other members follow one leader, move the directory away and start the node again",
           configuration.nodeId(), configuration.directory());
     }
+    RestoredState first =
+        RestoredState.first(
+            random.nextLong(Long.MAX_VALUE),
+            configuration.joins()
+                ? Configuration.NONE
+                : Configuration.first(configuration.members()),
+            configuration.timings());
     RestoredState restored =
         remembered
+            .map(state -> state.completedBy(first.state()))
             .map(state -> RestoredState.again(state, configuration.timings()))
-            .orElseGet(
-                () ->
-                    RestoredState.first(
-                        random.nextLong(Long.MAX_VALUE),
-                        configuration.joins()
-                            ? Configuration.NONE
-                            : Configuration.first(configuration.members()),
-                        configuration.timings()));
+            .orElse(first);
     PersistentState state = restored.state();
     Configuration listed = state.configuration();
     // Who still waits until it is added knows the list, and has never heard a leader.

@@ -115,6 +115,23 @@ class NodeRecordTest {
   }
 
   @Test
+  void aRecordOfFormat1GetsTheMembersOfTheFilesInOneSave() {
+    record = PersistentState.ofTermAndVote(3, 2);
+
+    start(3);
+
+    assertThat(story)
+        .containsExactly(
+            "save",
+            "INFO node 1 restored term 3, vote for node 2 from store memory in data/node-1; this is start 2",
+            "ready",
+            "close transport",
+            "close store");
+    assertThat(record.configuration()).isEqualTo(listing(3));
+    assertThat(record.directory()).isNotZero();
+  }
+
+  @Test
   void eachDirectoryHasANumberOfItsOwn() {
     start(3);
     long first = record.directory();
