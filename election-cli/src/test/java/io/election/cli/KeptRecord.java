@@ -7,6 +7,7 @@ import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.cli.control.StoppedNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ public final class KeptRecord implements StoppedNode, ElectionStoreFactory, Elec
   private final StoreLocation location = new StoreLocation("local", 1, Path.of("."));
   private @Nullable PersistentState record;
   private boolean isRunning;
+  private List<String> addresses = List.of();
 
   /** Node 1 with this record. */
   public static KeptRecord of(PersistentState record) {
@@ -70,4 +72,15 @@ public final class KeptRecord implements StoppedNode, ElectionStoreFactory, Elec
 
   @Override
   public void close() {}
+
+  /** Its settings name this address. */
+  public KeptRecord configuredWith(String address) {
+    addresses = List.of(address);
+    return this;
+  }
+
+  @Override
+  public List<String> configuredAddresses() {
+    return addresses;
+  }
 }

@@ -2,9 +2,12 @@ package io.election.engine;
 
 import io.election.api.Configuration;
 import io.election.api.Member;
+import io.election.api.named.Numbered;
 import io.election.api.store.PersistentState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /**
  * A new cluster of one node, out of the record of one that has lost its majority for good. Whoever
@@ -16,16 +19,32 @@ public final class ForcedCluster {
   /** More elections than the lost members can have held that this record does not know of. */
   private static final long UNKNOWN_TERMS = 1L << 20;
 
+  /** The wall clock counts from here. */
+  public static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+
+  /** Leaves room for elections below the first term that has no tokens for names (rule N19). */
+  private static final long HIGHEST_TERM = Numbered.FIRST_TERM_BEYOND - UNKNOWN_TERMS;
+
   private ForcedCluster() {}
 
+  /** The same as the other form, without a clock and without a known term. */
+  public static PersistentState of(PersistentState record, int nodeId, long birth) {
+    return of(record, nodeId, birth, EPOCH, OptionalLong.empty());
+  }
+
   /**
-   * What to save in the place of the record, while the node is down.
+   * What to save in the place of the record, while the node is down. The jump of the term grows by
+   * one each second, so of two clusters forced out of the same one, the later has the higher terms.
    *
    * @param nodeId whose record it is
    * @param birth a random number for the new cluster, not 0
+   * @param now the wall clock; a time before {@link #EPOCH} adds nothing
+   * @param termAbove the highest term that the operator knows of. If it is given, a clock that
+   *     would use up the terms is left out
    * @throws IllegalArgumentException if the record does not list the node, or no term is left
    */
-  public static PersistentState of(PersistentState record, int nodeId, long birth) {
+  public static PersistentState of(
+      PersistentState record, int nodeId, long birth, Instant now, OptionalLong termAbove) {
     Configuration lost = record.configuration();
     Member self =
         lost.member(nodeId)
@@ -37,10 +56,7 @@ public final class ForcedCluster {
                             "node %d is not among the members %s",
                             nodeId,
                             lost.idsInWords())));
-    if (record.term() >= Long.MAX_VALUE - 1 - UNKNOWN_TERMS) {
-      throw new IllegalArgumentException("no term is left after " + record.term());
-    }
-    PersistentState later = record.advanceTo(record.term() + UNKNOWN_TERMS);
+    PersistentState later = record.advanceTo(nextTerm(record.term(), now, termAbove));
     return later.withConfiguration(
         new Configuration(
             birth,
@@ -49,6 +65,34 @@ public final class ForcedCluster {
             true,
             lost.leaseCapMillis(),
             List.of(self.as(Member.Kind.VOTER).on(record.directory()))));
+  }
+
+  private static long nextTerm(long recorded, Instant now, OptionalLong termAbove) {
+    long known = Math.max(recorded, termAbove.orElse(0));
+    // A cluster that is beyond the limit already has no named elections to lose.
+    long highest = recorded < Numbered.FIRST_TERM_BEYOND ? HIGHEST_TERM : Long.MAX_VALUE - 2;
+    if (known > highest - UNKNOWN_TERMS) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "no term is left after %d: a new cluster can start above %d at most",
+              known,
+              highest - UNKNOWN_TERMS));
+    }
+    long least = known + UNKNOWN_TERMS;
+    long seconds = Math.max(0, now.getEpochSecond() - EPOCH.getEpochSecond());
+    if (seconds <= highest - least) {
+      return least + seconds;
+    }
+    if (termAbove.isPresent()) {
+      return least;
+    }
+    throw new IllegalArgumentException(
+        String.format(
+            Locale.ROOT,
+            "term %d and the clock (%s) leave no term below 2^31; correct the clock, or give the highest term that was ever used with --term-above",
+            known,
+            now));
   }
 
   /**

@@ -7,6 +7,8 @@ import io.election.api.Configuration;
 import io.election.api.Member;
 import io.election.api.Role;
 import io.election.api.store.PersistentState;
+import java.time.Instant;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -67,5 +69,44 @@ class ForcedClusterTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ForcedCluster.of(LOST, 4, 99))
         .withMessage("node 4 is not among the members 1, 2, 3");
+  }
+
+  private static long term(PersistentState record, String time, OptionalLong above) {
+    return ForcedCluster.of(record, 1, 99, Instant.parse(time), above).term();
+  }
+
+  /** The first forced cluster held a hundred elections, and the second record lags behind. */
+  @Test
+  void aLaterOneOutOfTheSameClusterHasHigherTerms() {
+    long first = term(LOST.advanceTo(20), "2026-12-01T10:00:00Z", OptionalLong.empty());
+    long second = term(LOST, "2026-12-01T10:05:00Z", OptionalLong.empty());
+
+    assertThat(second).isGreaterThan(first + 100);
+  }
+
+  @Test
+  void goesAboveTheTermThatTheOperatorKnowsAndNeverBelowItsOwn() {
+    assertThat(term(LOST, "2026-01-01T00:01:00Z", OptionalLong.of(500_000_000)))
+        .isEqualTo(500_000_000 + (1 << 20) + 60);
+    assertThat(term(LOST, "1970-01-01T00:00:00Z", OptionalLong.of(3))).isEqualTo(7 + (1 << 20));
+  }
+
+  @Test
+  void staysAmongTheTermsThatHaveTokens() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> term(LOST, "2100-01-01T00:00:00Z", OptionalLong.empty()))
+        .withMessageContaining("correct the clock");
+    assertThat(term(LOST, "2100-01-01T00:00:00Z", OptionalLong.of(9))).isEqualTo(9 + (1 << 20));
+    for (long above : new long[] {Integer.MAX_VALUE, Long.MAX_VALUE}) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> term(LOST, "2026-06-01T00:00:00Z", OptionalLong.of(above)))
+          .withMessageStartingWith("no term is left after " + above);
+    }
+  }
+
+  @Test
+  void aClusterBeyondTheTermsWithTokensCanStillBeForced() {
+    assertThat(term(LOST.advanceTo(1L << 40), "2026-01-01T00:00:01Z", OptionalLong.empty()))
+        .isEqualTo((1L << 40) + (1 << 20) + 1);
   }
 }

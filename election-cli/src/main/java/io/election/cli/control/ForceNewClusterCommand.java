@@ -21,8 +21,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,8 +56,11 @@ import picocli.CommandLine.Spec;
           + " with its old data directories, it has a leader of its own, and two nodes lead at the"
           + " same time. It cannot be undone.",
       "",
+      "It refuses while anything listens at the address of a member, on record or in the settings.",
+      "",
       "Terms go on above all that the old cluster can have used, so nobody who checks them has to"
-          + " be reset."
+          + " be reset. The jump grows with the clock, so a cluster that is forced later has higher"
+          + " terms."
     },
     footer = {"", "Exit codes: 0 done, 1 it cannot be done, 2 usage, or you have yet to say yes."})
 public final class ForceNewClusterCommand implements Callable<Integer> {
@@ -68,12 +77,31 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
   @Option(names = YES, description = "Yes: the other members are gone for good.")
   private boolean yes;
 
+  @Option(
+      names = "--term-above",
+      paramLabel = "N",
+      description =
+          "The highest term that you know of, if this node may have missed an earlier forced"
+              + " cluster or a floor for tokens. The new terms are above it.")
+  private @Nullable Long termAbove;
+
+  @Option(
+      names = "--not-a-member",
+      paramLabel = "HOST:PORT",
+      description =
+          "You have checked that a proxy, a firewall or another program is at this address, and no"
+              + " member. May be repeated.")
+  private List<String> notMembers = new ArrayList<>();
+
   public ForceNewClusterCommand(StoppedNode node) {
     this.node = node;
   }
 
   @Override
   public Integer call() throws InterruptedException {
+    if (termAbove != null && termAbove < 0) {
+      throw new CommandFailure(ExitCode.USAGE, "--term-above must not be negative: " + termAbove);
+    }
     StoreLocation location = node.location();
     if (!node.stores().hasRecord(location)) {
       throw failure(
@@ -86,11 +114,14 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
       // Nobody can start the node as long as its store is open.
       try (ElectionStore store = node.stores().open(location)) {
         PersistentState record = store.load().orElseThrow();
-        PersistentState forced = forced(location.nodeId(), record);
+        Instant now = Instant.now();
+        PersistentState forced = forced(location.nodeId(), record, now);
         self = forced.configuration().members().get(0);
         lost = record.configuration().without(self.id());
-        requireThatTheyAreGone(location.nodeId(), lost);
+        List<String> unreachable = requireAbsence(location.nodeId(), record.configuration());
+        requireYes(location.nodeId(), lost);
         store.save(forced);
+        warn(unreachable, now);
       }
       giveToOwnerOf(location.directory());
       explain(self, lost);
@@ -100,26 +131,92 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
     }
   }
 
-  private static PersistentState forced(int id, PersistentState record) {
+  private PersistentState forced(int id, PersistentState record, Instant now) {
     Configuration members = record.configuration();
-    if (members.member(id).isPresent() && members.without(id).stream().noneMatch(Member::votes)) {
+    if (record.isIncomplete()) {
+      throw failure(
+          "the record of node %d has an earlier format without members; start the node once, stop it, and run this again",
+          id);
+    }
+    if (members.member(id).isEmpty()) {
+      throw failure(
+          "node %d is not among the members %s; take a node that still is one",
+          id, members.idsInWords());
+    }
+    if (members.without(id).stream().noneMatch(Member::votes)) {
       throw failure("node %d is the only voter and needs nobody else to lead: start it", id);
     }
     try {
-      return ForcedCluster.of(record, id, RANDOM.nextLong() | 1);
+      OptionalLong above = termAbove == null ? OptionalLong.empty() : OptionalLong.of(termAbove);
+      return ForcedCluster.of(record, id, RANDOM.nextLong() | 1, now, above);
     } catch (IllegalArgumentException impossible) {
-      throw failure("%s; take a node that still is one", impossible.getMessage());
+      throw failure("%s", impossible.getMessage());
     }
   }
 
-  /** A person who is in a hurry may be wrong, and then there would be two leaders. */
-  private void requireThatTheyAreGone(int id, List<Member> lost) throws InterruptedException {
-    List<String> running = answering(lost);
+  /**
+   * A person who is in a hurry may be wrong, and then there would be two leaders. The node's own
+   * address counts too: a process there runs as this node on another directory.
+   *
+   * @return the addresses about which nothing could be found out
+   */
+  private List<String> requireAbsence(int id, Configuration recorded) throws InterruptedException {
+    Set<String> addresses = new LinkedHashSet<>();
+    recorded.members().forEach(member -> addresses.add(member.address()));
+    addresses.addAll(node.configuredAddresses());
+    Map<String, Presence> found = Presence.at(addresses);
+    List<String> listening = having(found, Presence.LISTENING);
+    List<String> running = listening.isEmpty() ? List.of() : answering(listening);
     if (!running.isEmpty()) {
       throw failure(
           "still running: %s; start node %d again, and if nobody leads then, stop all of them first",
           String.join(", ", running), id);
     }
+    List<String> suspects =
+        Stream.concat(listening.stream(), having(found, Presence.SILENT).stream())
+            .filter(address -> !notMembers.contains(address))
+            .map(
+                address ->
+                    listening.contains(address)
+                        ? address + " accepts connections"
+                        : address
+                            + " neither accepts nor refuses a connection, though its machine is up")
+            .toList();
+    if (!suspects.isEmpty()) {
+      throw failure(
+          "a member may be still running: %s; stop it, or if you have checked that it is something else, add --not-a-member HOST:PORT",
+          String.join(", ", suspects));
+    }
+    List<String> unreachable = new ArrayList<>(having(found, Presence.UNREACHABLE));
+    recorded.member(id).ifPresent(self -> unreachable.remove(self.address()));
+    return unreachable;
+  }
+
+  private static List<String> having(Map<String, Presence> found, Presence presence) {
+    return found.entrySet().stream()
+        .filter(entry -> entry.getValue() == presence)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private void warn(List<String> unreachable, Instant now) {
+    PrintWriter err = spec.commandLine().getErr();
+    if (!unreachable.isEmpty()) {
+      err.printf(
+          Locale.ROOT,
+          "warning: %s cannot be reached from here; make sure that no member runs there before you start this node%n",
+          String.join(", ", unreachable));
+    }
+    if (termAbove == null && now.isBefore(ForcedCluster.EPOCH)) {
+      err.printf(
+          Locale.ROOT,
+          "warning: the clock shows %s, so a cluster that was forced earlier may have higher terms%n",
+          now);
+    }
+    err.flush();
+  }
+
+  private void requireYes(int id, List<Member> lost) {
     if (!yes) {
       throw new CommandFailure(
           ExitCode.USAGE,
@@ -133,10 +230,10 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
   }
 
   /** Whether they speak TLS stands nowhere, so each is asked in both ways. */
-  private List<String> answering(List<Member> members) throws InterruptedException {
+  private List<String> answering(List<String> addresses) throws InterruptedException {
     List<URI> urls =
-        members.stream()
-            .flatMap(member -> Stream.of("http://", "https://").map(way -> way + member.address()))
+        addresses.stream()
+            .flatMap(address -> Stream.of("http://", "https://").map(way -> way + address))
             .map(URI::create)
             .toList();
     return Survey.of(urls, login.access(urls)).replies().stream()
