@@ -10,6 +10,8 @@ import io.election.quarkus.StartRefused;
 import io.election.storage.file.FileElectionStoreFactory;
 import io.election.storage.h2.H2ElectionStoreFactory;
 import java.util.List;
+import java.util.function.Function;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** What a command finds with the settings that a node is started with. */
@@ -25,14 +27,24 @@ final class ConfiguredNode implements StoppedNode {
     return storage().stores();
   }
 
+  @Override
+  public List<String> configuredAddresses() {
+    return read(NodeStorage::addressesIn);
+  }
+
   private static NodeStorage storage() {
+    return read(
+        config ->
+            NodeStorage.in(
+                config, List.of(new FileElectionStoreFactory(), new H2ElectionStoreFactory())));
+  }
+
+  private static <T> T read(Function<Config, T> reader) {
     // What a node is built of logs through it, and complains if it comes second.
     System.getProperties()
         .putIfAbsent("java.util.logging.manager", "org.jboss.logmanager.LogManager");
     try {
-      return NodeStorage.in(
-          ConfigProvider.getConfig(),
-          List.of(new FileElectionStoreFactory(), new H2ElectionStoreFactory()));
+      return reader.apply(ConfigProvider.getConfig());
     } catch (StartRefused unusable) {
       throw new CommandFailure(ExitCode.USAGE, unusable.reason());
     }

@@ -47,6 +47,12 @@ final class MemberAddresses {
    * @throws StartRefused if an address cannot be used or is given twice
    */
   static List<Member> read(Map<String, ConfigValue> addresses) {
+    List<Member> written = written(addresses);
+    return written.isEmpty() ? DEFAULT : written;
+  }
+
+  /** The same without the default ones. */
+  static List<Member> written(Map<String, ConfigValue> addresses) {
     SortedMap<Integer, Member> members = new TreeMap<>();
     addresses.forEach(
         (id, written) -> {
@@ -55,9 +61,6 @@ final class MemberAddresses {
             members.put(Integer.valueOf(id), member(Integer.parseInt(id), address));
           }
         });
-    if (members.isEmpty()) {
-      return DEFAULT;
-    }
     refuseSharedAddresses(members);
     return List.copyOf(members.values());
   }

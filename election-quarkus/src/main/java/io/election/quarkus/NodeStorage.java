@@ -1,9 +1,11 @@
 package io.election.quarkus;
 
+import io.election.api.Member;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreLocation;
 import io.smallrye.config.SmallRyeConfig;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -26,5 +28,19 @@ public record NodeStorage(StoreLocation location, ElectionStoreFactory stores) {
     return new NodeStorage(
         NodeConfiguration.storeLocation(written),
         ElectionNode.chooseStore(NodeConfiguration.storage(KeyValues.keys(written)), choices));
+  }
+
+  /**
+   * The addresses in {@code election.members.*} and {@code election.join}, as {@code host:port}.
+   * The default members are left out, since nobody has said that they are this cluster's.
+   *
+   * @throws StartRefused if one of them cannot be used
+   */
+  public static List<String> addressesIn(Config config) {
+    ElectionKeys keys = KeyValues.keys(config.unwrap(SmallRyeConfig.class));
+    return Stream.concat(
+            MemberAddresses.written(keys.members()).stream().map(Member::address),
+            KeyValues.optional(keys.join(), KeyFormat::addresses).orElse(List.of()).stream())
+        .toList();
   }
 }
