@@ -6,7 +6,6 @@ import io.election.api.Member;
 import io.election.api.transport.Sender;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +31,7 @@ record Membership(
         configuration.member(self).orElse(null),
         others.stream().map(Member::id).toList(),
         others.stream().filter(Member::votes).map(Member::id).toList(),
-        new Quorum(
-            configuration.members().stream()
-                .filter(Member::votes)
-                .map(Member::id)
-                .collect(Collectors.toSet())));
+        Quorum.of(configuration));
   }
 
   /** The entry of a member; null if it is none. */

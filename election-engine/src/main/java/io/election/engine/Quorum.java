@@ -1,6 +1,9 @@
 package io.election.engine;
 
+import io.election.api.Configuration;
+import io.election.api.Member;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Whose word is enough: a majority of the voters (Raft §5.2). Any two sets that meet it have a
@@ -20,6 +23,20 @@ public record Quorum(Set<Integer> voters) {
     for (Integer voter : voters) {
       present += members.contains(voter) ? 1 : 0;
     }
-    return present > voters.size() / 2;
+    return present >= majorityOf(voters.size());
+  }
+
+  /** The quorum of a list of members: voters and witnesses count, learners do not. */
+  public static Quorum of(Configuration configuration) {
+    return new Quorum(
+        configuration.members().stream()
+            .filter(Member::votes)
+            .map(Member::id)
+            .collect(Collectors.toSet()));
+  }
+
+  /** How many of so many voters are a majority. */
+  public static int majorityOf(int voters) {
+    return voters / 2 + 1;
   }
 }

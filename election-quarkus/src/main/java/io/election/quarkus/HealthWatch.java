@@ -3,9 +3,6 @@ package io.election.quarkus;
 import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
@@ -21,18 +18,12 @@ final class HealthWatch implements AutoCloseable {
   static final int LOOKS_TO_COME_BACK = 10;
 
   private static final Logger LOG = Logger.getLogger("io.election");
-  private static final long SECONDS_BETWEEN_LOOKS = 1;
 
   private final ElectionMonitor monitor;
   private final ElectionControl control;
   private final BooleanSupplier healthy;
-  private final ScheduledExecutorService looks =
-      Executors.newSingleThreadScheduledExecutor(
-          look -> {
-            Thread thread = new Thread(look, "election-health");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final RepeatedLook looks = new RepeatedLook("election-health", this::look);
+
   private boolean standsAside;
   private boolean wasPaused;
   private int looksForAChange;
@@ -47,8 +38,7 @@ final class HealthWatch implements AutoCloseable {
   }
 
   void start() {
-    looks.scheduleWithFixedDelay(
-        this::look, SECONDS_BETWEEN_LOOKS, SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
+    looks.start();
   }
 
   void look() {
@@ -82,6 +72,6 @@ final class HealthWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    looks.shutdownNow();
+    looks.close();
   }
 }

@@ -5,6 +5,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Impediment;
+import io.election.engine.Quorum;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,9 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -37,13 +35,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   private final PeerTroubles troubles;
   private final Duration patience;
   private final Set<String> toldCauses = new HashSet<>();
-  private final ScheduledExecutorService looks =
-      Executors.newSingleThreadScheduledExecutor(
-          look -> {
-            Thread thread = new Thread(look, "election-peers");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final RepeatedLook looks = new RepeatedLook("election-peers", this::look);
 
   /** The node's uptime when a majority was first missed; null while it hears one. */
   private @Nullable Duration missingSince;
@@ -68,7 +60,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   }
 
   void start() {
-    looks.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+    looks.start();
   }
 
   void look() {
@@ -124,8 +116,12 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   private static boolean hearsMajority(ElectionStatus status) {
     return status.isLeader()
         || status.followsLiveLeader()
-        || status.members().stream().filter(PeerWatch::isHeard).count()
-            > status.members().size() / 2;
+        || Quorum.of(status.configuration())
+            .isMet(
+                status.members().stream()
+                    .filter(PeerWatch::isHeard)
+                    .map(MemberStatus::id)
+                    .collect(Collectors.toSet()));
   }
 
   private static boolean isHeard(MemberStatus member) {
@@ -193,6 +189,6 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
 
   @Override
   public void close() {
-    looks.shutdownNow();
+    looks.close();
   }
 }

@@ -3,6 +3,8 @@ package io.election.quarkus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.test.FakeElection;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,5 +108,22 @@ class HealthWatchTest {
     look(1);
 
     assertThat(election.isLeader()).isFalse();
+  }
+
+  @Test
+  void looksAgainAfterAnException() throws InterruptedException {
+    CountDownLatch looks = new CountDownLatch(2);
+    try (HealthWatch failing =
+        new HealthWatch(
+            election,
+            election,
+            () -> {
+              looks.countDown();
+              throw new IllegalStateException("a broken check");
+            })) {
+      failing.start();
+
+      assertThat(looks.await(30, TimeUnit.SECONDS)).isTrue();
+    }
   }
 }

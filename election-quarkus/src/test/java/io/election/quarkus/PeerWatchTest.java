@@ -91,6 +91,8 @@ class PeerWatchTest {
     private Set<Integer> heard = Set.of();
     private Duration uptime = Duration.ZERO;
     private boolean leads;
+    private Member.Kind second = Member.Kind.VOTER;
+    private Member.Kind third = Member.Kind.VOTER;
     private @Nullable Impediment impediment;
 
     @Override
@@ -108,7 +110,11 @@ class PeerWatchTest {
           false,
           "file",
           impediment,
-          Configuration.NONE,
+          Configuration.first(
+              List.of(
+                  Member.of(1, "host-1:7101"),
+                  Member.of(2, "host-2:7101").as(second),
+                  Member.of(3, "host-3:7101").as(third))),
           List.of(member(1), member(2), member(3)),
           uptime);
     }
@@ -253,5 +259,25 @@ class PeerWatchTest {
     node.impediment = new Impediment(Impediment.Kind.STORE, "the disk is full");
 
     assertThat(watch.status().impediment()).isEqualTo(node.impediment);
+  }
+
+  @Test
+  void aLearnerThatIsHeardMakesNoMajority() {
+    node.third = Member.Kind.LEARNER;
+    node.heard = Set.of(3);
+
+    lookFor(Duration.ofSeconds(5));
+
+    assertThat(watch.status().impediment().kind()).isEqualTo(Impediment.Kind.NO_MAJORITY);
+  }
+
+  @Test
+  void learnersThatAreMissedTakeNoMajorityAway() {
+    node.second = Member.Kind.LEARNER;
+    node.third = Member.Kind.LEARNER;
+
+    lookFor(Duration.ofSeconds(5));
+
+    assertThat(watch.status().impediment()).isNull();
   }
 }

@@ -57,6 +57,14 @@ final class Addresses {
     return candidates.called();
   }
 
+  /**
+   * The same for a reader of a published list. The loop publishes a list before it tells this
+   * class, so a member that was just added may be known only there.
+   */
+  Member of(int id, Configuration published) {
+    return byId.containsKey(id) ? of(id) : published.member(id).orElseGet(() -> of(id));
+  }
+
   /** A member did not answer where it was called. */
   void unanswered(Member member, Throwable failure) {
     if (PeerTransport.wasNotSent(failure)) {

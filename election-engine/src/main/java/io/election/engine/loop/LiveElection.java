@@ -118,7 +118,10 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
       return null;
     }
     return new Leader(
-        String.valueOf(id), addresses.of(id).address(), view.term(), sight.leaderSince());
+        String.valueOf(id),
+        addresses.of(id, view.configuration()).address(),
+        view.term(),
+        sight.leaderSince());
   }
 
   private boolean followsLiveLeader(View view, long nanos) {
@@ -129,7 +132,7 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
 
   private List<MemberStatus> members(View view, long nanos) {
     return view.configuration().members().stream()
-        .map(member -> status(addresses.of(member.id()), view, nanos))
+        .map(member -> status(addresses.of(member.id(), view.configuration()), view, nanos))
         .toList();
   }
 
