@@ -4,7 +4,6 @@ import io.election.api.Configuration;
 import io.election.api.Member;
 import io.election.api.named.Numbered;
 import io.election.api.store.PersistentState;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -19,8 +18,8 @@ public final class ForcedCluster {
   /** More elections than the lost members can have held that this record does not know of. */
   private static final long UNKNOWN_TERMS = 1L << 20;
 
-  /** The wall clock counts from here. */
-  public static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+  /** The start of 2026 in seconds since 1970. The wall clock counts from here. */
+  public static final long FIRST_SECOND = 1_767_225_600L;
 
   /** Leaves room for elections below the first term that has no tokens for names (rule N19). */
   private static final long HIGHEST_TERM = Numbered.FIRST_TERM_BEYOND - UNKNOWN_TERMS;
@@ -29,7 +28,7 @@ public final class ForcedCluster {
 
   /** The same as the other form, without a clock and without a known term. */
   public static PersistentState of(PersistentState record, int nodeId, long birth) {
-    return of(record, nodeId, birth, EPOCH, OptionalLong.empty());
+    return of(record, nodeId, birth, FIRST_SECOND, OptionalLong.empty());
   }
 
   /**
@@ -38,13 +37,13 @@ public final class ForcedCluster {
    *
    * @param nodeId whose record it is
    * @param birth a random number for the new cluster, not 0
-   * @param now the wall clock; a time before {@link #EPOCH} adds nothing
+   * @param epochSecond the wall clock, in seconds since 1970; a time before 2026 adds nothing
    * @param termAbove the highest term that the operator knows of. If it is given, a clock that
    *     would use up the terms is left out
    * @throws IllegalArgumentException if the record does not list the node, or no term is left
    */
   public static PersistentState of(
-      PersistentState record, int nodeId, long birth, Instant now, OptionalLong termAbove) {
+      PersistentState record, int nodeId, long birth, long epochSecond, OptionalLong termAbove) {
     Configuration lost = record.configuration();
     Member self =
         lost.member(nodeId)
@@ -56,7 +55,7 @@ public final class ForcedCluster {
                             "node %d is not among the members %s",
                             nodeId,
                             lost.idsInWords())));
-    PersistentState later = record.advanceTo(nextTerm(record.term(), now, termAbove));
+    PersistentState later = record.advanceTo(nextTerm(record.term(), epochSecond, termAbove));
     return later.withConfiguration(
         new Configuration(
             birth,
@@ -67,7 +66,7 @@ public final class ForcedCluster {
             List.of(self.as(Member.Kind.VOTER).on(record.directory()))));
   }
 
-  private static long nextTerm(long recorded, Instant now, OptionalLong termAbove) {
+  private static long nextTerm(long recorded, long epochSecond, OptionalLong termAbove) {
     long known = Math.max(recorded, termAbove.orElse(0));
     // A cluster that is beyond the limit already has no named elections to lose.
     long highest = recorded < Numbered.FIRST_TERM_BEYOND ? HIGHEST_TERM : Long.MAX_VALUE - 2;
@@ -80,7 +79,7 @@ public final class ForcedCluster {
               highest - UNKNOWN_TERMS));
     }
     long least = known + UNKNOWN_TERMS;
-    long seconds = Math.max(0, now.getEpochSecond() - EPOCH.getEpochSecond());
+    long seconds = Math.max(epochSecond, FIRST_SECOND) - FIRST_SECOND;
     if (seconds <= highest - least) {
       return least + seconds;
     }
@@ -90,9 +89,9 @@ public final class ForcedCluster {
     throw new IllegalArgumentException(
         String.format(
             Locale.ROOT,
-            "term %d and the clock (%s) leave no term below 2^31; correct the clock, or give the highest term that was ever used with --term-above",
+            "term %d and the %d seconds since 2026 leave no term below 2^31; correct the clock, or give the highest term that was ever used with --term-above",
             known,
-            now));
+            seconds));
   }
 
   /**

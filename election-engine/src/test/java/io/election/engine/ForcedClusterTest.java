@@ -72,7 +72,7 @@ class ForcedClusterTest {
   }
 
   private static long term(PersistentState record, String time, OptionalLong above) {
-    return ForcedCluster.of(record, 1, 99, Instant.parse(time), above).term();
+    return ForcedCluster.of(record, 1, 99, Instant.parse(time).getEpochSecond(), above).term();
   }
 
   /** The first forced cluster held a hundred elections, and the second record lags behind. */

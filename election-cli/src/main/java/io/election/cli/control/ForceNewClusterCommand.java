@@ -148,7 +148,7 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
     }
     try {
       OptionalLong above = termAbove == null ? OptionalLong.empty() : OptionalLong.of(termAbove);
-      return ForcedCluster.of(record, id, RANDOM.nextLong() | 1, now, above);
+      return ForcedCluster.of(record, id, RANDOM.nextLong() | 1, now.getEpochSecond(), above);
     } catch (IllegalArgumentException impossible) {
       throw failure("%s", impossible.getMessage());
     }
@@ -207,7 +207,7 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
           "warning: %s cannot be reached from here; make sure that no member runs there before you start this node%n",
           String.join(", ", unreachable));
     }
-    if (termAbove == null && now.isBefore(ForcedCluster.EPOCH)) {
+    if (termAbove == null && now.getEpochSecond() < ForcedCluster.FIRST_SECOND) {
       err.printf(
           Locale.ROOT,
           "warning: the clock shows %s, so a cluster that was forced earlier may have higher terms%n",

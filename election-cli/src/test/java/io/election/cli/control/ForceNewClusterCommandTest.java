@@ -15,7 +15,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,7 +193,7 @@ class ForceNewClusterCommandTest {
   @Test
   void theTermIsAboveTheGivenOneAndGrowsWithTheClock() throws IOException {
     KeptRecord node = KeptRecord.of(record(self, member(2, ScriptedNodes.nobody())));
-    long seconds = Math.max(0, Duration.between(ForcedCluster.EPOCH, Instant.now()).toSeconds());
+    long seconds = Math.max(0, Instant.now().getEpochSecond() - ForcedCluster.FIRST_SECOND);
 
     assertThat(force(node, YES, "--term-above", "-1").exitCode()).isEqualTo(2);
     assertRefused(node, "no term is left after 2147483647", YES, "--term-above", "2147483647");
