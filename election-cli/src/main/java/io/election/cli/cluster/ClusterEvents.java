@@ -40,9 +40,8 @@ final class ClusterEvents {
 
     List<ClusterEvent> observe(ClusterSnapshot now) {
       long running = now.count(State.RUNNING);
-      long coming = now.count(State.STARTING);
       String count = running + " of " + now.nodes().size() + " nodes run";
-      if (!missing && running + coming < now.majority()) {
+      if (!missing && !now.majorityRunsOrStarts()) {
         missing = true;
         return List.of(ClusterEvent.bad("no majority: " + count + ", nobody can lead"));
       }

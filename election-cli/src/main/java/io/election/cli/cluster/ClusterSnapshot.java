@@ -1,9 +1,17 @@
 package io.election.cli.cluster;
 
 import io.election.cli.cluster.NodeView.State;
+import io.election.cli.status.Voters;
+import io.election.client.NodeStatus;
+import io.election.engine.Quorum;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * All nodes as seen from outside at one instant.
@@ -28,11 +36,39 @@ record ClusterSnapshot(long nanos, List<NodeView> nodes) {
     return nodes.stream().filter(node -> node.state() == state).count();
   }
 
-  int majority() {
-    return nodes.size() / 2 + 1;
+  /** Members may be removed or made learners, so the node in the latest term is asked who votes. */
+  private Quorum quorum() {
+    return nodes.stream()
+        .map(NodeView::answer)
+        .filter(Objects::nonNull)
+        .map(NodeView.Answer::status)
+        .filter(status -> !status.members().isEmpty())
+        .max(Comparator.comparingLong(NodeStatus::term).thenComparing(NodeStatus::isLeader))
+        .map(Voters::of)
+        .orElseGet(() -> new Quorum(idsOf(State.values())));
+  }
+
+  private Set<Integer> idsOf(State... states) {
+    return nodes.stream()
+        .filter(node -> Arrays.asList(states).contains(node.state()))
+        .map(NodeView::id)
+        .collect(Collectors.toSet());
+  }
+
+  /** A voter that this program did not start may run, too. */
+  private boolean isMajority(State... states) {
+    Quorum quorum = quorum();
+    Set<Integer> present = new HashSet<>(quorum.voters());
+    present.removeAll(idsOf(State.values()));
+    present.addAll(idsOf(states));
+    return quorum.isMet(present);
+  }
+
+  boolean majorityRunsOrStarts() {
+    return isMajority(State.RUNNING, State.STARTING);
   }
 
   boolean majorityRuns() {
-    return count(State.RUNNING) >= majority();
+    return isMajority(State.RUNNING);
   }
 }

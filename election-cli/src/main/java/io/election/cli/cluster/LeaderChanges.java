@@ -2,9 +2,11 @@ package io.election.cli.cluster;
 
 import io.election.cli.output.ClusterEvent;
 import io.election.cli.output.TimeText;
+import io.election.cli.status.Voters;
 import io.election.client.NodeStatus;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tells who leads, since when, and what it took over from. */
@@ -72,13 +74,20 @@ final class LeaderChanges {
       return List.of();
     }
     cause = new Cause("node " + last.id() + " ceased to lead", now.nanos());
-    return List.of(ClusterEvent.bad("node " + last.id() + " no longer leads" + reason(now, node)));
+    return List.of(ClusterEvent.bad("node " + last.id() + " no longer leads" + reason(node)));
   }
 
-  private static String reason(ClusterSnapshot now, NodeView node) {
+  private static String reason(NodeView node) {
     return node.status()
         .filter(status -> !status.members().isEmpty())
-        .filter(status -> status.reachableMembers() < now.majority())
+        .filter(
+            status ->
+                !Voters.of(status)
+                    .isMet(
+                        status.members().stream()
+                            .filter(NodeStatus.Member::reachable)
+                            .map(NodeStatus.Member::id)
+                            .collect(Collectors.toSet())))
         .map(
             status ->
                 String.format(

@@ -5,11 +5,13 @@ import io.election.cli.option.AccessOptions;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
+import io.election.cli.status.Voters;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeStatus;
+import io.election.engine.Quorum;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
@@ -275,9 +277,9 @@ abstract class MembersOrder implements Callable<Integer> {
   }
 
   static String majority(NodeStatus status) {
-    long voters =
-        status.members().stream().filter(member -> !"LEARNER".equals(member.kind())).count();
-    return String.format(Locale.ROOT, "%d vote, %d of them are a majority", voters, voters / 2 + 1);
+    int voters = Voters.of(status).voters().size();
+    return String.format(
+        Locale.ROOT, "%d vote, %d of them are a majority", voters, Quorum.majorityOf(voters));
   }
 
   /** Who leads, and what it has just said. */

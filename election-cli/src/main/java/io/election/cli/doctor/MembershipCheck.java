@@ -1,6 +1,8 @@
 package io.election.cli.doctor;
 
+import io.election.cli.status.Voters;
 import io.election.client.NodeStatus.Member;
+import io.election.engine.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,27 +38,33 @@ final class MembershipCheck {
   private static List<Finding> answers(Examination examination) {
     List<Finding> findings = new ArrayList<>();
     int members = membersOf(examination.nodes().get(0)).size();
-    long answer = examination.nodes().stream().map(ExaminedNode::id).distinct().count();
-    String count = answer + " of " + members + " members answer";
-    if (answer >= members) {
+    Quorum quorum = Voters.of(examination.nodes().get(0).status());
+    int voters = quorum.voters().size();
+    Set<Integer> answering =
+        examination.nodes().stream().map(ExaminedNode::id).collect(Collectors.toSet());
+    String count = answering.size() + " of " + members + " members answer";
+    if (answering.containsAll(membersOf(examination.nodes().get(0)).keySet())) {
       findings.add(Finding.ok("nodes", count));
-    } else if (answer > members / 2) {
+    } else if (quorum.isMet(answering)) {
       findings.add(Finding.warn("nodes", count + "; start the others"));
     } else {
-      findings.add(Finding.fail("nodes", count + ", which is no majority; start the others"));
+      String among = voters == members ? "" : " of the " + voters + " that vote";
+      findings.add(
+          Finding.fail("nodes", count + ", which is no majority" + among + "; start the others"));
     }
     examination
         .silent()
         .forEach((url, reason) -> findings.add(Finding.warn("nodes", url + ": " + reason)));
-    if (members % 2 == 0) {
+    if (voters % 2 == 0) {
       findings.add(
           Finding.warn(
               "nodes",
               String.format(
                   Locale.ROOT,
-                  "%d members survive the loss of no more than %d do; leave one out or add one",
-                  members,
-                  members - 1)));
+                  "%d %s survive the loss of no more than %d do; leave one out or add one",
+                  voters,
+                  voters == members ? "members" : "voters",
+                  voters - 1)));
     }
     return findings;
   }

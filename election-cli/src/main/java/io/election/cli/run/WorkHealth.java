@@ -58,7 +58,7 @@ final class WorkHealth implements AutoCloseable {
   }
 
   void look() {
-    if (checks.stream().allMatch(BooleanSupplier::getAsBoolean)) {
+    if (isHealthy()) {
       cameUp = true;
       badLooks = 0;
       return;
@@ -71,8 +71,20 @@ final class WorkHealth implements AutoCloseable {
     notices.say("the work is not healthy: the node is asked to hand leadership over");
     try {
       leadership.handOver();
-    } catch (NodeException failure) {
+    } catch (NodeException | RuntimeException failure) {
       notices.say("the work is not healthy, but leadership stays here: " + failure.getMessage());
+    }
+  }
+
+  /** An exception would end the looks for good, so it counts as a bad one. */
+  private boolean isHealthy() {
+    try {
+      return checks.stream().allMatch(BooleanSupplier::getAsBoolean);
+    } catch (RuntimeException failure) {
+      if (badLooks == 0) {
+        notices.say("a health check failed: " + failure);
+      }
+      return false;
     }
   }
 

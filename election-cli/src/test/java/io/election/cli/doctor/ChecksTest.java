@@ -55,6 +55,21 @@ class ChecksTest {
   }
 
   @Test
+  void learnersCountNeitherForNorAgainstAMajority() {
+    Patients patients = Patients.healthy().members(5).learners(4, 5);
+    List<ExaminedNode> voters = List.of(patients.node(1), patients.node(2));
+    List<ExaminedNode> learners = List.of(patients.node(1), patients.node(4), patients.node(5));
+
+    assertThat(MembershipCheck.of(new Examination(voters, Map.of())))
+        .contains(Finding.warn("nodes", "2 of 5 members answer; start the others"));
+    assertThat(MembershipCheck.of(new Examination(learners, Map.of())))
+        .contains(
+            Finding.fail(
+                "nodes",
+                "3 of 5 members answer, which is no majority of the 3 that vote; start the others"));
+  }
+
+  @Test
   void aNodeThatTakesNoPartIsAFailureThatSaysWhy() {
     List<ExaminedNode> nodes =
         List.of(

@@ -21,6 +21,7 @@ final class Patients {
   private String version = "1.0";
   private String addressOfNode2 = "127.0.0.1:7102";
   private Set<Integer> unheard = Set.of();
+  private Set<Integer> learners = Set.of();
   private boolean paused;
   private @Nullable Impediment impediment;
   private boolean leads = true;
@@ -54,6 +55,11 @@ final class Patients {
 
   Patients doesNotHear(int id) {
     unheard = Set.of(id);
+    return this;
+  }
+
+  Patients learners(Integer... ids) {
+    learners = Set.of(ids);
     return this;
   }
 
@@ -112,7 +118,7 @@ final class Patients {
                         member == 2 ? addressOfNode2 : "127.0.0.1:710" + member,
                         member == id,
                         !unheard.contains(member),
-                        "VOTER",
+                        learners.contains(member) ? "LEARNER" : "VOTER",
                         null))
             .toList();
     return new NodeStatus(
