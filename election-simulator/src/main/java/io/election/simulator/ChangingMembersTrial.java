@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,7 +37,16 @@ public final class ChangingMembersTrial implements Trial {
 
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
-    Setting setting = Setting.drawn(random).ofSize(NODES);
+    return run(Setting.drawn(random), SimulatedCluster::start, random, onlookers);
+  }
+
+  /** The same trial on this kind of cluster, started in this way. */
+  Outcome run(
+      Setting drawn,
+      Consumer<SimulatedCluster> start,
+      SplittableRandom random,
+      Onlookers onlookers) {
+    Setting setting = drawn.ofSize(NODES);
     SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
     cluster
         .nodes()
@@ -53,7 +63,7 @@ public final class ChangingMembersTrial implements Trial {
             .with(() -> changeMembers(cluster, people))
             .with(() -> changeMembers(cluster, people))
             .with(memory::loseOne);
-    cluster.start();
+    start.accept(cluster);
     chaos.begin();
     long pause = setting.timeoutMaxNanos() / 4;
     for (int looks = 0; looks < LOOKS; looks++) {

@@ -11,6 +11,7 @@ import io.election.engine.named.NamedEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +28,13 @@ public final class NamedElectionsTrial implements Trial {
 
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
+    return run(SimulatedCluster::start, random, onlookers);
+  }
+
+  /** The same trial on a cluster that is started in this way. */
+  Outcome run(Consumer<SimulatedCluster> start, SplittableRandom random, Onlookers onlookers) {
     SimulatedCluster cluster = new SimulatedCluster(drawn(random), random.split(), onlookers);
-    return new Course(cluster, random, onlookers.trace()).run();
+    return new Course(cluster, random, onlookers.trace()).run(start);
   }
 
   /** Elections about as fast as leases of clients are long: so they meet in every way. */
@@ -118,9 +124,9 @@ public final class NamedElectionsTrial implements Trial {
       cluster.agenda().after(3 * cluster.setting().timeoutMaxNanos(), node::goOn);
     }
 
-    private Outcome run() {
+    private Outcome run(Consumer<SimulatedCluster> start) {
       Chaos chaos = new Chaos(cluster, random.split());
-      cluster.start();
+      start.accept(cluster);
       chaos.begin();
       network.disturb(share(0.3), share(0.3), share(0.3), 3 * longestTtlNanos);
       clients.forEach(client -> names.forEach(client::want));

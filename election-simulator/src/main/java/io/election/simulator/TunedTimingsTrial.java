@@ -18,12 +18,23 @@ public final class TunedTimingsTrial implements Trial {
 
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
-    Setting setting =
-        Stream.generate(() -> Setting.drawn(random))
-            .filter(TunedTimingsTrial::leavesRoom)
-            .findFirst()
-            .orElseThrow();
-    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
+    SimulatedCluster cluster = new SimulatedCluster(drawn(random), random.split(), onlookers);
+    startAndTune(cluster, random);
+    Chaos chaos = new Chaos(cluster, random.split());
+    return ChaosTrial.endure(
+        cluster, chaos, random.split(), RANGE * ChaosTrial.TIMEOUTS_TO_CONVERGE);
+  }
+
+  static Setting drawn(SplittableRandom random) {
+    return Stream.generate(() -> Setting.drawn(random))
+        .filter(TunedTimingsTrial::leavesRoom)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Gives most nodes tuned timings, and runs the cluster until its leader has shortened them. */
+  static void startAndTune(SimulatedCluster cluster, SplittableRandom random) {
+    Setting setting = cluster.setting();
     Duration usual = setting.timings().timeoutMin();
     for (SimulatedNode node : cluster.nodes()) {
       if (random.nextInt(4) > 0) {
@@ -32,9 +43,6 @@ public final class TunedTimingsTrial implements Trial {
     }
     cluster.start();
     cluster.run(TIME_TO_TUNE.toNanos());
-    Chaos chaos = new Chaos(cluster, random.split());
-    return ChaosTrial.endure(
-        cluster, chaos, random.split(), RANGE * ChaosTrial.TIMEOUTS_TO_CONVERGE);
   }
 
   /** Minutes take few steps, and there are longer promises. */
