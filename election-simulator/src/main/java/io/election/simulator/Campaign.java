@@ -39,7 +39,12 @@ public final class Campaign {
   /** Clients that lead names while everything fails; seeds of their own. */
   public static Campaign ofNamedElections() {
     return new Campaign(
-        List.of(new NamedElectionsTrial()), "./election simulate seed --named-elections");
+        List.of(
+            new NamedElectionsTrial(),
+            new NamedElectionsTrial(),
+            new NamedElectionsTrial(),
+            new TunedNamesTrial()),
+        "./election simulate seed --named-elections");
   }
 
   /**
@@ -65,6 +70,7 @@ public final class Campaign {
                     new RollingRestartTrial(),
                     new RollingRetimeTrial(),
                     new TunedTimingsTrial(),
+                    new TunedMembersTrial(),
                     new ForgetfulNodesTrial(),
                     new ForgetfulVotersTrial(),
                     new LongerPromiseTrial(),
