@@ -66,8 +66,13 @@ final class Candidates {
 
   /** The command for such a program. */
   static List<String> command(String urls, int clients, int names, long seed) {
+    return command(NodeJar.PATH, urls, clients, names, seed);
+  }
+
+  /** The same with the client library of this jar. */
+  static List<String> command(Path jar, String urls, int clients, int names, long seed) {
     List<String> command = new ArrayList<>(JavaProcess.SMALL_JVM);
-    command.addAll(List.of("-Xmx256m", "-cp", NodeJar.PATH + File.pathSeparator + classes()));
+    command.addAll(List.of("-Xmx256m", "-cp", jar + File.pathSeparator + classes()));
     command.addAll(List.of(Candidates.class.getName(), urls, "" + clients, "" + names, "" + seed));
     return command;
   }

@@ -2,16 +2,24 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.process.JavaProcess;
 import io.election.process.NodeJar;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * From the jar that {@code -Dreleased.jar} names to this one and back, node by node on both stores,
- * while all are polled. Without that property both are this jar, which tries the procedure alone.
+ * while all are polled and a client of that jar keeps its name and token. Without that property
+ * both are this jar, which tries the procedure alone.
  */
 @Tag("faults")
 @Tag("long")
@@ -20,16 +28,21 @@ class UpgradeIT {
   private static final Path RELEASED =
       Path.of(System.getProperty("released.jar", NodeJar.PATH.toString()));
 
+  /** Kept so that its input stays open: the client ends when that is closed. */
+  private SandboxProcess client;
+
   private static NodeOptions options(int id) {
     return NodeOptions.PLAIN.with(Map.of("election.storage", id % 2 == 0 ? "h2" : "file"));
   }
 
   @Test
-  void eachVersionLeadsTheOtherAndNeverTwo() {
+  void eachVersionLeadsTheOtherAndNeverTwo() throws IOException {
     Machine.assumeReady();
     try (Cluster cluster = new Cluster("upgrade", UpgradeIT::options)) {
       Cluster.ALL.forEach(id -> cluster.node(id).install(RELEASED));
       cluster.start();
+      Path said = startReleasedClient(cluster);
+      Map<String, Holders.Holder> before = awaitLed(said).last();
       for (Path jar : List.of(NodeJar.PATH, RELEASED)) {
         for (int id : Cluster.ALL) {
           cluster.handOverTo(id);
@@ -38,10 +51,39 @@ class UpgradeIT {
           cluster.handOverTo(id);
         }
       }
+      Holders after = awaitLed(said);
+      client.kill();
+      assertThat(after.changedSince(before)).as("a name that was lost on the way").isEmpty();
+      assertThat(after.count()).as("leaderships of the client").isOne();
       cluster.tellHowLongNobodyLed();
       cluster.judge();
       Cluster.ALL.forEach(
           id -> assertThat(cluster.node(id).output()).containsOnlyOnce("starts fresh"));
     }
+  }
+
+  /** Starts one client that wants one name, and returns the file with what it says. */
+  private Path startReleasedClient(Cluster cluster) throws IOException {
+    Path said = Files.writeString(cluster.log("client"), "");
+    String urls =
+        Cluster.ALL.stream()
+            .map(node -> "http://" + Network.address(node))
+            .collect(Collectors.joining(","));
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >\"$0\"", said.toString()));
+    command.addAll(Candidates.command(RELEASED, urls, 1, 1, 1));
+    client = SandboxProcess.startTalking(cluster.network().inNode(Cluster.SPARE, command));
+    return said;
+  }
+
+  /** Waits until the client says that it has led at some moment after this call. */
+  private static Holders awaitLed(Path said) {
+    long begun = System.nanoTime();
+    return Awaitility.await("the client leads its name")
+        .atMost(JavaProcess.PATIENCE)
+        .pollInterval(Duration.ofMillis(500))
+        .until(
+            () -> new Holders(List.of(Files.readAllLines(said).stream())),
+            holders -> holders.last().values().stream().anyMatch(led -> led.untilNanos() > begun));
   }
 }
