@@ -43,7 +43,8 @@ public final class Campaign {
             new NamedElectionsTrial(),
             new NamedElectionsTrial(),
             new NamedElectionsTrial(),
-            new DrainingClientsTrial()),
+            new DrainingClientsTrial(),
+            new TunedNamesTrial()),
         "./election simulate seed --named-elections");
   }
 
@@ -70,6 +71,7 @@ public final class Campaign {
                     new RollingRestartTrial(),
                     new RollingRetimeTrial(),
                     new TunedTimingsTrial(),
+                    new TunedMembersTrial(),
                     new ForgetfulNodesTrial(),
                     new ForgetfulVotersTrial(),
                     new LongerPromiseTrial(),
