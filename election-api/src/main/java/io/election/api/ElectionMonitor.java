@@ -1,5 +1,6 @@
 package io.election.api;
 
+import io.election.api.work.ShownLease;
 import java.util.List;
 
 /** The state of this node for people and tools to look at. */
@@ -10,6 +11,14 @@ public interface ElectionMonitor {
    * called by any thread.
    */
   ElectionStatus status();
+
+  /**
+   * The leases that {@link #status} has returned so far, on which work in another process may rely
+   * (rule R1). A monitor that keeps no such record returns {@link ShownLease#NONE}.
+   */
+  default ShownLease shownLease() {
+    return ShownLease.NONE;
+  }
 
   /** The last 100 events of this node, oldest first, from memory. */
   List<ElectionEvent> history();

@@ -10,6 +10,7 @@ import io.election.api.Impediment;
 import io.election.api.Leader;
 import io.election.api.Leadership;
 import io.election.api.Role;
+import io.election.api.work.ShownLease;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -31,6 +32,7 @@ final class EngineMonitor implements ElectionMonitor {
   private final String clusterId;
   private final int nodeId;
   private final Election election;
+  private final LeaseRecorder leases = new LeaseRecorder();
   private final long beganNanos = System.nanoTime();
 
   /**
@@ -71,6 +73,10 @@ final class EngineMonitor implements ElectionMonitor {
 
   @Override
   public ElectionStatus status() {
+    return leases.show(this::look);
+  }
+
+  private ElectionStatus look() {
     Optional<Leadership> leadership = election.leadership();
     Optional<Leader> leader = election.leader();
     Optional<Long> token = leadership.map(Leadership::term).or(() -> leader.map(Leader::term));
@@ -91,6 +97,11 @@ final class EngineMonitor implements ElectionMonitor {
         Configuration.NONE,
         List.of(),
         Duration.ofNanos(System.nanoTime() - beganNanos));
+  }
+
+  @Override
+  public ShownLease shownLease() {
+    return leases.shown();
   }
 
   @Override

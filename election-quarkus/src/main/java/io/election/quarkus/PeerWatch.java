@@ -5,6 +5,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Impediment;
+import io.election.api.work.ShownLease;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   private static final int MOST_CAUSES_TOLD = 100;
 
   private final ElectionMonitor node;
+  private final LeaseRecorder leases = new LeaseRecorder();
   private final PeerTroubles troubles;
   private final Duration patience;
   private final Set<String> toldCauses = new HashSet<>();
@@ -145,7 +147,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
 
   @Override
   public ElectionStatus status() {
-    ElectionStatus status = node.status();
+    ElectionStatus status = leases.show(node::status);
     Impediment found = impediment;
     if (found != null && status.impediment() == null && !hearsMajority(status)) {
       return with(status, found, status.members());
@@ -184,6 +186,11 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
         status.configuration(),
         members,
         status.uptime());
+  }
+
+  @Override
+  public ShownLease shownLease() {
+    return leases.shown();
   }
 
   @Override
