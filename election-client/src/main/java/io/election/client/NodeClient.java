@@ -15,6 +15,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +36,10 @@ public final class NodeClient {
 
   private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(2);
 
-  /**
-   * A node answers within its {@code timeout.max}; this only bounds the wait for one that hangs.
-   */
+  /** A leader drains for as long as it is configured to; this only frees the waiting thread. */
+  private static final Duration LONGEST_HAND_OVER = Duration.ofHours(1);
+
+  /** Bounds the wait for a node that hangs. */
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(30);
 
   /** Far more than a status needs; a stranger on the port cannot fill the memory. */
@@ -120,7 +125,7 @@ public final class NodeClient {
 
   /**
    * Has the node, which leads, hand over to the follower that is best fit for it, and waits until
-   * that one leads; for half a minute at most.
+   * that one leads; while it drains, for as long as it answers other requests.
    */
   public NewLeader transfer() throws NodeException {
     return handOver("/election/transfer", NodeJson.MAPPER.createObjectNode());
@@ -141,8 +146,32 @@ public final class NodeClient {
   }
 
   private NewLeader handOver(String path, ObjectNode order) throws NodeException {
-    ObjectNode json = order(path, order, HAND_OVER_TIMEOUT);
+    FutureTask<ObjectNode> answer = new FutureTask<>(() -> order(path, order, LONGEST_HAND_OVER));
+    Thread thread = new Thread(answer, "election-hand-over");
+    thread.setDaemon(true);
+    thread.start();
+    ObjectNode json = awaitWhileItAnswers(answer);
     return new NewLeader(json.path("leaderId").asInt(), json.path("term").asLong());
+  }
+
+  private ObjectNode awaitWhileItAnswers(FutureTask<ObjectNode> answer) throws NodeException {
+    while (true) {
+      try {
+        return answer.get(HAND_OVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (TimeoutException draining) {
+        if (ask() instanceof Unanswered unanswered && !answer.isDone()) {
+          throw unanswered.failure();
+        }
+      } catch (ExecutionException failed) {
+        if (failed.getCause() instanceof NodeException failure) {
+          throw failure;
+        }
+        throw new IllegalStateException(failed);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        throw noAnswer("the wait for the hand-over was interrupted");
+      }
+    }
   }
 
   /** Keeps the node from standing for election until it is resumed. It still votes. */
@@ -284,10 +313,18 @@ public final class NodeClient {
 
   /**
    * Tells when work may start beside the node, and when it has to be over. The node takes whoever
-   * holds the stream for work that runs: a hand-over waits until it is closed.
+   * holds the stream for work that runs: a hand-over waits until it acknowledges its stop.
    */
   public WorkStream work() throws NodeException, InterruptedException {
-    return new WorkStream(EventReader.open(url, "/election/work", access));
+    return new WorkStream(EventReader.open(url, "/election/work", access), this::acknowledgeStop);
+  }
+
+  private void acknowledgeStop(String workId) {
+    try {
+      exchange("DELETE", "/election/work/" + encoded(workId), null, timeout);
+    } catch (NodeException unheard) {
+      // The node waits until the lease has run out.
+    }
   }
 
   /**

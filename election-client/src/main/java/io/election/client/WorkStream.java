@@ -3,18 +3,24 @@ package io.election.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.election.client.NodeException.Problem;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says to the work beside it: when to start, when to stop. That the connection is
- * closed tells the node that the work has stopped; a hand-over waits for it (rule H1). One thread
- * reads; any may close.
+ * What a node says to the work beside it: when to start, when to stop. A hand-over waits until the
+ * work has {@linkplain #acknowledgeStop acknowledged} its end, or else until the lease has run out
+ * (rule R1). One thread reads; any may acknowledge and close.
  */
 public final class WorkStream implements AutoCloseable {
 
   private final EventReader events;
+  private final Consumer<String> acknowledgement;
 
-  WorkStream(EventReader events) {
+  /** Empty before the start, and beside a node that takes no acknowledgement. */
+  private volatile String workId = "";
+
+  WorkStream(EventReader events, Consumer<String> acknowledgement) {
+    this.acknowledgement = acknowledgement;
     this.events = events;
   }
 
@@ -44,6 +50,7 @@ public final class WorkStream implements AutoCloseable {
       JsonNode json = NodeJson.object(event.data());
       switch (event.name()) {
         case "start" -> {
+          workId = json.path("workId").asText("");
           return new Word.Start(
               (int) number(json, "nodeId"),
               number(json, "term"),
@@ -58,6 +65,17 @@ public final class WorkStream implements AutoCloseable {
       }
     }
     return null;
+  }
+
+  /**
+   * Tells the node that the work has stopped, or never began. Call it before {@link #close}; it
+   * also works after the stream broke. If the node cannot be told, it waits for the lease instead.
+   */
+  public void acknowledgeStop() {
+    String id = workId;
+    if (!id.isEmpty()) {
+      acknowledgement.accept(id);
+    }
   }
 
   private long number(JsonNode json, String field) throws NodeException {

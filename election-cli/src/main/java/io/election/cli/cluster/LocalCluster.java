@@ -13,8 +13,8 @@ import java.util.TreeMap;
 /** The processes of a cluster. Safe for use by any thread; after its end it starts nothing more. */
 final class LocalCluster implements AutoCloseable {
 
-  /** A node ends by itself long before; one that does not is killed after this. */
-  private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
+  /** Well above the default drain timeout; a node that has not ended by then is killed. */
+  private static final Duration LONGEST_STOP = Duration.ofMinutes(1);
 
   private final ClusterPlan plan;
   private final NodeLauncher launcher;

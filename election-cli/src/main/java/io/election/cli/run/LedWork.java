@@ -71,6 +71,8 @@ final class LedWork {
         NodeClient.of(url, access).ask();
         if (stream.next() instanceof Start start) {
           OptionalInt exitCode = underLease(stream, start);
+          // Not after an exception: the program may then be alive (rule R1).
+          stream.acknowledgeStop();
           if (exitCode.isPresent()) {
             return exitCode.getAsInt();
           }

@@ -3,12 +3,18 @@ package io.election.http.events;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Registration;
+import io.election.api.work.RemoteWork;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
+import org.eclipse.microprofile.config.Config;
 
 /**
  * Lets programs beside this node work while it leads, each by a connection of its own: what a
@@ -22,17 +28,37 @@ class LeaderWork {
 
   private static final int MOST_OF_ONE_CLIENT = 20;
 
+  private static final double USUAL_CLOCK_DRIFT = 0.05;
+  private static final Duration USUAL_DRAIN_TIMEOUT = Duration.ofSeconds(25);
+
   private final Vertx vertx;
   private final Election election;
   private final ElectionMonitor monitor;
   private final OpenStreams open = new OpenStreams(MOST, MOST_OF_ONE_CLIENT);
+  private final Map<String, RemoteTask> running = new ConcurrentHashMap<>();
+  private final LongFunction<RemoteWork> workOfTerm;
   private final long keepAliveTimer;
 
-  LeaderWork(Vertx vertx, Election election, ElectionMonitor monitor) {
+  LeaderWork(Vertx vertx, Election election, ElectionMonitor monitor, Config config) {
     this.vertx = vertx;
     this.election = election;
     this.monitor = monitor;
+    double drift =
+        config.getOptionalValue("election.max-clock-drift", Double.class).orElse(USUAL_CLOCK_DRIFT);
+    Duration drainTimeout = drainTimeout(config);
+    workOfTerm = term -> new RemoteWork(term, drift, drainTimeout.toNanos());
     keepAliveTimer = vertx.setPeriodic(Watchers.KEEP_ALIVE_MILLIS, due -> keepAlive());
+  }
+
+  private static Duration drainTimeout(Config config) {
+    try {
+      return config
+          .getOptionalValue("election.drain-timeout", Duration.class)
+          .orElse(USUAL_DRAIN_TIMEOUT);
+    } catch (IllegalArgumentException otherNotation) {
+      // The node checks this key. Here it only shortens the time that a stop gives.
+      return USUAL_DRAIN_TIMEOUT;
+    }
   }
 
   /** Tells a program when to start and when to stop. To be called on an event loop. */
@@ -43,13 +69,22 @@ class LeaderWork {
   private void opened(RoutingContext request, EventStream stream) {
     // So that the program knows that it is heard, however long this node does not lead.
     stream.send(EventStream.COMMENT);
-    RemoteTask task = new RemoteTask(stream, monitor);
+    RemoteTask task = new RemoteTask(stream, monitor, workOfTerm, running);
     Registration registration = election.runAsLeader(task);
     request.addEndHandler(
         ended -> {
-          task.programHasStopped();
+          task.disconnect();
+          // A run that has begun goes on, and a hand-over waits for it.
           registration.close();
         });
+  }
+
+  /** A program says that it has stopped. An id that is not known, or no longer, changes nothing. */
+  void acknowledge(String workId) {
+    RemoteTask task = running.get(workId);
+    if (task != null) {
+      task.acknowledge();
+    }
   }
 
   void keepAlive() {

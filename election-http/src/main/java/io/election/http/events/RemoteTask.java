@@ -6,46 +6,103 @@ import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.LeaderTask;
 import io.election.api.Leadership;
+import io.election.api.work.RemoteWork;
+import io.election.api.work.ShownLease;
 import io.election.http.json.Json;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The work of a program at the other end of a connection. The program closes the connection when it
- * has stopped; until then, or until its time is over, this task goes on and a hand-over waits for
- * it (rule H1).
+ * The work of a program at the other end of a connection. This task lasts until {@link RemoteWork}
+ * decides that the program has stopped, and a hand-over waits for it (rule R1).
  */
 final class RemoteTask implements LeaderTask {
 
+  private static final int LOOKS_A_LEASE = 4;
+  private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final String id = UUID.randomUUID().toString();
   private final EventStream program;
   private final ElectionMonitor monitor;
-  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final LongFunction<RemoteWork> workOfTerm;
+  private final Map<String, RemoteTask> running;
+  private final Semaphore news = new Semaphore(0);
+  private volatile @Nullable RemoteWork started;
+  private volatile boolean replaced;
 
-  RemoteTask(EventStream program, ElectionMonitor monitor) {
+  /** Guarded by {@link #running}. */
+  private boolean disconnected;
+
+  /**
+   * @param running the tasks whose programs may be at work, by id; this one is among them while it
+   *     runs
+   */
+  RemoteTask(
+      EventStream program,
+      ElectionMonitor monitor,
+      LongFunction<RemoteWork> workOfTerm,
+      Map<String, RemoteTask> running) {
     this.program = program;
     this.monitor = monitor;
+    this.workOfTerm = workOfTerm;
+    this.running = running;
   }
 
-  /** The connection is closed. Called by any thread. */
-  void programHasStopped() {
-    stopped.countDown();
+  /** The program says that it has stopped. Called by any thread. */
+  void acknowledge() {
+    RemoteWork work = started;
+    if (work != null) {
+      work.acknowledge();
+      news.release();
+    }
+  }
+
+  /** The connection is closed. One task, and so one thread, waits for all such programs. */
+  void disconnect() {
+    synchronized (running) {
+      disconnected = true;
+      RemoteWork work = started;
+      if (work != null && running.containsKey(id) && !work.isAcknowledged()) {
+        replaced = running.values().stream().anyMatch(other -> other.standFor(work));
+        work.disconnect();
+        news.release();
+      }
+    }
+  }
+
+  private boolean standFor(RemoteWork other) {
+    RemoteWork work = started;
+    return !replaced && work != null && work.standFor(other);
   }
 
   @Override
-  public void run(Leadership leadership) throws InterruptedException {
-    WorkTime time = new WorkTime(leadership.term());
-    ElectionStatus status = monitor.status();
-    time.observe(status);
-    program.post(EventStream.write("start", start(leadership.term(), status)));
-    try {
-      while (!stopped.await(time.untilNextLook().toNanos(), TimeUnit.NANOSECONDS)) {
-        time.observe(monitor.status());
+  public void run(Leadership leadership) {
+    long term = leadership.term();
+    RemoteWork work = workOfTerm.apply(term);
+    synchronized (running) {
+      // A connection serves one run.
+      if (disconnected || started != null) {
+        return;
       }
-    } catch (InterruptedException stop) {
-      stop(leadership.term(), time.left(monitor.status()));
-    } finally {
+      started = work;
+      running.put(id, this);
+    }
+    try {
+      program.post(EventStream.write("start", start(term, look(work))));
+      awaitStop(work, Long.MAX_VALUE);
+      if (!work.isAcknowledged()) {
+        stop(term, work);
+      }
       program.finish();
+      while (!awaitStop(work, Long.MAX_VALUE)) {
+        // An interrupt does not stop the other process.
+      }
+    } finally {
+      running.remove(id);
     }
   }
 
@@ -55,15 +112,53 @@ final class RemoteTask implements LeaderTask {
     return true;
   }
 
-  private void stop(long term, Duration left) throws InterruptedException {
+  private void stop(long term, RemoteWork work) {
+    ElectionStatus status = look(work);
+    long now = status.uptime().toNanos();
+    long left = work.nanosToStopIn(now, status.isLeader() && status.term() == term);
     // A tenth is for the way there and back.
-    long withinMillis = left.multipliedBy(9).dividedBy(10).toMillis();
+    long withinMillis = TimeUnit.NANOSECONDS.toMillis(left * 9 / 10);
     program.post(
         EventStream.write("stop", Json.object().put("term", term).put("withinMs", withinMillis)));
-    stopped.await(left.toNanos(), TimeUnit.NANOSECONDS);
+    awaitStop(work, now + left);
   }
 
-  private static ObjectNode start(long term, ElectionStatus status) {
+  /**
+   * @param untilNanos the uptime at which to give up
+   * @return false if it gave up or was interrupted before the work had stopped
+   */
+  private boolean awaitStop(RemoteWork work, long untilNanos) {
+    while (true) {
+      long now = look(work).uptime().toNanos();
+      long left = work.nanosUntilStopped(now);
+      if (left == 0 || replaced) {
+        return true;
+      }
+      if (now >= untilNanos) {
+        return false;
+      }
+      long pause = Math.max(work.leaseNanos() / LOOKS_A_LEASE, SHORTEST_PAUSE_NANOS);
+      try {
+        if (news.tryAcquire(
+            Math.min(untilNanos, now + Math.min(left, pause)) - now, TimeUnit.NANOSECONDS)) {
+          news.drainPermits();
+        }
+      } catch (InterruptedException stop) {
+        return false;
+      }
+    }
+  }
+
+  /** The status comes first: once it shows no lease, the record of shown leases is complete. */
+  private ElectionStatus look(RemoteWork work) {
+    ElectionStatus status = monitor.status();
+    work.observe(
+        ShownLease.of(status.term(), status.uptime().toNanos(), status.leaseRemaining().toNanos()));
+    work.observe(monitor.shownLease());
+    return status;
+  }
+
+  private ObjectNode start(long term, ElectionStatus status) {
     String address =
         status.members().stream()
             .filter(MemberStatus::self)
@@ -75,6 +170,7 @@ final class RemoteTask implements LeaderTask {
     return Json.object()
         .put("term", term)
         .put("nodeId", status.nodeId())
-        .put("leaderAddress", address);
+        .put("leaderAddress", address)
+        .put("workId", id);
   }
 }

@@ -7,8 +7,10 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.security.PermitAll;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.function.Function;
@@ -44,6 +46,15 @@ public class StreamResource {
   @Takes(value = Demand.WORK, withoutNode = true)
   public Uni<Response> work(@Context RoutingContext request) {
     return answer(request, work::add);
+  }
+
+  /** A program says that its work has stopped (rule R1). It may say so more than once. */
+  @DELETE
+  @Path("/work/{workId}")
+  @Takes(value = Demand.WORK, withoutNode = true)
+  public Response workHasStopped(@PathParam("workId") String workId) {
+    work.acknowledge(workId);
+    return Response.noContent().build();
   }
 
   /** Who asks for the headers alone gets those, and no place. */

@@ -8,12 +8,16 @@ import io.election.http.SettableMonitor;
 import io.election.http.StreamReader;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,8 +26,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LeaderWorkTest {
 
-  private static final String START =
-      "event: start\ndata: {\"term\":7,\"nodeId\":1,\"leaderAddress\":\"127.0.0.1:7101\"}\n\n";
+  private static final Pattern START =
+      Pattern.compile(
+          "event: start\ndata: \\{\"term\":7,\"nodeId\":1,\"leaderAddress\":\"127.0.0.1:7101\","
+              + "\"workId\":\"(.+)\"}\n\n");
+
+  private String id = "";
 
   @TestHTTPResource("/election/work")
   URI work;
@@ -38,6 +46,15 @@ class LeaderWorkTest {
     monitor.set(leading(Duration.ofMinutes(1)));
   }
 
+  /** Ends the tasks that still wait for the lease. */
+  @AfterEach
+  void leaseRunsOut() {
+    monitor.set(afterwards(Duration.ofMinutes(2)));
+    if (!id.isEmpty()) {
+      acknowledge();
+    }
+  }
+
   @Test
   void aProgramIsToldToStartWhenThisNodeLeads() throws Exception {
     try (StreamReader program = StreamReader.open(work)) {
@@ -48,7 +65,7 @@ class LeaderWorkTest {
       leaderWork.keepAlive();
       assertThat(program.next()).isEqualTo(":\n\n");
       task.start(7);
-      assertThat(program.nextEvent()).isEqualTo(START);
+      id = startOf(program);
       assertThat(task.ended).isNotDone();
     }
   }
@@ -60,10 +77,11 @@ class LeaderWorkTest {
     try (StreamReader program = started()) {
       task = election.nextTask();
       task.start(7);
-      assertThat(program.nextEvent()).isEqualTo(START);
+      id = startOf(program);
       task.interrupt();
       assertThat(program.nextEvent()).isEqualTo(stop(54_000));
       assertThat(task.ended).isNotDone();
+      acknowledge();
     }
     task.ended.get();
     task.withdrawn.get();
@@ -76,9 +94,10 @@ class LeaderWorkTest {
     try (StreamReader program = started()) {
       SettableElection.Task task = election.nextTask();
       task.start(7);
-      assertThat(program.nextEvent()).isEqualTo(START);
+      id = startOf(program);
       task.interrupt();
       assertThat(program.nextEvent()).isEqualTo(stop(45));
+      monitor.set(afterwards(Duration.ofMinutes(2)));
       task.ended.get();
       assertThat(program.nextEvent()).as("the end of the answer").isNull();
     }
@@ -89,7 +108,7 @@ class LeaderWorkTest {
     try (StreamReader program = started()) {
       SettableElection.Task task = election.nextTask();
       task.start(7);
-      assertThat(program.nextEvent()).isEqualTo(START);
+      id = startOf(program);
       monitor.set(afterwards(Duration.ofMinutes(2)));
       task.interrupt();
       assertThat(program.nextEvent()).isEqualTo(stop(0));
@@ -98,15 +117,19 @@ class LeaderWorkTest {
   }
 
   @Test
-  void aProgramThatEndsByItselfEndsTheTask() throws Exception {
+  void aClosedConnectionEndsTheTaskOnlyWithAnAcknowledgement() throws Exception {
     SettableElection.Task task;
     try (StreamReader program = started()) {
       task = election.nextTask();
       task.start(7);
-      assertThat(program.nextEvent()).isEqualTo(START);
+      id = startOf(program);
     }
-    task.ended.get();
     task.withdrawn.get();
+    task.interrupt();
+    RestAssured.delete("/election/work/another").then().statusCode(204);
+    assertThat(task.ended).isNotDone();
+    acknowledge();
+    task.ended.get();
   }
 
   @Test
@@ -146,6 +169,16 @@ class LeaderWorkTest {
     try (StreamReader program = started()) {
       election.nextTask();
     }
+  }
+
+  private void acknowledge() {
+    RestAssured.delete("/election/work/" + id).then().statusCode(204);
+  }
+
+  private static String startOf(StreamReader program) throws IOException {
+    Matcher start = START.matcher(program.nextEvent());
+    assertThat(start.matches()).isTrue();
+    return start.group(1);
   }
 
   private StreamReader started() throws IOException {

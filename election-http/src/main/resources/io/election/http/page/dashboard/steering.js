@@ -3,6 +3,8 @@ import { sendJson } from './http.js';
 import { node, sentence, verb } from './words.js';
 
 const TIMEOUT_MS = 15_000;
+/** A leader first waits for its work, for up to its drain timeout. */
+const HAND_OVER_MS = 600_000;
 /** A new leader changes the members as soon as it has its lease, and a majority has its list on disk. */
 const PATIENCE_MS = 10_000;
 /** By then it has heard every member that runs. */
@@ -64,7 +66,7 @@ function handOver(member, view, base) {
 
 async function transfer(base, body) {
   try {
-    const { leaderId, term } = await sendJson('POST', new URL('election/transfer', base), body, TIMEOUT_MS);
+    const { leaderId, term } = await sendJson('POST', new URL('election/transfer', base), body, HAND_OVER_MS);
     return `Node ${leaderId} was elected for term ${term}.`;
   } catch (failure) {
     throw new Error(`Not handed over: ${sentence(failure.message)}`);
@@ -132,7 +134,7 @@ function remove({ id, kind, leads, sight }, view, base) {
     doing: `Removing node ${id}…`,
     run: async () => {
       if (leads) {
-        const { leaderId } = await sendJson('POST', new URL('election/transfer', base(id)), {}, TIMEOUT_MS);
+        const { leaderId } = await sendJson('POST', new URL('election/transfer', base(id)), {}, HAND_OVER_MS);
         await change('DELETE', `${id}`, undefined, { leader: { id: leaderId, isNew: true } }, base);
       } else {
         await change('DELETE', `${id}`, undefined, view, base);
