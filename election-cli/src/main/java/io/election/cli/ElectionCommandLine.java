@@ -11,6 +11,7 @@ import io.election.cli.control.MembersCommand;
 import io.election.cli.control.StoppedNode;
 import io.election.cli.doctor.DoctorCommand;
 import io.election.cli.elections.ElectionsCommand;
+import io.election.cli.option.ArgumentEncoding;
 import io.election.cli.option.PathOption;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
@@ -113,10 +114,20 @@ public final class ElectionCommandLine implements Runnable {
     Objects.requireNonNull(commandLine.getSubcommands().get("run")).setStopAtPositional(true);
     return commandLine
         .registerConverter(Path.class, new PathOption())
+        .setExecutionStrategy(ElectionCommandLine::execute)
         .setExpandAtFiles(false)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(ElectionCommandLine::explainUsage)
         .setExecutionExceptionHandler(ElectionCommandLine::explainFailure);
+  }
+
+  private static int execute(CommandLine.ParseResult parsed) {
+    String refusal = ArgumentEncoding.refusal(parsed.originalArgs()).orElse(null);
+    if (refusal != null) {
+      printError(parsed.commandSpec().commandLine(), refusal);
+      return ExitCode.USAGE.number();
+    }
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   /** The help of all commands looks alike. */

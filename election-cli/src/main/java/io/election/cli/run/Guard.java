@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * where there is a {@code bash}, because it stands still.
  *
  * <p>It is a shell that waits for the next line from this process. Each says how long to wait at
- * most for the one after it, and whom to kill if that does not come.
+ * most for the one after it, and whom to kill if that does not come. If the time is over before the
+ * program was started, it kills the program as soon as that appears.
  */
 final class Guard implements AutoCloseable {
 
@@ -30,6 +31,12 @@ final class Guard implements AutoCloseable {
       while read -r $limit seconds tree_now; do
         tree=$tree_now
         [ -z "$2" ] || limit="-t $seconds"
+      done
+      # Without a tree the program may be about to start: wait for its id, or for the end of input.
+      while [ -z "$tree" ] && [ -n "$2" ]; do
+        read -r -t 0.05 seconds tree
+        [ $? -ne 1 ] || break
+        [ -n "$tree" ] || tree=$(grep -las "$1" /proc/[0-9]*/environ | while IFS=/ read -r _ _ id _; do echo "$id"; done)
       done
       [ -z "$tree" ] || kill -KILL $tree
       rounds=0
@@ -113,6 +120,11 @@ final class Guard implements AutoCloseable {
     } catch (IOException ended) {
       return false;
     }
+  }
+
+  /** Whether there is a shell on this machine to be a guard. */
+  boolean isPossible() {
+    return shell != null || isInstalled("sh");
   }
 
   /** Sends it away; the work is over. */

@@ -2,12 +2,15 @@ package io.election.cli.run;
 
 import io.election.api.Leadership;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** The lease of a leadership that this process has itself: read from memory. */
 final class HeldLease implements LeaseSource {
 
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+  private static final int LOOKS_A_LEASE = 10;
+  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
 
   private final Leadership leadership;
   private final WorkPermit permit;
@@ -41,7 +44,9 @@ final class HeldLease implements LeaseSource {
           permit.vouched(remaining, askedNanos);
         }
         afterAnswer.run();
-        Thread.sleep(BETWEEN_LOOKS.toMillis());
+        // The granted lease may be much shorter than the ttl that was asked for.
+        long pause = Math.min(permit.leaseNanos() / LOOKS_A_LEASE, LONGEST_PAUSE.toNanos());
+        TimeUnit.NANOSECONDS.sleep(Math.max(pause, SHORTEST_PAUSE.toNanos()));
       }
     } catch (InterruptedException exception) {
       Thread.currentThread().interrupt();
@@ -50,7 +55,7 @@ final class HeldLease implements LeaseSource {
 
   @Override
   public String failure() {
-    return "it is over";
+    return "too little of it is left";
   }
 
   @Override

@@ -60,11 +60,12 @@ final class NamedWork {
    */
   int run() throws InterruptedException {
     notices.say("waiting until " + name + " can be led");
-    client.election(name).runAsLeader(leadership -> new Term(leadership).standBy());
+    client.election(name).runAsLeader(this::lead);
     while (true) {
       Term term = terms.take();
       try {
         OptionalInt exitCode = term.work();
+        term.isToBeRepeated = exitCode.isEmpty();
         if (exitCode.isPresent()) {
           return exitCode.getAsInt();
         }
@@ -74,13 +75,25 @@ final class NamedWork {
     }
   }
 
-  /** One leadership. The client lets go of the name when {@link #standBy} returns. */
+  /** A task that returns is not run again in its leadership, and the name would stay held. */
+  private void lead(Leadership leadership) {
+    boolean again = true;
+    while (again && !leadership.remaining().isZero()) {
+      again = new Term(leadership).standBy();
+    }
+  }
+
+  /**
+   * One attempt to work in a leadership. The client lets go of the name when {@link #standBy}
+   * returns.
+   */
   private final class Term {
 
     private final Leadership leadership;
     private final WorkPermit permit;
     private final Supervision supervision;
     private final CountDownLatch over = new CountDownLatch(1);
+    private volatile boolean isToBeRepeated;
 
     private Term(Leadership leadership) {
       this.leadership = leadership;
@@ -90,14 +103,25 @@ final class NamedWork {
               new HeldLease(leadership, permit, clock), program, permit, clock, notices);
     }
 
-    /** On a thread that is interrupted when the work has to stop. */
-    private void standBy() {
+    /**
+     * On a thread that is interrupted when the work has to stop.
+     *
+     * @return whether the program was not started and is still wanted
+     */
+    private boolean standBy() {
+      boolean wanted = true;
       terms.add(this);
       while (true) {
         try {
           over.await();
-          return;
+          return wanted && isToBeRepeated;
         } catch (InterruptedException stop) {
+          wanted = false;
+          if (terms.remove(this)) {
+            // Nothing was started, and nobody may be left to take it.
+            supervision.close();
+            return false;
+          }
           permit.stopWithin(
               Duration.ofNanos(permit.leaseNanos() / PART_OF_LEASE_TO_STOP_IN), clock.getAsLong());
           supervision.lookUp();
@@ -111,7 +135,12 @@ final class NamedWork {
     private OptionalInt work() throws InterruptedException {
       try (supervision) {
         if (!supervision.awaitCertainty()) {
-          notices.say(name + " was lost at once: " + supervision.whyNotCertain());
+          notices.say(
+              "the lease of "
+                  + name
+                  + " is not certain ("
+                  + supervision.whyNotCertain()
+                  + "); trying on");
           return OptionalInt.empty();
         }
         notices.say(

@@ -1,12 +1,14 @@
 package io.election.cli.run;
 
 import io.election.cli.output.CommandFailure;
+import io.election.cli.output.ExitCode;
 import io.election.cli.run.WorkPermit.Order;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,8 +86,13 @@ final class Supervision implements AutoCloseable {
 
   private void renewGuard(Stream<Long> processIds) {
     // When the work ends, so does its guard.
-    if (!guard.renew(permit.nanosToLastResort(clock.getAsLong()), processIds)
-        && permit.whyItEnds().isEmpty()) {
+    if (guard.renew(permit.nanosToLastResort(clock.getAsLong()), processIds)
+        || permit.whyItEnds().isPresent()) {
+      return;
+    }
+    if (guard.isPossible()) {
+      permit.end(clock.getAsLong(), "the shell that guards the work is gone");
+    } else {
       notices.say(
           String.format(
               Locale.ROOT,
@@ -130,13 +137,31 @@ final class Supervision implements AutoCloseable {
   int work(Map<String, String> leadership) throws InterruptedException {
     ForwardedSignals signals = ForwardedSignals.collect();
     renewGuard(Stream.empty());
+    // This process may have been paused since the lease was certain.
+    if (permit.orderAt(clock.getAsLong()) != Order.GO_ON) {
+      throw new CommandFailure(
+          ExitCode.ERROR, whyNotCertain() + ": " + program.name() + " is not started");
+    }
     Process process = program.start(leadership);
     WorkTree all = new WorkTree(process, program.mark(), this::lookUp);
     tree = all;
+    try {
+      return supervise(process, all, signals);
+    } finally {
+      // After a failure too, the caller gives leadership back only when the work is gone.
+      while (!all.isGone()) {
+        all.kill();
+        LockSupport.parkNanos(LONGEST_BLINK.toNanos());
+      }
+    }
+  }
+
+  private int supervise(Process process, WorkTree all, ForwardedSignals signals)
+      throws InterruptedException {
+    all.search();
     renewGuard(all.processIds());
     signals.passTo(process);
     process.onExit().thenRun(this::lookUp);
-    all.search();
     boolean toldToEnd = false;
     boolean toldToDie = false;
     while (!all.isGone()) {
