@@ -191,9 +191,9 @@ paths:
       operationId: work
       summary: Tells a program beside this node when to start its work and when to stop, as server-sent events.
       description: >-
-        start comes when this node leads; its data are term, nodeId and leaderAddress. stop comes when the work must end within
-        withinMs milliseconds, by a hand-over or because the lease is about to run out. The program closes the connection when
-        its work has stopped: a hand-over waits for that, up to half of election.timeout.max. A connection that ends without
+        start comes when this node leads; its data are term, nodeId, leaderAddress and workId. stop comes when the work must end within
+        withinMs milliseconds, by a hand-over or because the lease is about to run out. The program acknowledges when
+        its work has stopped: a hand-over waits for that, or else until the last lease that the node showed has run out. A connection that ends without
         stop is the same as stop with nothing left. For programs on the machine of the node, and for those that log in with the role
         worker or admin; not for pages.
       responses:
@@ -206,7 +206,7 @@ paths:
                 leadership:
                   value: |+
                     event: start
-                    data: {"term":8,"nodeId":2,"leaderAddress":"127.0.0.1:7102"}
+                    data: {"term":8,"nodeId":2,"leaderAddress":"127.0.0.1:7102","workId":"0b5e6c0e-3f0b-4c55-9d5e-6a1f1d2c7b90"}
 
                     event: stop
                     data: {"term":8,"withinMs":213}
@@ -214,6 +214,17 @@ paths:
         "401": {$ref: "#/components/responses/WhoAsks"}
         "403": {$ref: "#/components/responses/OtherPage"}
         "503": {$ref: "#/components/responses/TooMany"}
+  /election/work/{workId}:
+    delete:
+      tags: [events]
+      operationId: workHasStopped
+      summary: A program beside this node says that its work has stopped, so a hand-over need not wait for the lease.
+      parameters:
+        - {name: workId, in: path, required: true, description: From the start event., schema: {type: string}}
+      responses:
+        "204": {description: "The node no longer waits for this work. An unknown id changes nothing."}
+        "401": {$ref: "#/components/responses/WhoAsks"}
+        "403": {$ref: "#/components/responses/OtherPage"}
   /election/transfer:
     post:
       tags: [steering]

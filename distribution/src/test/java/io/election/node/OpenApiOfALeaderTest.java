@@ -63,6 +63,9 @@ class OpenApiOfALeaderTest {
           "POST /election/members 504",
           "GET /election/events 503",
           "GET /election/work 401",
+          "DELETE /election/work/{workId} 204",
+          "DELETE /election/work/{workId} 401",
+          "DELETE /election/work/{workId} 403",
           "GET /election/work 503",
           "GET /q/health/live 503",
           "GET /q/health/ready 503",
@@ -285,7 +288,8 @@ class OpenApiOfALeaderTest {
       assertThat(stream.readLine()).isEmpty();
       assertThat(stream.readLine()).isEqualTo("event: start");
       assertThat(stream.readLine())
-          .isEqualTo("data: {\"term\":1,\"nodeId\":1,\"leaderAddress\":\"127.0.0.1:7101\"}");
+          .startsWith(
+              "data: {\"term\":1,\"nodeId\":1,\"leaderAddress\":\"127.0.0.1:7101\",\"workId\":\"");
     }
   }
 
