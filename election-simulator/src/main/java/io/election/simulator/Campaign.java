@@ -59,6 +59,7 @@ public final class Campaign {
                 Collections.nCopies(2, new ChangingMembersTrial()),
                 List.of(
                     new SickDiskTrial(),
+                    new RemoteWorkTrial(),
                     new IsolatedMinorityTrial(),
                     new DisturbedNodeTrial(),
                     new PartialNetworkTrial(),

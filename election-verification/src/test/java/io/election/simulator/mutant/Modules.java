@@ -17,7 +17,8 @@ final class Modules {
   }
 
   static String source(String file) {
-    for (String module : List.of("election-engine", "election-simulator", "election-client")) {
+    for (String module :
+        List.of("election-api", "election-engine", "election-simulator", "election-client")) {
       Path source = verification().resolveSibling(module).resolve("src/main/java").resolve(file);
       if (Files.exists(source)) {
         try {
