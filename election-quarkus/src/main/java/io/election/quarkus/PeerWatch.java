@@ -6,6 +6,7 @@ import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Impediment;
 import io.election.engine.Quorum;
+import io.election.api.work.ShownLease;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   private static final int MOST_CAUSES_TOLD = 100;
 
   private final ElectionMonitor node;
+  private final LeaseRecorder leases = new LeaseRecorder();
   private final PeerTroubles troubles;
   private final Duration patience;
   private final Set<String> toldCauses = new HashSet<>();
@@ -141,7 +143,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
 
   @Override
   public ElectionStatus status() {
-    ElectionStatus status = node.status();
+    ElectionStatus status = leases.show(node::status);
     Impediment found = impediment;
     if (found != null && status.impediment() == null && !hearsMajority(status)) {
       return with(status, found, status.members());
@@ -180,6 +182,11 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
         status.configuration(),
         members,
         status.uptime());
+  }
+
+  @Override
+  public ShownLease shownLease() {
+    return leases.shown();
   }
 
   @Override
