@@ -18,4 +18,9 @@ public interface ElectionMonitor {
   default Engine engine() {
     return Engine.RAFT;
   }
+
+  /** Settings of this node that work today but are a risk, one line each, with the remedy. */
+  default List<String> warnings() {
+    return List.of();
+  }
 }

@@ -38,7 +38,16 @@ public record Impediment(Kind kind, String detail) {
      */
     NO_MAJORITY("this node hears no majority of the members", "this node hears a majority again"),
     /** The server of another {@link Engine} than ours does not answer, or refuses. */
-    ENGINE("this replica cannot lead without the server that decides", "the server answers again");
+    ENGINE("this replica cannot lead without the server that decides", "the server answers again"),
+    /**
+     * It has no cluster yet, and {@code election.bootstrap=false} forbids it to found one (rule
+     * B3).
+     */
+    NOT_FOUNDED("this node has no cluster yet", "this node has a cluster"),
+    /** Another cluster with the same id goes on in the place of this node's (rule B2). */
+    SUPERSEDED(
+        "this node's cluster has stopped, so this node neither votes, stands nor leads",
+        "this node's cluster goes on");
 
     private final String meaning;
     private final String whenOver;

@@ -1,5 +1,6 @@
 package io.election.api;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Changes who the members are. */
@@ -13,4 +14,16 @@ public interface MembersControl {
    *     exceptionally
    */
   CompletionStage<MembersResult> change(MembersChange change);
+
+  /**
+   * Founds a cluster of the members that this node lists, if all of them answer and none belongs to
+   * a cluster (rule B3). Returns at once and may be called by any thread.
+   *
+   * @return completes with {@link MembersResult.Changed} when this node has drawn the birth, and
+   *     the first election follows; else with the reason, never exceptionally
+   */
+  default CompletionStage<MembersResult> init() {
+    return CompletableFuture.completedStage(
+        new MembersResult.Impossible("no cluster is founded here"));
+  }
 }

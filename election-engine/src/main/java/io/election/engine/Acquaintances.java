@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Acquaintances {
 
   private final Set<Integer> strangers;
-  private final Map<Integer, Disagreement> disagreeing = new TreeMap<>();
-
-  /** What a peer has said, and until when that counts if it says nothing else. */
-  private record Disagreement(String detail, long untilNanos) {}
+  private final Map<Integer, String> disagreeing = new TreeMap<>();
 
   /**
    * @param peers none of them has heard this process yet
@@ -32,8 +29,8 @@ final class Acquaintances {
   }
 
   /** The peer counts others as members, and no rule says who is right. */
-  void disagree(int peer, String detail, long untilNanos) {
-    disagreeing.put(peer, new Disagreement(detail, untilNanos));
+  void disagree(int peer, String detail) {
+    disagreeing.put(peer, detail);
   }
 
   void agree(int peer) {
@@ -46,12 +43,7 @@ final class Acquaintances {
   }
 
   /** With whom, in one line; null if all agree. */
-  @Nullable String disagreement(long nowNanos) {
-    for (Disagreement each : disagreeing.values()) {
-      if (nowNanos < each.untilNanos()) {
-        return each.detail();
-      }
-    }
-    return null;
+  @Nullable String disagreement() {
+    return disagreeing.isEmpty() ? null : disagreeing.values().iterator().next();
   }
 }

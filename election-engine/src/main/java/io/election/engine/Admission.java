@@ -63,13 +63,15 @@ final class Admission {
     }
     Configuration own = node.membership().configuration();
     if (own.isStrangerTo(sender.configuration())) {
-      return refusal(
-          Reason.OTHER_CLUSTER,
-          String.format(
-              Locale.ROOT,
-              "node %d belongs to another cluster '%s' than you, which had leaders of its own",
-              self.nodeId(),
-              self.clusterId()));
+      return Optional.of(
+          new Refusal(
+              node.answeringARival(),
+              Reason.OTHER_CLUSTER,
+              String.format(
+                  Locale.ROOT,
+                  "node %d belongs to another cluster '%s' than you, which had leaders of its own",
+                  self.nodeId(),
+                  self.clusterId())));
     }
     Member member = node.membership().member(sender.nodeId());
     if (member == null) {

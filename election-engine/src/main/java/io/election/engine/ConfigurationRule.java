@@ -3,6 +3,7 @@ package io.election.engine;
 import io.election.api.Configuration;
 import io.election.api.LossReason;
 import io.election.api.Member;
+import io.election.api.transport.ClusterReport;
 import io.election.api.transport.Sender;
 import java.util.List;
 import java.util.Locale;
@@ -34,26 +35,15 @@ final class ConfigurationRule {
       return;
     }
     boolean isListed = node.membership().isPeer(sender.nodeId());
-    if (isListed && contradicts(own, theirs, leads)) {
-      node.acquaintances.disagree(
-          sender.nodeId(),
-          difference(sender),
-          leads ? node.now() + 4 * node.timings.timeoutMaxNanos() : Long.MAX_VALUE);
+    if (isListed && isFromOtherFiles(own, theirs)) {
+      node.acquaintances.disagree(sender.nodeId(), difference(sender));
       node.standAside(LossReason.LOST_MAJORITY);
     } else if (isListed && own.birth() == theirs.birth()) {
       node.acquaintances.agree(sender.nodeId());
     }
     if (node.leading() == null && (isListed || theirs.member(sender.nodeId()).isPresent())) {
-      learn(sender, own, theirs);
+      learn(sender, own, theirs, leads);
     }
-  }
-
-  /**
-   * Whether two lists come from no common one: both are from files and differ, or each has had a
-   * leader of its own.
-   */
-  private static boolean contradicts(Configuration own, Configuration theirs, boolean leads) {
-    return isFromOtherFiles(own, theirs) || leads && own.isStrangerTo(theirs);
   }
 
   static boolean isFromOtherFiles(Configuration own, Configuration theirs) {
@@ -75,7 +65,12 @@ final class ConfigurationRule {
   }
 
   /** A ballot and its votes belong to one list, and end with it (rule C1). */
-  private void learn(Sender sender, Configuration own, Configuration theirs) {
+  private void learn(Sender sender, Configuration own, Configuration theirs, boolean leads) {
+    ClusterReport report = sender.report();
+    if (own.birth() != theirs.birth() && report != null && report.supersededBy() != null) {
+      // B2: nobody joins a cluster that has stopped.
+      return;
+    }
     boolean isOfTheSameCluster = own.birth() == theirs.birth() || !own.hasSettledBirth();
     if (own.isOlderThan(theirs)
         && isOfTheSameCluster
@@ -84,6 +79,23 @@ final class ConfigurationRule {
       node.configure(theirs);
     } else if (own.isSameAs(theirs) && theirs.settled() && !own.settled()) {
       node.configure(theirs);
+    } else if (givesWay(own, sender, leads)) {
+      node.giveUpStanding();
+      node.configure(theirs);
     }
+  }
+
+  /**
+   * B2, B3: a birth that was never committed gives way to that of a leader, also if its list is not
+   * older.
+   */
+  private boolean givesWay(Configuration own, Sender sender, boolean leads) {
+    Configuration theirs = sender.configuration();
+    return own.birth() != theirs.birth()
+        && theirs.birth() != 0
+        && !own.hasSettledBirth()
+        && !node.terms.isTooFar(sender.nodeId(), theirs.term(), node.record.term())
+        && (leads && !theirs.isOlderThan(own)
+            || theirs.hasSettledBirth() && RivalRule.showsALease(sender, leads));
   }
 }

@@ -67,6 +67,13 @@ public sealed interface Effect {
   record MembersChangeEnded(long request, MembersResult result) implements Effect {}
 
   /**
+   * Keep this beside the record for the next start (rule B2). Nothing waits for it.
+   *
+   * @param supersession null if this node's cluster is not superseded any more
+   */
+  record Superseded(@Nullable Supersession supersession) implements Effect {}
+
+  /**
    * This node is about to hand over: its heir is to learn what it knows of named elections (rule
    * N17). Answered by {@link Input.TableWritten}.
    *

@@ -34,6 +34,8 @@ public final class ElectionStateMachine {
   private final ConfigurationRule configurationRule;
   private final StandAsideRule standAsideRule;
   private final GreetingRule greetingRule;
+  private final FoundingRule foundingRule;
+  private final RivalRule rivalRule;
   private final ForgottenTermRule forgottenTermRule;
   private final VoteRequestRule voteRequestRule;
   private final HeartbeatRule heartbeatRule;
@@ -72,6 +74,8 @@ public final class ElectionStateMachine {
     standAsideRule = new StandAsideRule(node);
     greetingRule = new GreetingRule(node);
     termRule = new TermRule(node);
+    foundingRule = new FoundingRule(node, greetingRule, restored, random);
+    rivalRule = new RivalRule(node, termRule, greetingRule);
     forgottenTermRule = new ForgottenTermRule(node, termRule);
     voteRequestRule = new VoteRequestRule(node, termRule);
     heartbeatRule = new HeartbeatRule(node);
@@ -106,6 +110,7 @@ public final class ElectionStateMachine {
    */
   public List<Effect> step(long nowNanos, Input input) {
     node.advanceTime(nowNanos);
+    foundingRule.beginToListen();
     if (node.now() > wakeUpAtNanos) {
       node.pace.stalled(node.now() - wakeUpAtNanos, node.now());
     }
@@ -169,6 +174,8 @@ public final class ElectionStateMachine {
       handOverRule.requested(wish);
     } else if (input instanceof Input.MembersChangeRequested wish) {
       membersRule.requested(wish);
+    } else if (input instanceof Input.InitRequested wish) {
+      foundingRule.initRequested(wish.request());
     } else if (input instanceof Input.WorkStopped stoppedWork) {
       handOverRule.workStopped(stoppedWork.term());
     } else if (input instanceof Input.TableWritten written) {
@@ -194,6 +201,7 @@ public final class ElectionStateMachine {
   private void receive(Input.RequestArrived arrived) {
     PeerRequest request = arrived.request();
     configurationRule.heard(request.sender(), request instanceof HeartbeatRequest);
+    rivalRule.heard(request.sender(), request instanceof HeartbeatRequest);
     Optional<Refusal> refusal = stopped ? Optional.of(isStopping()) : admission.refuse(request);
     if (refusal.isEmpty()) {
       heard(request);
@@ -310,6 +318,8 @@ public final class ElectionStateMachine {
     }
     // Last: a later term that it tells ends this node's ballot in order.
     configurationRule.heard(response.sender(), false);
+    rivalRule.heard(response.sender(), false);
+    foundingRule.answered(peer, response);
   }
 
   private void isAnswered(int peer, long durableTerm) {
@@ -347,6 +357,8 @@ public final class ElectionStateMachine {
   }
 
   private List<Effect> finishStep() {
+    rivalRule.goOn();
+    foundingRule.goOn();
     handOverRule.leaderMayBeKnown();
     inheritedTable.leaderMayBeKnown();
     membersRule.goOn();
@@ -375,7 +387,7 @@ public final class ElectionStateMachine {
   }
 
   private void scheduleWakeUp() {
-    long next = deadlineRule.nextNanos();
+    long next = Math.min(deadlineRule.nextNanos(), foundingRule.nextNanos());
     if (next != wakeUpAtNanos) {
       wakeUpAtNanos = next;
       node.outbox.add(new Effect.ScheduleWakeUp(next));

@@ -24,9 +24,15 @@ record FollowerState(@Nullable Heard leader) implements RoleState {
    * @param silentAtNanos when every follower of this leader would have stood
    * @param reachable whom the leader says it reaches
    * @param heir whether this node is its first heir
+   * @param leased whether the leader had a lease when it sent this
    */
   record Heard(
-      int leaderId, long atNanos, long silentAtNanos, Set<Integer> reachable, boolean heir) {
+      int leaderId,
+      long atNanos,
+      long silentAtNanos,
+      Set<Integer> reachable,
+      boolean heir,
+      boolean leased) {
 
     static Heard of(HeartbeatRequest heartbeat, long nowNanos) {
       PromiseRequest asked = heartbeat.promise();
@@ -35,7 +41,8 @@ record FollowerState(@Nullable Heard leader) implements RoleState {
           nowNanos,
           nowNanos + asked.lengthNanos() + asked.spreadNanos(),
           heartbeat.reachable(),
-          heartbeat.heir());
+          heartbeat.heir(),
+          RivalRule.showsALease(heartbeat.sender(), true));
     }
   }
 

@@ -31,7 +31,9 @@ final class GreetingRule {
   /** Greets whom it has to, not more often than heartbeats are sent. */
   void greet() {
     Collection<Integer> peers = List.of();
-    if (!node.participation.isAdmitted()) {
+    if (!node.participation.isAdmitted()
+        || node.participation.awaitsInit()
+        || node.participation.supersession() != null) {
       peers = node.membership().peers();
     } else if (node.promise.isQuiet(node.now())) {
       peers = node.acquaintances.strangers();
@@ -41,6 +43,11 @@ final class GreetingRule {
     }
     nextAtNanos = node.now() + node.timings.heartbeatNanos();
     send(peers);
+  }
+
+  /** Greets every peer now: this node has news for them, or needs their answers (rules B2, B3). */
+  void greetAtOnce() {
+    send(node.membership().peers());
   }
 
   /**

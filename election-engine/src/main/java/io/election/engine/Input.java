@@ -71,6 +71,14 @@ public sealed interface Input {
   record MembersChangeRequested(long request, MembersChange change) implements Input {}
 
   /**
+   * Somebody wants this node to found a cluster (rule B3). Answered by exactly one {@link
+   * Effect.MembersChangeEnded}, at once or in a later step.
+   *
+   * @param request a number of the driver's choice that the answer will carry
+   */
+  record InitRequested(long request) implements Input {}
+
+  /**
    * Nobody on this node acts as the leader of this term any more, since {@link
    * Effect.LeadershipEnded} was carried out (rule H1).
    */

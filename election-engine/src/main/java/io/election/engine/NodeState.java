@@ -4,6 +4,7 @@ import io.election.api.Configuration;
 import io.election.api.LossReason;
 import io.election.api.Member;
 import io.election.api.store.Vote;
+import io.election.api.transport.ClusterReport;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PromiseRequest;
@@ -70,7 +71,7 @@ final class NodeState {
     this.promiseCap = new PromiseCap(nowNanos);
     this.processes = new KnownProcesses(this);
     this.acquaintances = new Acquaintances(membership().peers());
-    this.participation = new Participation(self, members, record, acquaintances);
+    this.participation = new Participation(self, members, record, acquaintances, restored);
   }
 
   /** Time never goes back, whatever the driver says. */
@@ -109,12 +110,26 @@ final class NodeState {
 
   /** How a request is signed. */
   Sender asking() {
-    return members.asking();
+    return members.asking().reporting(participation.report(nowNanos));
   }
 
   /** How an answer is signed. */
   Sender answering() {
-    return members.answering(record.durable().configuration());
+    return members
+        .answering(record.durable().configuration())
+        .reporting(participation.report(nowNanos));
+  }
+
+  /** B2: the same for a node of another cluster, which learns whether this one has a leader. */
+  Sender answeringARival() {
+    boolean followsALease =
+        role instanceof FollowerState follower
+            && follower.leader() != null
+            && follower.leader().leased()
+            && promise.forbidsStanding(nowNanos);
+    return holdsLease() || followsALease
+        ? answering().reporting(new ClusterReport(true, null))
+        : answering();
   }
 
   /** The leader that this node was elected as, also while it hands over; null in other roles. */
@@ -329,6 +344,8 @@ final class NodeState {
     pace.sent(round, nowNanos);
     Set<Integer> reachable = contacts.heardSince(nowNanos - timings.timeoutMaxNanos());
     List<Integer> heirs = leader.successors().all(nowNanos);
+    // B2: a leader without a lease stops no other cluster.
+    Sender sender = holdsLease() ? asking() : asking().reporting(new ClusterReport(false, null));
     for (int peer : membership().peers()) {
       boolean heir = heirs.indexOf(peer) == 0;
       PromiseRequest asked =
@@ -339,7 +356,7 @@ final class NodeState {
       send(
           peer,
           new HeartbeatRequest(
-              asking(),
+              sender,
               record.term(),
               round,
               reachable,

@@ -2,7 +2,9 @@ package io.election.engine;
 
 import io.election.api.Impediment;
 import io.election.api.Member;
+import io.election.api.transport.ClusterReport;
 import io.election.api.transport.Sender;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Whether this process may take part in elections, and what keeps it from that. */
@@ -12,13 +14,48 @@ final class Participation {
   private final MemberList members;
   private final DurableState record;
   private final Acquaintances acquaintances;
+  private final Founding founding;
   private @Nullable String toldToStop;
+  private @Nullable Supersession supersession;
+  private long winnerLeasedUntilNanos = View.NEVER;
 
-  Participation(Sender self, MemberList members, DurableState record, Acquaintances acquaintances) {
+  Participation(
+      Sender self,
+      MemberList members,
+      DurableState record,
+      Acquaintances acquaintances,
+      RestoredState restored) {
     this.self = self;
     this.members = members;
     this.record = record;
     this.acquaintances = acquaintances;
+    this.founding = restored.founding();
+    this.supersession = restored.supersession();
+  }
+
+  /** B3: whether it has no birth, and must not help to draw one. */
+  boolean awaitsInit() {
+    return founding == Founding.ON_INIT && members.membership().configuration().birth() == 0;
+  }
+
+  /** B2: null unless another cluster goes on in the place of this node's. */
+  @Nullable Supersession supersession() {
+    return supersession;
+  }
+
+  void supersede(@Nullable Supersession next) {
+    supersession = next;
+  }
+
+  void winnerIsLeasedUntil(long nanos) {
+    winnerLeasedUntilNanos = nanos;
+  }
+
+  /** B2: what every message of a superseded node says; null for any other node. */
+  @Nullable ClusterReport report(long nowNanos) {
+    return supersession == null
+        ? null
+        : new ClusterReport(nowNanos < winnerLeasedUntilNanos, supersession.winner());
   }
 
   /**
@@ -36,7 +73,7 @@ final class Participation {
    * to stop, and the list of members does not know it by another data directory.
    */
   boolean goesByItsId() {
-    return toldToStop == null && isAdmitted();
+    return toldToStop == null && supersession == null && isAdmitted();
   }
 
   /** C8, C11: whether the list of members means this very directory, or none yet. */
@@ -51,13 +88,29 @@ final class Participation {
     if (toldToStop != null) {
       return new Impediment(Impediment.Kind.TOLD_TO_STOP, toldToStop);
     }
+    if (supersession != null) {
+      return new Impediment(
+          Impediment.Kind.SUPERSEDED,
+          String.format(
+              Locale.ROOT,
+              "another cluster '%s' with the members %s has a leader and goes on; stop node %d, empty its data directory, start it with election.bootstrap=false, and add it to that cluster unless it is listed there",
+              self.clusterId(),
+              supersession.winner().idsInWords(),
+              self.nodeId()));
+    }
     String failure = record.failure();
     if (failure != null) {
       return new Impediment(Impediment.Kind.STORE, failure);
     }
-    String disagreement = acquaintances.disagreement(nowNanos);
-    return disagreement == null
-        ? members.membership().impediment(self)
-        : new Impediment(Impediment.Kind.OTHER_MEMBERS, disagreement);
+    String disagreement = acquaintances.disagreement();
+    if (disagreement != null && members.membership().configuration().birth() == 0) {
+      return new Impediment(Impediment.Kind.OTHER_MEMBERS, disagreement);
+    }
+    Impediment asMember = members.membership().impediment(self);
+    return asMember == null && awaitsInit()
+        ? new Impediment(
+            Impediment.Kind.NOT_FOUNDED,
+            "election.bootstrap=false, so it waits until its cluster calls; if the cluster is new, run election members init")
+        : asMember;
   }
 }

@@ -4,6 +4,7 @@ import io.election.api.Configuration;
 import io.election.api.store.PersistentState;
 import io.election.api.transport.Incarnation;
 import io.election.api.transport.Sender;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node starts with.
@@ -12,8 +13,31 @@ import io.election.api.transport.Sender;
  *     its first word (rule D11)
  * @param quietNanos for how long the node helps nobody to lead, since it may have promised that
  *     (rules D8, D10)
+ * @param founding when it may found a cluster, if its record has no birth
+ * @param supersession what it remembers beside the record (rule B2); null if nothing
  */
-public record RestoredState(PersistentState state, long quietNanos) {
+public record RestoredState(
+    PersistentState state,
+    long quietNanos,
+    Founding founding,
+    @Nullable Supersession supersession) {
+
+  /** A node that listens before it founds a cluster, and whose cluster is not superseded. */
+  public RestoredState(PersistentState state, long quietNanos) {
+    this(state, quietNanos, Founding.AFTER_LISTENING, null);
+  }
+
+  /** The same with what its settings and the file beside its record say. */
+  public RestoredState with(Founding allowed, @Nullable Supersession remembered) {
+    return new RestoredState(state, quietNanos, allowed, remembered);
+  }
+
+  /** B1: whether this node could found a cluster by its own vote, and listens before it does. */
+  public boolean listensAlone(int nodeId) {
+    return founding == Founding.AFTER_LISTENING
+        && state.configuration().birth() == 0
+        && Membership.of(nodeId, state.configuration()).isAlone();
+  }
 
   /**
    * A node without a record: it is new, or has lost its memory, and cannot tell (rule D10).

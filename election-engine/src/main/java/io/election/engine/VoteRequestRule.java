@@ -78,6 +78,7 @@ final class VoteRequestRule {
   private boolean isFree(VoteRequest request) {
     return node.record.isAvailable()
         && node.participation.goesByItsId()
+        && !node.participation.awaitsInit()
         && !request.sender().configuration().isOlderThan(node.membership().configuration())
         && !node.holdsLease()
         && !node.promise.forbids(request, node.now());

@@ -1,6 +1,7 @@
 package io.election.engine;
 
 import io.election.api.store.Vote;
+import io.election.api.transport.ClusterReport;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.Incarnation;
@@ -77,6 +78,17 @@ record Peer(int id) {
   HeartbeatRequest heartbeat(
       long term, long round, Set<Integer> reachable, PromiseRequest promise) {
     return new HeartbeatRequest(sender(), term, round, reachable, handsOver(term).seal(), promise);
+  }
+
+  /** A heartbeat of a leader that no majority has answered yet. */
+  HeartbeatRequest heartbeatWithoutLease(long term, long round, Set<Integer> reachable) {
+    return new HeartbeatRequest(
+        sender().reporting(new ClusterReport(false, null)),
+        term,
+        round,
+        reachable,
+        handsOver(term).seal(),
+        Node.ASKED);
   }
 
   VoteResponse grants(long term) {

@@ -194,8 +194,8 @@ class RaftPaperTest {
 
       assertThat(node.isAnswered(NODE_2.grants(1)))
           .contains(
-              send(NODE_2, SELF.heartbeat(1, 3, Set.of(2))),
-              send(NODE_3, SELF.heartbeat(1, 3, Set.of(2))));
+              send(NODE_2, SELF.heartbeatWithoutLease(1, 3, Set.of(2))),
+              send(NODE_3, SELF.heartbeatWithoutLease(1, 3, Set.of(2))));
     }
 
     @Test

@@ -26,8 +26,8 @@ class StoredTest {
 
     assertThat(node.at(640).stored())
         .containsExactly(
-            send(NODE_2, SELF.heartbeat(1, 3, Set.of(2))),
-            send(NODE_3, SELF.heartbeat(1, 3, Set.of(2))),
+            send(NODE_2, SELF.heartbeatWithoutLease(1, 3, Set.of(2))),
+            send(NODE_3, SELF.heartbeatWithoutLease(1, 3, Set.of(2))),
             wakeUpAt(740));
 
     assertThat(node.view().role()).isEqualTo(Role.LEADER);

@@ -105,8 +105,8 @@ class VoteResponseTest {
 
     assertThat(node.at(650).isAnswered(NODE_2.grants(1)))
         .containsExactly(
-            send(NODE_2, SELF.heartbeat(1, 3, Set.of(2))),
-            send(NODE_3, SELF.heartbeat(1, 3, Set.of(2))),
+            send(NODE_2, SELF.heartbeatWithoutLease(1, 3, Set.of(2))),
+            send(NODE_3, SELF.heartbeatWithoutLease(1, 3, Set.of(2))),
             wakeUpAt(750));
 
     assertThat(node.view().role()).isEqualTo(Role.LEADER);

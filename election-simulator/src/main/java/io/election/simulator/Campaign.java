@@ -69,7 +69,9 @@ public final class Campaign {
                     new ForgetfulVotersTrial(),
                     new LongerPromiseTrial(),
                     new TwinTrial(),
-                    new PartedTwinsTrial()))
+                    new PartedTwinsTrial(),
+                    new FoundingTrial(),
+                    new ReturningMembersTrial()))
             .<Trial>flatMap(List::stream)
             .toList());
   }

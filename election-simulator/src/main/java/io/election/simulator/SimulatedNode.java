@@ -10,7 +10,9 @@ import io.election.api.named.NamedResponse.Reason;
 import io.election.api.transport.Sender;
 import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.TransferToken;
+import io.election.engine.Founding;
 import io.election.engine.Input;
+import io.election.engine.Supersession;
 import io.election.engine.Timings;
 import io.election.engine.View;
 import io.election.engine.loop.MachineDriver;
@@ -60,6 +62,11 @@ public final class SimulatedNode {
   private @Nullable SimulatedProcess process;
   @Nullable Sender signature;
   boolean standsStill;
+  Founding founding = Founding.AFTER_LISTENING;
+
+  /** The file beside its record (rule B2). It counts only for the birth that it names. */
+  @Nullable Supersession supersession;
+
   private final Set<Long> processNumbers = new HashSet<>();
   private long processNumber;
   private long wakeUpNumber;
@@ -171,6 +178,19 @@ public final class SimulatedNode {
   /** Its next process is started with this list of members. */
   public void list(Set<Integer> next) {
     files = listing(next);
+  }
+
+  /** Its next process may found a cluster in this way. */
+  void foundClusters(Founding when) {
+    founding = when;
+  }
+
+  /** Somebody runs {@code members init} on it, if a process runs. */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  void initCluster() {
+    if (process != null) {
+      process.driver().control().init();
+    }
   }
 
   /** What files say that list these ids. */

@@ -40,7 +40,8 @@ final class SimulatedProcess implements MachineDriver.Surroundings {
   SimulatedProcess(SimulatedNode node, long number) {
     this.node = node;
     this.number = number;
-    RestoredState restored = node.disk.start(node.files, node.timings);
+    RestoredState restored =
+        node.disk.start(node.files, node.timings).with(node.founding, node.supersession);
     Sender self = restored.sender(SimulatedNode.CLUSTER_ID, node.id, number);
     node.signature = self;
     ElectionStateMachine machine =
@@ -170,6 +171,8 @@ final class SimulatedProcess implements MachineDriver.Surroundings {
       node.disk.write(store.state(), outcome -> ifItRuns(() -> driver.put(outcome)));
     } else if (effect instanceof Effect.Send send) {
       send(send.peer(), send.request());
+    } else if (effect instanceof Effect.Superseded superseded) {
+      node.supersession = superseded.supersession();
     } else if (effect instanceof Effect.ScheduleWakeUp) {
       node.awaitWakeUp(this);
     } else if (effect instanceof Effect.LeadershipBegan began) {

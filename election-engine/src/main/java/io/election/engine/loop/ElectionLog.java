@@ -88,8 +88,9 @@ final class ElectionLog {
   private static Level levelOf(Impediment.Kind kind) {
     return switch (kind) {
       case LEARNING -> Level.INFO;
-      case NO_MEMBER, OTHER_DIRECTORY -> Level.WARNING;
-      case TOLD_TO_STOP, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE -> Level.ERROR;
+      case NO_MEMBER, OTHER_DIRECTORY, NOT_FOUNDED -> Level.WARNING;
+      case TOLD_TO_STOP, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE, SUPERSEDED ->
+          Level.ERROR;
     };
   }
 

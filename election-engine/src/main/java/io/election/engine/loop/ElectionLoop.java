@@ -25,6 +25,7 @@ import io.election.engine.ElectionStateMachine;
 import io.election.engine.Heirs;
 import io.election.engine.Input;
 import io.election.engine.RestoredState;
+import io.election.engine.Supersession;
 import io.election.engine.View;
 import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
@@ -38,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +70,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
   private final Thread thread;
   private final LoopWatchdog watchdog;
   private long lastSequence;
+  private volatile Consumer<@Nullable Supersession> supersessions = supersession -> {};
 
   /**
    * Prepares a node; {@link #start} sets it going. The store and the transport stay the caller's to
@@ -147,6 +150,16 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             driver.shown(),
             meter,
             node.timings().timeoutMax());
+  }
+
+  /**
+   * Names who keeps for the next start that this node's cluster is superseded (rule B2). To be
+   * called before {@link #start}.
+   *
+   * @param keeper may block; is given null when the cluster is not superseded any more
+   */
+  public void keepSupersessionBy(Consumer<@Nullable Supersession> keeper) {
+    supersessions = keeper;
   }
 
   /** Sets the node going. To be called once. */
@@ -298,6 +311,8 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     public void carryOut(Effect effect) {
       if (effect instanceof Effect.Store store) {
         storeWriter.write(store.state());
+      } else if (effect instanceof Effect.Superseded superseded) {
+        storeWriter.writeBeside(() -> supersessions.accept(superseded.supersession()));
       } else if (effect instanceof Effect.Send send) {
         send(addresses.of(send.peer()), send.request());
       } else if (effect instanceof Effect.LeadershipBegan began) {

@@ -79,6 +79,13 @@ public final class LoopControl implements ElectionControl, MembersControl {
   }
 
   @Override
+  public CompletionStage<MembersResult> init() {
+    CompletableFuture<MembersResult> result = new CompletableFuture<>();
+    changes.ask(wish -> inbox.accept(new Input.InitRequested(wish)), result::complete);
+    return result.minimalCompletionStage();
+  }
+
+  @Override
   public void pause() {
     inbox.accept(new Input.Pause());
   }

@@ -30,6 +30,15 @@ final class StoreWriter implements AutoCloseable {
     }
   }
 
+  /** Writes something beside the record, in order with it; dropped if the node is stopping. */
+  void writeBeside(Runnable write) {
+    try {
+      worker.execute(write);
+    } catch (RejectedExecutionException closed) {
+      // The next process meets the other cluster again.
+    }
+  }
+
   private Input save(PersistentState state) {
     try {
       store.save(state);

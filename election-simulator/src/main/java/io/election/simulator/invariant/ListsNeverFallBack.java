@@ -28,7 +28,10 @@ public final class ListsNeverFallBack implements Invariant {
 
   private void look(Moment node) {
     Configuration now = node.onDisk().configuration();
-    if (written != null && now.isOlderThan(written)) {
+    // B2: a birth that was never committed gives way.
+    if (written != null
+        && now.isOlderThan(written)
+        && (written.hasSettledBirth() || now.birth() == written.birth() || now.birth() == 0)) {
       throw new Violation(
           String.format(
               Locale.ROOT,

@@ -2,6 +2,7 @@ package io.election.transport.rest.wire;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.transport.ClusterReport;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.Incarnation;
@@ -239,6 +240,13 @@ public final class PeerMessages {
         .put("protocolVersion", sender.protocolVersion())
         .put("senderId", sender.nodeId());
     put(sender.incarnation(), json);
+    ClusterReport report = sender.report();
+    if (report != null) {
+      ObjectNode fields = json.putObject("report").put("leased", report.leased());
+      if (report.supersededBy() != null) {
+        fields.put("supersededBy", report.supersededBy().toText());
+      }
+    }
     return json.put("configuration", sender.configuration().toText());
   }
 
@@ -252,7 +260,16 @@ public final class PeerMessages {
         version,
         fields.id("senderId"),
         incarnation(fields.object("incarnation")),
-        MEMBERS.read(fields, "configuration"));
+        MEMBERS.read(fields, "configuration"),
+        report(fields.optionalObject("report")));
+  }
+
+  private static @Nullable ClusterReport report(@Nullable JsonFields fields) {
+    return fields == null
+        ? null
+        : new ClusterReport(
+            fields.flag("leased"),
+            fields.isGiven("supersededBy") ? fields.configuration("supersededBy") : null);
   }
 
   private static void put(Incarnation incarnation, ObjectNode json) {
