@@ -337,6 +337,21 @@ paths:
         "409": {$ref: "#/components/responses/MembersStay"}
         "412": {$ref: "#/components/responses/MembersStay"}
         "504": {$ref: "#/components/responses/MembersStay"}
+  /election/members/init:
+    post:
+      tags: [members]
+      operationId: initCluster
+      summary: Founds a cluster of the members that this node lists.
+      description: For nodes that wait with election.bootstrap=false. Every listed member has to answer, and none may belong to a cluster.
+      requestBody: {$ref: "#/components/requestBodies/Nothing"}
+      responses:
+        "200": {$ref: "#/components/responses/TheMembers"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/WhoAsks"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "409": {$ref: "#/components/responses/MembersStay"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMediaType"}
   /election/members/{id}/promote:
     post:
       tags: [members]
@@ -1041,8 +1056,12 @@ components:
           description: What keeps this node from taking part in elections; null if nothing does.
           required: [kind, detail]
           properties:
-            kind: {type: string, enum: [TOLD_TO_STOP, OTHER_DIRECTORY, LEARNING, NO_MEMBER, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE]}
+            kind: {type: string, enum: [TOLD_TO_STOP, OTHER_DIRECTORY, LEARNING, NO_MEMBER, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE, NOT_FOUNDED, SUPERSEDED]}
             detail: {type: string}
+        warnings:
+          type: array
+          description: Settings of this node that are a risk, each with its remedy. Left out if there are none.
+          items: {type: string}
         members:
           type: array
           description: All members by ascending id.

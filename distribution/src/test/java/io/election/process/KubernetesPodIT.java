@@ -35,8 +35,8 @@ class KubernetesPodIT {
           .containsExactly(
               "election-1.election:7101", "election-2.election:7101", "election-3.election:7101");
       awaitGood(port, "/q/health/started");
-      // The other pods do not exist, and no name leads to them.
-      awaitUnready(port, "NO_MAJORITY", "node 1 at election-1.election:7101: ");
+      // It founds no cluster by itself.
+      awaitUnready(port, "NOT_FOUNDED", "election members init");
       assertThat(pod.isAlive()).isTrue();
     }
   }

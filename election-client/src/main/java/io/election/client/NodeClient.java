@@ -170,6 +170,14 @@ public final class NodeClient {
     changeMembers("POST", "/election/members", order);
   }
 
+  /**
+   * Has the node found a cluster of the members that it lists. All of them have to answer, and none
+   * may belong to a cluster.
+   */
+  public void initCluster() throws NodeException {
+    order("/election/members/init", NodeJson.MAPPER.createObjectNode(), HAND_OVER_TIMEOUT);
+  }
+
   /** Has the node, which leads, let a learner or a witness vote and lead. */
   public void promoteMember(int id) throws NodeException {
     changeMembers(

@@ -33,6 +33,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Locale;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,15 @@ public class MembersResource {
     Member.Kind kind =
         learner ? Member.Kind.LEARNER : witness ? Member.Kind.WITNESS : Member.Kind.VOTER;
     return change(new MembersChange.Add(member.as(kind)));
+  }
+
+  /** Founds a cluster of nodes that wait for that (rule B3). Any of them may be asked. */
+  @POST
+  @Path("/init")
+  public Uni<Response> init(
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
+    SteeringResource.read(contentType, body).allowOnly();
+    return ask(MembersControl::init);
   }
 
   /** Lets a learner or a witness vote and lead. */
@@ -132,12 +143,16 @@ public class MembersResource {
   }
 
   private Uni<Response> change(MembersChange change) {
+    return ask(members -> members.change(change));
+  }
+
+  private Uni<Response> ask(Function<MembersControl, CompletionStage<MembersResult>> wish) {
     if (!control.isResolvable()) {
       return Uni.createFrom()
           .item(new Problem(501, "the members of this cluster are not changed here").toResponse());
     }
     MembersControl members = control.get();
-    return Uni.createFrom().completionStage(() -> members.change(change)).map(this::toHttp);
+    return Uni.createFrom().completionStage(() -> wish.apply(members)).map(this::toHttp);
   }
 
   private Response toHttp(MembersResult result) {

@@ -12,6 +12,7 @@ import io.election.api.Member;
 import io.election.api.Version;
 import io.election.http.json.Json;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,14 @@ final class StatusDocument {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
   private StatusDocument() {}
+
+  static ObjectNode of(ElectionStatus status, Engine engine, List<String> warnings) {
+    ObjectNode json = of(status, engine);
+    if (!warnings.isEmpty()) {
+      warnings.forEach(json.putArray("warnings")::add);
+    }
+    return json;
+  }
 
   static ObjectNode of(ElectionStatus status, Engine engine) {
     ObjectNode json =

@@ -45,6 +45,14 @@ public interface ElectionKeys {
   ConfigValue join();
 
   /**
+   * {@code false}: a node with an empty data directory never founds a cluster. It waits until its
+   * cluster calls, or for {@code election members init}. Only this rules out a second cluster after
+   * disks are lost.
+   */
+  @WithDefault("true")
+  ConfigValue bootstrap();
+
+  /**
    * {@code auto}: a leader begins with the configured timings, and then chooses timeout and
    * heartbeat interval from what it measures. The timeout stays between {@code
    * election.timeout.floor} and {@code election.timeout.ceiling}.

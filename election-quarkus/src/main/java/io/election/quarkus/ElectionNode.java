@@ -44,6 +44,8 @@ final class ElectionNode implements AutoCloseable {
   private final Measures metrics;
   private final ElectionLoop loop;
   private final PeerWatch monitor;
+  private final FoundingWatch founding;
+  private final boolean listensFirst;
   private final Optional<Duration> releasePatience;
   private final boolean resignsWhenUnhealthy;
 
@@ -115,6 +117,11 @@ final class ElectionNode implements AutoCloseable {
               random,
               application);
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
+      founding = new FoundingWatch(monitor, configuration);
+      listensFirst = record.restored().listensAlone(configuration.nodeId());
+      if (!configuration.storage().equals(MemoryStoreFactory.NAME)) {
+        loop.keepSupersessionBy(new SupersessionFile(configuration.directory())::write);
+      }
       metrics.show(monitor, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
       ready = true;
     } catch (StoreException refused) {
@@ -169,7 +176,14 @@ final class ElectionNode implements AutoCloseable {
     }
   }
 
+  /** Whether the node is to be started only when peers can reach it (rule B1). */
+  boolean listensFirst() {
+    return listensFirst;
+  }
+
   void start() {
+    founding.look();
+    loop.election().subscribe(event -> founding.look());
     transport.prepare();
     loop.start();
     monitor.start();
@@ -188,7 +202,7 @@ final class ElectionNode implements AutoCloseable {
   }
 
   ElectionMonitor monitor() {
-    return monitor;
+    return founding;
   }
 
   LoopControl control() {

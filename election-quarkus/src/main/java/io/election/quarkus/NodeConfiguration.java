@@ -12,6 +12,7 @@ import io.election.api.transport.Loopback;
 import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.SharedSecret;
 import io.election.api.transport.TransportSettings;
+import io.election.engine.Founding;
 import io.election.engine.Timings;
 import io.election.engine.named.NamedSettings;
 import io.quarkus.runtime.LaunchMode;
@@ -32,6 +33,7 @@ import org.eclipse.microprofile.config.Config;
  * @param members by ascending id; a node that has a record takes only addresses from here, see
  *     {@link NodeRecord}
  * @param join where members of a running cluster listen; empty if none is known
+ * @param founding when the node may found a cluster
  * @param isDoorOpen strangers can upset the election, and {@code election.security.insecure} says
  *     that they may
  * @param directory {@code node-ID} below {@code election.data-dir}
@@ -41,6 +43,7 @@ record NodeConfiguration(
     int nodeId,
     List<Member> members,
     List<String> join,
+    Founding founding,
     Timings timings,
     int priority,
     boolean releaseOnShutdown,
@@ -111,6 +114,7 @@ record NodeConfiguration(
         self.id(),
         members,
         isAlone ? List.of() : optional(keys.join(), KeyFormat::addresses).orElse(List.of()),
+        founding(keys, isAlone),
         isTest ? PATIENT : timings(keys),
         isAlone ? 1 : value(keys.priority(), KeyFormat::priority),
         value(keys.releaseOnShutdown(), KeyFormat::flag),
@@ -144,6 +148,14 @@ record NodeConfiguration(
   /** The name of the store that a node keeps its record in. */
   static String storage(ElectionKeys keys) {
     return value(keys.storage(), Function.identity());
+  }
+
+  private static Founding founding(ElectionKeys keys, boolean isAlone) {
+    boolean mayFound = value(keys.bootstrap(), KeyFormat::flag);
+    if (isAlone) {
+      return Founding.AT_ONCE;
+    }
+    return mayFound ? Founding.AFTER_LISTENING : Founding.ON_INIT;
   }
 
   private static Path directory(ElectionKeys keys, int nodeId) {

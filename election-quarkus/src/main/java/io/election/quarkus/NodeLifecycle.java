@@ -69,11 +69,16 @@ class NodeLifecycle {
   }
 
   /** After the application's own observers of the start: those of the election are ready then. */
-  void start(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent startup) {
+  void start(
+      @Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent startup, OpenPort port) {
     if (hasNode()) {
       ElectionNode node = nodes.get();
       node.election().subscribe(events(null, node.listenerFailures()::add));
-      node.start();
+      if (node.listensFirst()) {
+        port.whenOpen(node::start);
+      } else {
+        node.start();
+      }
       if (node.resignsWhenUnhealthy()) {
         healthWatch = new HealthWatch(node.monitor(), node.control(), this::isHealthy);
         healthWatch.start();

@@ -5,6 +5,7 @@ import io.election.api.store.ElectionStore;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.engine.RestoredState;
+import io.election.engine.Supersession;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
@@ -64,6 +65,12 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
           "node %s has the members %s on record in %s: in dev mode a node is alone; give it a directory of its own with election.data-dir",
           configuration.nodeId(), listed.idsInWords(), configuration.directory());
     }
+    Founding founding = configuration.founding();
+    // B1: in a test no other cluster can exist.
+    if (founding == Founding.AFTER_LISTENING && LaunchMode.current() == LaunchMode.TEST) {
+      founding = Founding.AT_ONCE;
+    }
+    Supersession supersession = new SupersessionFile(configuration.directory()).read();
     store.save(state);
     if (remembered.isPresent()) {
       LOG.infof(
@@ -89,6 +96,6 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
           configuration.nodeId(),
           filed);
     }
-    return new NodeRecord(restored, remembered.isEmpty());
+    return new NodeRecord(restored.with(founding, supersession), remembered.isEmpty());
   }
 }

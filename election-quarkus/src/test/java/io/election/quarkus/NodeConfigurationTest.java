@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.Member;
 import io.election.api.transport.LastWords;
 import io.election.api.transport.PeerSecurity;
+import io.election.engine.Founding;
 import io.election.engine.Timings;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.EnvConfigSource;
@@ -65,6 +66,7 @@ class NodeConfigurationTest {
                     new Member(2, "127.0.0.1", 7102),
                     new Member(3, "127.0.0.1", 7103)),
                 List.of(),
+                Founding.AFTER_LISTENING,
                 Timings.DEFAULT,
                 1,
                 true,

@@ -20,6 +20,7 @@ import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.engine.Founding;
 import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.quarkus.metrics.Measures;
@@ -240,6 +241,7 @@ class NodeRecordTest {
             1,
             IntStream.rangeClosed(1, configured).mapToObj(NodeRecordTest::member).toList(),
             List.of(join),
+            Founding.AFTER_LISTENING,
             Timings.DEFAULT,
             1,
             true,

@@ -22,6 +22,7 @@ import picocli.CommandLine.Spec;
     description = "Show who the members are, or change that while the cluster runs.",
     subcommands = {
       MembersCommand.Show.class,
+      MembersCommand.Init.class,
       MembersCommand.Add.class,
       MembersCommand.Promote.class,
       MembersCommand.Remove.class,
@@ -81,6 +82,25 @@ public final class MembersCommand implements Runnable {
       return member.becomes() == null
           ? kind
           : kind + ", then " + member.becomes().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** {@code election members init}. */
+  @Command(
+      name = "init",
+      description =
+          "Found a cluster of nodes that wait with election.bootstrap=false. It is refused unless"
+              + " every listed member answers and none belongs to a cluster.",
+      footer = {"", EXIT_CODES})
+  static final class Init extends MembersOrder {
+    Init() {}
+
+    @Override
+    void execute() throws NodeException, InterruptedException {
+      anyMember().initCluster();
+      say("the cluster is founded");
+      NodeStatus status = awaitLeader().status();
+      say("node %d leads; %s", status.nodeId(), majority(status));
     }
   }
 

@@ -9,7 +9,9 @@ import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
 import io.election.client.NodeException.Problem;
+import io.election.client.NodeReply.Answered;
 import io.election.client.NodeStatus;
+import io.election.client.Survey;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
@@ -68,6 +70,24 @@ abstract class MembersOrder implements Callable<Integer> {
       throw CommandFailure.of(failure);
     }
     return ExitCode.DONE.number();
+  }
+
+  /** A node that lists members, whether it leads or not. */
+  NodeClient anyMember() throws InterruptedException {
+    List<URI> nodes = addresses.toAsk();
+    NodeAccess access = login.access(nodes);
+    Survey survey = Survey.of(nodes, access);
+    CommandFailure.requireAnswer(survey);
+    return survey.replies().stream()
+        .filter(
+            reply -> reply instanceof Answered answered && !answered.status().members().isEmpty())
+        .map(reply -> NodeClient.of(reply.url(), access))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.ERROR,
+                    "the nodes that answer wait until a cluster adds them; name one of the first members with --url"));
   }
 
   /** Who leads at this moment, and what it says. */

@@ -124,8 +124,12 @@ record Examination(List<ExaminedNode> nodes, Map<URI, String> silent) {
       Thread.sleep(pause.toMillis());
       long askedNanos = System.nanoTime();
       if (client.ask() instanceof Answered answered) {
+        long answeredNanos = System.nanoTime();
+        List<String> warnings = new ArrayList<>();
+        answered.json().path("warnings").forEach(warning -> warnings.add(warning.asText()));
         samples.add(
-            new Reading(askedNanos, System.nanoTime(), answered.uptimeNanos(), answered.status()));
+            new Reading(
+                askedNanos, answeredNanos, answered.uptimeNanos(), answered.status(), warnings));
       }
     }
     return List.copyOf(samples);

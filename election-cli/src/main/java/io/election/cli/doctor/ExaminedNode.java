@@ -17,6 +17,10 @@ record ExaminedNode(URI url, List<Reading> samples) {
     return samples.get(samples.size() - 1).status();
   }
 
+  List<String> warnings() {
+    return samples.get(samples.size() - 1).warnings();
+  }
+
   int id() {
     return status().nodeId();
   }
@@ -35,9 +39,17 @@ record ExaminedNode(URI url, List<Reading> samples) {
    * @param askedNanos when it was asked, by {@link System#nanoTime()}
    * @param answeredNanos when the answer had come
    * @param uptimeNanos what the node's election clock showed in between; null if it does not say
+   * @param warnings what the node says about its settings
    */
   record Reading(
-      long askedNanos, long answeredNanos, @Nullable Long uptimeNanos, NodeStatus status) {
+      long askedNanos,
+      long answeredNanos,
+      @Nullable Long uptimeNanos,
+      NodeStatus status,
+      List<String> warnings) {
+    Reading(long askedNanos, long answeredNanos, @Nullable Long uptimeNanos, NodeStatus status) {
+      this(askedNanos, answeredNanos, uptimeNanos, status, List.of());
+    }
 
     long roundTripNanos() {
       return answeredNanos - askedNanos;

@@ -20,6 +20,12 @@ final class MembershipCheck {
     List<Finding> findings = new ArrayList<>();
     findings.addAll(answers(examination));
     findings.addAll(impediments(examination.nodes()));
+    examination
+        .nodes()
+        .forEach(
+            node ->
+                node.warnings()
+                    .forEach(warning -> findings.add(Finding.warn("settings", warning))));
     findings.addAll(ids(examination.nodes()));
     findings.add(
         alike(

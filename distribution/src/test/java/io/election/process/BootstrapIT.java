@@ -1,0 +1,173 @@
+package io.election.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real nodes whose founders lose their disks (rules B1 to B4). */
+class BootstrapIT {
+  private static final String WAITS = "-Delection.bootstrap=false";
+
+  @TempDir private Path directory;
+  private final List<Integer> ports = Ports.consecutive(5);
+  private final Map<Integer, JavaProcess> running = new TreeMap<>();
+
+  @AfterEach
+  void killAll() {
+    running.values().forEach(JavaProcess::close);
+  }
+
+  @Test
+  void loneFounderThatLostItsDiskJoinsItsCluster() throws IOException {
+    start(1, 1);
+    grow(2, 3);
+    awaitLog(1, "could found a second cluster; set election.bootstrap=false");
+    assertThat(command("doctor", "--samples", "3").output()).contains("election.bootstrap=false");
+
+    killAndEmpty(1);
+    leaderOf(2, 3);
+    start(1, 1, "-Delection.timeout.max=15s");
+
+    awaitLog(1, ": it votes");
+    assertThat(node(1).output()).doesNotContain("this node leads");
+  }
+
+  /** The other members are frozen, which the founders cannot tell from a partition. */
+  @Test
+  @Tag("long")
+  void secondClusterStopsWhenItMeetsTheFirst() throws IOException {
+    List.of(1, 2, 3).forEach(id -> start(id, 3));
+    grow(4, 5);
+    killAndEmpty(1);
+    killAndEmpty(2);
+    List.of(3, 4, 5).forEach(id -> node(id).signal("STOP"));
+    start(1, 3);
+    start(2, 3);
+    long secondTerm = leaderOf(1, 2).term();
+    Awaitility.await("the second cluster has committed its list")
+        .atMost(JavaProcess.PATIENCE)
+        .until(
+            () -> NodeAnswer.get(ports.get(0), "/election").body().contains("\"committed\":true"));
+
+    List.of(3, 4, 5).forEach(id -> node(id).signal("CONT"));
+
+    for (int id : List.of(1, 2)) {
+      awaitLog(id, "another cluster 'local' with the members 1, 2, 3, 4, 5 has a leader");
+      assertThat(NodeAnswer.get(ports.get(id - 1), "/q/health/ready").body())
+          .contains("DOWN", "SUPERSEDED");
+    }
+    Awaitility.await("the first cluster leads above the second")
+        .atMost(JavaProcess.PATIENCE)
+        .until(() -> leaderOf(3, 4, 5).term() > secondTerm);
+    assertThat(command("doctor", "--samples", "3").output()).contains("empty its data directory");
+
+    List.of(2, 3, 4, 5).forEach(id -> node(id).signal("STOP"));
+    node(1).kill();
+    start(1, 3);
+    awaitLog(1, "another cluster 'local'");
+    List.of(2, 3, 4, 5).forEach(id -> node(id).signal("CONT"));
+
+    killAndEmpty(1);
+    start(1, 3, WAITS);
+    awaitLog(1, ": it votes");
+  }
+
+  @Test
+  @Tag("long")
+  void initFoundsOneClusterOfNodesThatWait() {
+    start(1, 3, WAITS);
+    start(2, 3, WAITS);
+    awaitAnswers();
+    JavaProcess early = command("members", "init");
+    assertThat(early.exitCode()).isEqualTo(1);
+    assertThat(early.errors()).contains("node 3 does not");
+    assertThat(node(1).output()).contains("run election members init");
+
+    start(3, 3, WAITS);
+    awaitAnswers();
+    JavaProcess init = command("members", "init");
+    assertThat(init.exitCode()).as(init.errors()).isZero();
+    leaderOf(1, 2, 3);
+
+    JavaProcess again = command("members", "init");
+    assertThat(again.exitCode()).isEqualTo(1);
+    assertThat(again.errors()).contains("founded already");
+  }
+
+  /** Starts a node whose files list the members from 1 to the given one. */
+  private void start(int id, int listed, String... more) {
+    String[] settings =
+        Stream.concat(
+                Stream.of("-Delection.timeout.min=2s", "-Delection.timeout.max=4s"),
+                Stream.of(more))
+            .toArray(String[]::new);
+    running.put(id, NodeJar.run(directory, NodeJar.node(id, ports.subList(0, listed), settings)));
+  }
+
+  private void grow(int... ids) {
+    for (int id : ids) {
+      start(id, id, "-Delection.join=" + address(1));
+    }
+    awaitAnswers();
+    for (int id : ids) {
+      JavaProcess add = command("members", "add", id + "=" + address(id));
+      assertThat(add.exitCode()).as(add.errors()).isZero();
+    }
+  }
+
+  private JavaProcess command(String... words) {
+    List<String> line = new ArrayList<>(List.of(words));
+    running.keySet().forEach(id -> line.addAll(List.of("--url", "http://" + address(id))));
+    JavaProcess command = NodeJar.run(directory, line.toArray(String[]::new));
+    command.exitCode();
+    return command;
+  }
+
+  private void awaitAnswers() {
+    Awaitility.await("all nodes answer")
+        .atMost(JavaProcess.PATIENCE)
+        .until(
+            () ->
+                running.keySet().stream()
+                    .allMatch(id -> NodeAnswer.of(ports.get(id - 1)).isPresent()));
+  }
+
+  private void awaitLog(int id, String text) {
+    Awaitility.await("node " + id + " logs " + text)
+        .atMost(JavaProcess.PATIENCE)
+        .until(() -> node(id).output(), output -> output.contains(text));
+  }
+
+  private NodeAnswer leaderOf(Integer... ids) {
+    return new ClusterObserver(ports).awaitAgreement(List.of(ids));
+  }
+
+  private JavaProcess node(int id) {
+    return Objects.requireNonNull(running.get(id));
+  }
+
+  private String address(int id) {
+    return "127.0.0.1:" + ports.get(id - 1);
+  }
+
+  private void killAndEmpty(int id) throws IOException {
+    node(id).kill();
+    running.remove(id);
+    Files.move(
+        directory.resolve("data").resolve("node-" + id),
+        Files.createTempDirectory(directory, "lost").resolve("node"));
+  }
+}
