@@ -76,6 +76,9 @@ spec:
             # Whoever is not among these never begins a cluster of its own: it waits until a Job adds it.
             - name: ELECTION_JOIN
               value: election-1.election:7101,election-2.election:7101,election-3.election:7101
+            # A pod with an empty volume never founds a cluster by itself. The Job with `members init` founds the first one.
+            - name: ELECTION_BOOTSTRAP
+              value: "false"
             # By this secret members know each other:
             #   openssl rand -hex 32 | kubectl create secret generic election-peers --from-file=secret=/dev/stdin
             - name: ELECTION_SECURITY_SHARED_SECRET_FILE

@@ -1,4 +1,4 @@
-# Changes the members, one command a Job. Write it into args, then:
+# Founds the cluster or changes its members, one command a Job. Write it into args, then:
 #   kubectl create -f distribution/operations/kubernetes/jobs/change-members.yaml
 apiVersion: batch/v1
 kind: Job
@@ -28,7 +28,7 @@ spec:
         - name: members
           # The image that the nodes have.
           image: registry.example.org/platform/election:0.1.0
-          # Or: [members, remove, "4"]
+          # Or: [members, init], [members, remove, "4"]
           args: [members, add, "4=election-4.election:7101"]
           env:
             # Every pod that may lead: the login goes to no other.
