@@ -39,7 +39,7 @@ class BootstrapIT {
 
     killAndEmpty(1);
     leaderOf(2, 3);
-    start(1, 1, "-Delection.timeout.max=15s");
+    start(1, 1, "-Delection.timeout.max=20s");
 
     awaitLog(1, ": it votes");
     assertThat(node(1).output()).doesNotContain("this node leads");

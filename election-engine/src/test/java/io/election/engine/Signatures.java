@@ -79,6 +79,7 @@ final class Signatures {
         sender.protocolVersion(),
         sender.nodeId(),
         sender.incarnation(),
-        members);
+        members,
+        sender.report());
   }
 }

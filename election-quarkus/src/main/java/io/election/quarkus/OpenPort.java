@@ -4,6 +4,7 @@ import io.quarkus.vertx.http.HttpServerStart;
 import io.quarkus.vertx.http.HttpsServerStart;
 import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Singleton;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 class OpenPort {
   /** An application may open no port at all, or wait for its leadership while it starts. */
   private static final long MOST_SECONDS = 20;
+
+  private static final long MOST_MILLIS_OF_A_REQUEST = 8_000;
 
   private final CompletableFuture<Boolean> open = new CompletableFuture<>();
 
@@ -28,6 +31,18 @@ class OpenPort {
 
   @SuppressWarnings("FutureReturnValueIgnored")
   void whenOpen(Runnable action) {
-    open.completeOnTimeout(false, MOST_SECONDS, TimeUnit.SECONDS).thenRun(action);
+    open.completeOnTimeout(false, MOST_SECONDS, TimeUnit.SECONDS)
+        .thenRun(
+            () ->
+                CompletableFuture.delayedExecutor(firstRequestMillis(), TimeUnit.MILLISECONDS)
+                    .execute(action));
+  }
+
+  /**
+   * The first request loads classes. On a busy machine that takes seconds, about a tenth of the
+   * time of the start; this allows twice as much.
+   */
+  private static long firstRequestMillis() {
+    return Math.min(ManagementFactory.getRuntimeMXBean().getUptime() / 5, MOST_MILLIS_OF_A_REQUEST);
   }
 }
