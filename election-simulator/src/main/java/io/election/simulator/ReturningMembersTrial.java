@@ -8,6 +8,7 @@ import io.election.simulator.invariant.Violation;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Members of a cluster are given up, and return with their old directories after a new cluster has
@@ -50,8 +51,14 @@ public final class ReturningMembersTrial implements Trial {
     SimulatedNode survivor = cluster.node(1 + random.nextInt(5));
     List<SimulatedNode> old =
         cluster.nodes().subList(0, 5).stream().filter(node -> node != survivor).toList();
-    Runnable heal = operator.cutOff(old);
-    old.subList(1 + random.nextInt(old.size()), old.size()).forEach(SimulatedNode::crash);
+    long oldBirth = listOf(survivor).birth();
+    boolean oldGrows = random.nextBoolean();
+    Runnable heal =
+        operator.cutOff(
+            oldGrows ? Stream.concat(old.stream(), Stream.of(cluster.node(6))).toList() : old);
+    if (!oldGrows) {
+      old.subList(1 + random.nextInt(old.size()), old.size()).forEach(SimulatedNode::crash);
+    }
     survivor.crash();
     long birth = random.nextLong() | 1;
     cluster
@@ -60,7 +67,10 @@ public final class ReturningMembersTrial implements Trial {
     cluster.judge().forgot(survivor);
     cluster.judge().lookAway();
     survivor.start();
-    if (random.nextBoolean()) {
+    if (oldGrows) {
+      // Now the old cluster has the higher version.
+      operator.add(oldBirth, 6);
+    } else if (random.nextBoolean()) {
       operator.add(birth, 6);
       operator.add(birth, 7);
     }
