@@ -24,7 +24,9 @@ final class LeaseCapRule {
    * may change; a shorter one now or not at all, since soon somebody may have a longer one again.
    */
   void wanted(long millis) {
-    if (node.role() instanceof LeaderState leader && !leader.isSettled()) {
+    // R2: a leader that drains goes on serving names.
+    LeaderState leader = node.leading();
+    if (leader != null && !leader.isSettled()) {
       // The followers may have the list on disk by now, and say so only when they are asked.
       node.sendHeartbeats(leader);
     }
@@ -40,7 +42,7 @@ final class LeaseCapRule {
     if (awaitedMillis == 0) {
       return;
     }
-    if (!(node.role() instanceof LeaderState)
+    if (node.leading() == null
         || awaitedMillis <= node.membership().configuration().leaseCapMillis()) {
       awaitedMillis = 0;
     } else {
@@ -49,7 +51,8 @@ final class LeaseCapRule {
   }
 
   private void change(long millis) {
-    if (node.role() instanceof LeaderState leader && membersRule.mayChange(leader)) {
+    LeaderState leader = node.leading();
+    if (leader != null && membersRule.mayChange(leader)) {
       Configuration next = node.membership().configuration().withLeaseCap(millis);
       leader.listChanged(next);
       node.configure(next);

@@ -197,8 +197,9 @@ final class MembersRule {
 
   /** Whatever the last step was: a list may be committed by now, or this node lead no more. */
   void goOn() {
-    LeaderState leader = node.role() instanceof LeaderState present ? present : null;
-    if (wish != null && wish.leader() != leader) {
+    LeaderState leader = node.leading();
+    boolean handsOver = node.role() instanceof HandingOverState;
+    if (wish != null && (wish.leader() != leader || handsOver)) {
       end(wish, new MembersResult.Unknown());
     }
     if (leader == null || leader.isSettled() && !needsCare() || !isCommitted(leader)) {
@@ -210,7 +211,7 @@ final class MembersRule {
     }
     if (wish != null) {
       end(wish, new MembersResult.Changed(node.membership().configuration()));
-    } else if (node.holdsLease() && needsCare()) {
+    } else if (!handsOver && node.holdsLease() && needsCare()) {
       takeCare(leader);
     }
   }

@@ -121,8 +121,6 @@ class HandOverTest {
           .containsExactly(new Effect.HandOverEnded(Node.WISH, NOT_LEADING));
       assertThat(Node.electedLeader().isToHandOverTo(NODE_3))
           .containsExactly(new Effect.HandOverEnded(Node.WISH, NOT_LEADING));
-      assertThat(releasing().isToHandOverTo(NODE_2))
-          .containsExactly(new Effect.HandOverEnded(Node.WISH, NOT_LEADING));
       assertThat(Node.leader().isToHandOverTo(new Peer(4)))
           .containsExactly(
               new Effect.HandOverEnded(Node.WISH, new HandOverResult.UnknownMember(4)));
@@ -159,6 +157,32 @@ class HandOverTest {
     }
 
     @Test
+    @DisplayName("R2: a second request joins the drain, and both learn the outcome")
+    void secondRequestJoins() {
+      Node node = releasing();
+
+      assertThat(node.isToHandOverTo(null)).isEmpty();
+
+      node.workStops(1);
+      node.receives(NODE_2.asksForVote(2));
+      node.stored();
+      assertThat(node.receives(NODE_2.heartbeat(2)))
+          .filteredOn(handedOver(2, 2)::equals)
+          .hasSize(2);
+    }
+
+    @Test
+    void latestTargetCountsUntilTheWorkHasStopped() {
+      Node node = releasing();
+      node.at(700).wakesUp();
+      node.isAnswered(NODE_3.accepts(1));
+
+      assertThat(node.isToHandOverTo(NODE_3))
+          .containsExactly(notHandedOver("somebody wants another hand-over"));
+      assertThat(node.workStops(1)).contains(send(NODE_3, SELF.tellsToStand(1, 5)));
+    }
+
+    @Test
     void workOfAnotherTermDoesNotCount() {
       assertThat(releasing().workStops(0)).isEmpty();
       assertThat(Node.leader().workStops(1)).isEmpty();
@@ -167,9 +191,17 @@ class HandOverTest {
     @Test
     @DisplayName("H1: work that does not stop is waited for, but not for ever")
     void waitIsBounded() {
-      Node node = releasing().leadingUntil(1100);
+      Node node = releasing();
+      for (long at = 700; at <= 25_600; at += 100) {
+        if (node.at(at).wakesUp().stream().anyMatch(Effect.Store.class::isInstance)) {
+          // T5: a leader proves now and then that its disk still works.
+          node.stored();
+        }
+        node.isAnswered(NODE_2.accepts(1));
+      }
+      assertThat(node.view().role()).isEqualTo(Role.LEADER);
 
-      assertThat(node.at(1150).wakesUp()).contains(send(NODE_2, SELF.tellsToStand(1, 9)));
+      assertThat(node.at(25_650).wakesUp()).contains(send(NODE_2, SELF.tellsToStand(1, 254)));
     }
 
     @Test
@@ -206,7 +238,7 @@ class HandOverTest {
       assertThat(node.at(1075).wakesUp())
           .doesNotContain(leadershipEnded(1, LossReason.LOST_MAJORITY))
           .noneMatch(Effect.Send.class::isInstance);
-      assertThat(node.at(1650).wakesUp()).contains(notHandedOver("node 2 was not elected in time"));
+      assertThat(node.at(2075).wakesUp()).contains(notHandedOver("node 2 was not elected in time"));
     }
   }
 
@@ -292,7 +324,7 @@ class HandOverTest {
       node.isAnswered(NODE_2.stands(1));
 
       assertThat(node.at(1170).wakesUp()).contains(send(NODE_3, SELF.asksForPreVote(2, 5)));
-      assertThat(node.at(1650).wakesUp()).contains(notHandedOver("node 2 was not elected in time"));
+      assertThat(node.at(1670).wakesUp()).contains(notHandedOver("node 2 was not elected in time"));
     }
 
     @Test

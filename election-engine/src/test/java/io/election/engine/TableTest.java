@@ -101,13 +101,40 @@ class TableTest {
           .anyMatch(Effect.HandOverEnded.class::isInstance);
     }
 
+    /** A health check resigns each second, and a large table takes longer than that. */
     @Test
-    void beginsAnewWhenSomebodyWantsAnotherHandOver() {
+    void secondRequestDoesNotBeginTheTableAnew() {
       Node node = preparing();
+      node.writes("first ", false);
 
-      assertThat(node.isToHandOverTo(NODE_2))
-          .contains(ALL)
-          .anyMatch(Effect.HandOverEnded.class::isInstance);
+      assertThat(node.isToHandOverTo(null)).isEmpty();
+      assertThat(node.isToHandOverTo(NODE_2)).isEmpty();
+      assertThat(node.isAnswered(NODE_2.hasParts(1, 1))).containsExactly(MORE);
+    }
+
+    @Test
+    void targetThatIsChosenAfterTheDrainGetsTheWholeTable() {
+      Node node = preparing();
+      node.isToHandOverTo(null);
+      node.writes("", false);
+      node.at(750).wakesUp();
+      node.isAnswered(NODE_2.accepts(1, 0));
+      node.isAnswered(NODE_3.accepts(1));
+
+      assertThat(node.workStops(1)).containsExactly(new Effect.TableWanted(true, true));
+      assertThat(node.writes("all ", true))
+          .anyMatch(effect -> effect instanceof Effect.Send send && send.peer() == 3);
+    }
+
+    @Test
+    void givesClientsALongerLeaseWhileItDrainsAndThenTellsTheHeir() {
+      Node node = Node.leader();
+      node.at(650).isToHandOverTo(NODE_2);
+
+      node.isToGiveLeasesOf(5_000);
+
+      assertThat(node.view().configuration().leaseCapMillis()).isEqualTo(5_000);
+      assertThat(node.workStops(1)).contains(new Effect.TableWanted(true, true));
     }
   }
 

@@ -101,6 +101,13 @@ public interface ElectionKeys {
   ConfigValue releaseOnShutdown();
 
   /**
+   * How long a leader that stops or hands over renews its lease for running {@code @LeaderOnly}
+   * calls and tasks. At this limit it warns and gives the lease up.
+   */
+  @WithDefault("25s")
+  ConfigValue drainTimeout();
+
+  /**
    * {@code on}: a small process beside the node, a shell script with {@code curl}, tells the others
    * when the node has died while it led; they do not wait for a timeout then. Set it only if
    * nothing that your leader starts outlives its process. {@code auto}: where that is possible,

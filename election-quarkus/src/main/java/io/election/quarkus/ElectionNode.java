@@ -12,6 +12,7 @@ import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.engine.loop.ElectionLoop;
 import io.election.engine.loop.ListenerFailures;
@@ -21,7 +22,7 @@ import io.election.quarkus.metrics.Measures;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -46,8 +47,10 @@ final class ElectionNode implements AutoCloseable {
   private final PeerWatch monitor;
   private final FoundingWatch founding;
   private final boolean listensFirst;
-  private final Optional<Duration> releasePatience;
+  private final Duration releasePatience;
+  private final boolean handsOverOnShutdown;
   private final boolean resignsWhenUnhealthy;
+  private @Nullable CompletableFuture<HandOverResult> released;
 
   /**
    * Opens the store, counts this start in the record there and prepares everything; {@link #start}
@@ -65,13 +68,13 @@ final class ElectionNode implements AutoCloseable {
       NodeTokenFloor floor,
       Measures.Factory measures,
       Container application) {
+    Timings timings = configuration.timings();
+    handsOverOnShutdown = configuration.releaseOnShutdown();
     releasePatience =
-        configuration.releaseOnShutdown()
-            ? Optional.of(
-                configuration
-                    .longestTtl()
-                    .plus(configuration.timings().timeoutMax().multipliedBy(2)))
-            : Optional.empty();
+        timings
+            .drainTimeout()
+            .plus(configuration.longestTtl())
+            .plus(timings.timeoutMax().multipliedBy(3));
     resignsWhenUnhealthy = configuration.resignWhenUnhealthy();
     if (configuration.isDoorOpen()) {
       LOG.warnf(
@@ -211,20 +214,21 @@ final class ElectionNode implements AutoCloseable {
     return loop.control();
   }
 
-  /**
-   * Hands leadership over, if this node has it and is to, and waits for what comes of it (rule H4):
-   * not much longer than the longest election timeout, unless the heir has to learn of many names.
-   */
-  void release() {
-    if (releasePatience.isEmpty()) {
-      return;
+  /** Begins to drain and to hand over, if this node leads (rule H4). Only the first call counts. */
+  synchronized CompletableFuture<HandOverResult> beginRelease() {
+    if (released == null) {
+      LoopControl control = loop.control();
+      released =
+          (handsOverOnShutdown ? control.handOverBeforeStop() : control.drainBeforeStop())
+              .toCompletableFuture();
     }
+    return released;
+  }
+
+  /** The same, and waits for the result. */
+  void release() {
     try {
-      HandOverResult result =
-          loop.control()
-              .handOverBeforeStop()
-              .toCompletableFuture()
-              .get(releasePatience.get().toMillis(), TimeUnit.MILLISECONDS);
+      HandOverResult result = beginRelease().get(releasePatience.toMillis(), TimeUnit.MILLISECONDS);
       LOG.debugf("before the stop: %s", result);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

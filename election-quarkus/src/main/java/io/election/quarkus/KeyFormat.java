@@ -116,4 +116,12 @@ final class KeyFormat {
       throw new IllegalArgumentException(otherwise);
     }
   }
+
+  static Duration drainTimeout(String text) {
+    Duration timeout = DurationFormat.parse(text);
+    if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException("write a time from 1ms to 24h, like 25s");
+    }
+    return timeout;
+  }
 }

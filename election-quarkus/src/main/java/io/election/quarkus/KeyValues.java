@@ -7,6 +7,7 @@ import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
+import java.time.Duration;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -126,6 +127,11 @@ public final class KeyValues {
   /** The largest relative error between two clocks' rates that leases allow for. */
   public static double maxClockDrift(ElectionKeys keys) {
     return value(keys.maxClockDrift(), KeyFormat::drift);
+  }
+
+  /** How long a leader that gives up voluntarily waits for its work (rule R3). */
+  public static Duration drainTimeout(ElectionKeys keys) {
+    return value(keys.drainTimeout(), KeyFormat::drainTimeout);
   }
 
   /** The meaning of a key that has a default. */

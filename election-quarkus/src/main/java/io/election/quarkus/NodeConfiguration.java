@@ -115,7 +115,7 @@ record NodeConfiguration(
         members,
         isAlone ? List.of() : optional(keys.join(), KeyFormat::addresses).orElse(List.of()),
         founding(keys, isAlone),
-        isTest ? PATIENT : timings(keys),
+        (isTest ? PATIENT : timings(keys)).withDrainTimeout(KeyValues.drainTimeout(keys)),
         isAlone ? 1 : value(keys.priority(), KeyFormat::priority),
         value(keys.releaseOnShutdown(), KeyFormat::flag),
         value(keys.resignWhenUnhealthy(), KeyFormat::flag),

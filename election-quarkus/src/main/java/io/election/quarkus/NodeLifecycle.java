@@ -16,6 +16,8 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.Interceptor;
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.health.HealthCheckResponse.Status;
@@ -33,6 +35,9 @@ class NodeLifecycle {
   private static final Logger LOG = Logger.getLogger("io.election");
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** Enough for a client without running work to close. */
+  private static final long HEAD_START_MILLIS = 100;
 
   private final Instance<Election> elections;
   private final Instance<Election> namedElections;
@@ -142,11 +147,24 @@ class NodeLifecycle {
     return hasNodes && NodeProducer.offers(elections);
   }
 
-  /** While HTTP still answers: the new leader may need this node's vote. */
-  void release(@Observes ShutdownDelayInitiatedEvent shutdown) {
+  /**
+   * The client of named elections closes first, while this node still decides them. If its work
+   * takes time, the node drains beside it, so that one timeout covers both (rule R3).
+   */
+  void beginRelease(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE)
+          ShutdownDelayInitiatedEvent shutdown) {
     if (healthWatch != null) {
       healthWatch.close();
     }
+    if (hasNode()) {
+      CompletableFuture.delayedExecutor(HEAD_START_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(nodes.get()::beginRelease);
+    }
+  }
+
+  /** While HTTP still answers: the new leader may need this node's vote. */
+  void release(@Observes ShutdownDelayInitiatedEvent shutdown) {
     if (hasNode()) {
       nodes.get().release();
     }
@@ -154,6 +172,8 @@ class NodeLifecycle {
 
   void stop(@Observes ShutdownEvent shutdown) {
     if (hasNode()) {
+      // Dev mode and tests stop without the event above.
+      nodes.get().release();
       nodes.get().close();
     }
   }

@@ -65,6 +65,7 @@ public final class Campaign {
                 Collections.nCopies(2, new ChangingMembersTrial()),
                 List.of(
                     new SickDiskTrial(),
+                    new DrainTrial(),
                     new RemoteWorkTrial(),
                     new IsolatedMinorityTrial(),
                     new DisturbedNodeTrial(),

@@ -174,7 +174,7 @@ public final class HandOverTrial implements Trial {
           requireGap(untilTheTargetLeads());
           require(
               watch.wholeNanos()
-                  <= setting.timeoutMaxNanos() / 2
+                  <= leader.drainTimeout().toNanos()
                       + setting.longestWakeUpDelayNanos()
                       + untilTheTargetLeads(),
               "H1: it waited %d ns for work that does not stop",

@@ -28,7 +28,7 @@ final class OperatorFaults {
     long longest = cluster.setting().timeoutMaxNanos();
     return switch (random.nextInt(8)) {
       case 0 -> SimulatedNode.NEVER;
-      case 1 -> random.nextLong(2 * longest);
+      case 1 -> random.nextLong(4 * longest);
       case 2, 3 -> random.nextLong(longest / 2);
       default -> random.nextLong(longest / 50);
     };

@@ -66,7 +66,9 @@ public final class Referee implements Watcher {
   @Override
   public void started(SimulatedNode node) {
     WatchedCluster asItTakesIt =
-        cluster.withTimeouts(node.timings().timeoutMax(), longestHandOver(node.timings()));
+        cluster
+            .withTimeouts(node.timings().timeoutMax(), longestHandOver(node.timings()))
+            .withDrainTimeout(node.drainTimeout());
     aboutRecords.computeIfAbsent(node, first -> about(Subject.RECORD, cluster));
     aboutProcesses.put(node, about(Subject.PROCESS, asItTakesIt));
     show(node, invariant -> invariant.started(node.id()));

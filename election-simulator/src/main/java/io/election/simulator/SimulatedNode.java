@@ -165,6 +165,11 @@ public final class SimulatedNode {
     return timings;
   }
 
+  /** Its drain timeout: a few election timeouts, so that trials reach it in their time. */
+  public Duration drainTimeout() {
+    return timings.timeoutMax().multipliedBy(3);
+  }
+
   /** How it holds named elections. */
   NamedSettings named() {
     return new NamedSettings(LONGEST_TTL, timings.maxClockDrift(), List.of(), LIMITS);

@@ -46,7 +46,12 @@ final class SimulatedProcess implements MachineDriver.Surroundings {
     node.signature = self;
     ElectionStateMachine machine =
         new ElectionStateMachine(
-            self, node.timings, node.priority, restored, node.random, node.clock.read());
+            self,
+            node.timings.withDrainTimeout(node.drainTimeout()),
+            node.priority,
+            restored,
+            node.random,
+            node.clock.read());
     driver =
         new MachineDriver(
             machine,

@@ -3,6 +3,7 @@ package io.election.simulator.invariant;
 import io.election.api.HandOverResult;
 import io.election.api.HandOverResult.HandedOver;
 import io.election.api.HandOverResult.NotLeading;
+import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.TableRequest;
@@ -13,15 +14,21 @@ import java.util.Objects;
 
 /**
  * Each wish that a node hand its leadership over is answered once, truly, and when the longest
- * timeout has passed (rule H3). A timer may be late and a process or its loop may stand still,
- * which nobody can tell from outside: so a node is late when it is heard again, a longest timeout
- * of true time after it was heard with the answer due by its own clock.
+ * timeout has passed after the drain (rules H3, R3). A timer may be late and a process or its loop
+ * may stand still, which nobody can tell from outside: so a node is late when it is heard again, a
+ * longest timeout of true time after it was heard with the answer due by its own clock.
  */
 public final class WishesAreAnswered implements Invariant {
 
   private static final long NOT_YET = Long.MAX_VALUE;
 
   private final long longestNanos;
+  private final long longestDrainNanos;
+
+  /** The term whose work has been told to stop and has not; 0 if there is none. */
+  private long drainedTerm;
+
+  private long drainUntilNanos;
   private final Map<Integer, Map<Long, Wish>> openByNode = new HashMap<>();
 
   private static final class Wish {
@@ -36,6 +43,20 @@ public final class WishesAreAnswered implements Invariant {
   /** An empty memory. */
   public WishesAreAnswered(WatchedCluster cluster) {
     longestNanos = cluster.longestHandOver().toNanos();
+    longestDrainNanos = Math.max(longestNanos, cluster.drainTimeout().toNanos());
+  }
+
+  @Override
+  public void leadershipEnded(Moment node, long term) {
+    drainedTerm = term;
+    drainUntilNanos = node.clockNanos() + longestDrainNanos;
+  }
+
+  @Override
+  public void workStopped(int node, long term) {
+    if (term == drainedTerm) {
+      drainedTerm = 0;
+    }
   }
 
   @Override
@@ -76,8 +97,12 @@ public final class WishesAreAnswered implements Invariant {
 
   @Override
   public void requestLeft(Moment sender, int recipient, PeerRequest request) {
-    if (request instanceof TableRequest && sender.status().isLeader()) {
-      // N17: it leads on while its heir learns; the time counts from then.
+    boolean drains =
+        request instanceof HeartbeatRequest
+            && request.term() == drainedTerm
+            && sender.clockNanos() < drainUntilNanos;
+    if (drains || (request instanceof TableRequest && sender.status().isLeader())) {
+      // N17, R2: its heir learns, or its work stops; the time counts from then.
       open(sender).replaceAll((number, wish) -> new Wish(sender.clockNanos()));
     }
     requireInTime(sender);

@@ -109,6 +109,7 @@ public class ClientLifecycle {
           LeasedElections.on(clock -> engine.open(clock, settings.ttl()))
               .ttl(settings.ttl())
               .maxClockDrift(settings.maxClockDrift())
+              .drainTimeout(settings.drainTimeout())
               .tokenFloor(settings.tokenFloor())
               .container(application);
       settings.name().ifPresent(builder::name);
@@ -146,7 +147,12 @@ public class ClientLifecycle {
         KeyValues.areOfClient(config) ? settings.cluster().orElseThrow() : besideNode(settings);
     settings.name().ifPresent(builder::name);
     ElectionClient opened =
-        builder.access(settings.access()).ttl(settings.ttl()).container(application).open();
+        builder
+            .access(settings.access())
+            .ttl(settings.ttl())
+            .drainTimeout(settings.drainTimeout())
+            .container(application)
+            .open();
     leaving = opened::close;
     return opened;
   }

@@ -43,6 +43,7 @@ record ClientSettings(
     boolean sendsSecret,
     Optional<String> certificate,
     double maxClockDrift,
+    Duration drainTimeout,
     long tokenFloor) {
 
   /**
@@ -66,6 +67,7 @@ record ClientSettings(
             && KeyValues.sharedSecret(all.security()).isPresent(),
         asksOthers ? optional(keys.certificate(), ClientSettings::file) : Optional.empty(),
         KeyValues.maxClockDrift(all),
+        KeyValues.drainTimeout(all),
         Math.max(
             value(all.tokenFloor(), TokenFloor::parse),
             value(all.named().tokenFloor(), TokenFloor::parse)));
