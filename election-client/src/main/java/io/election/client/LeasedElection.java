@@ -58,6 +58,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
     this.keeper = keeper;
     this.work =
         new ApplicationWork(
+            name,
             this,
             threads,
             keeper::leaseNanos,
