@@ -199,6 +199,14 @@ public final class NodeClient {
     changeMembers("POST", "/election/members", order);
   }
 
+  /**
+   * Has the node found a cluster of the members that it lists. All of them have to answer, and none
+   * may belong to a cluster.
+   */
+  public void initCluster() throws NodeException {
+    order("/election/members/init", NodeJson.MAPPER.createObjectNode(), HAND_OVER_TIMEOUT);
+  }
+
   /** Has the node, which leads, let a learner or a witness vote and lead. */
   public void promoteMember(int id) throws NodeException {
     changeMembers(
@@ -299,7 +307,10 @@ public final class NodeClient {
   private ObjectNode ask(String method, String path, @Nullable ObjectNode order)
       throws NodeException {
     Answer answer = exchange(method, path, order, timeout);
-    ObjectNode json = NodeJson.object(answer.body());
+    ObjectNode json =
+        path.startsWith("/elections")
+            ? NodeJson.withNames(answer.body())
+            : NodeJson.object(answer.body());
     if (!answer.isDone()) {
       throw new HttpRefusal(url, path, answer.httpStatus(), json).explained(access);
     }

@@ -44,6 +44,8 @@ final class ElectionNode implements AutoCloseable {
   private final Measures metrics;
   private final ElectionLoop loop;
   private final PeerWatch monitor;
+  private final FoundingWatch founding;
+  private final boolean listensFirst;
   private final Optional<Duration> releasePatience;
   private final boolean resignsWhenUnhealthy;
 
@@ -51,6 +53,7 @@ final class ElectionNode implements AutoCloseable {
    * Opens the store, counts this start in the record there and prepares everything; {@link #start}
    * sets the node going.
    *
+   * @param floor what all tokens have to exceed
    * @param measures measures this node
    * @param application runs what the application hands in
    * @throws StartRefused if there is no such store or transport, or it cannot be used
@@ -59,6 +62,7 @@ final class ElectionNode implements AutoCloseable {
       NodeConfiguration configuration,
       List<ElectionStoreFactory> stores,
       List<PeerTransportFactory> transports,
+      NodeTokenFloor floor,
       Measures.Factory measures,
       Container application) {
     releasePatience =
@@ -108,13 +112,18 @@ final class ElectionNode implements AutoCloseable {
       loop =
           new ElectionLoop(
               description,
-              record.restored(),
+              floor.raise(record.restored(), store, configuration.nodeId()),
               metrics.timed(store),
               peers,
               metrics.electionMeter(),
               random,
               application);
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
+      founding = new FoundingWatch(monitor, configuration);
+      listensFirst = record.restored().listensAlone(configuration.nodeId());
+      if (!configuration.storage().equals(MemoryStoreFactory.NAME)) {
+        loop.keepSupersessionBy(new SupersessionFile(configuration.directory())::write);
+      }
       metrics.show(monitor, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
       ready = true;
     } catch (StoreException refused) {
@@ -169,7 +178,14 @@ final class ElectionNode implements AutoCloseable {
     }
   }
 
+  /** Whether the node is to be started only when peers can reach it (rule B1). */
+  boolean listensFirst() {
+    return listensFirst;
+  }
+
   void start() {
+    founding.look();
+    loop.election().subscribe(event -> founding.look());
     transport.prepare();
     loop.start();
     monitor.start();
@@ -188,7 +204,7 @@ final class ElectionNode implements AutoCloseable {
   }
 
   ElectionMonitor monitor() {
-    return monitor;
+    return founding;
   }
 
   LoopControl control() {

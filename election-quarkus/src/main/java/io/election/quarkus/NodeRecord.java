@@ -4,7 +4,10 @@ import io.election.api.Configuration;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
+import io.election.engine.Founding;
 import io.election.engine.RestoredState;
+import io.election.engine.Supersession;
+import io.quarkus.runtime.LaunchMode;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
@@ -38,17 +41,18 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
           "node %s cannot count another start in %s: a member told it so high a number; once all other members follow one leader, move the directory away and start the node again",
           configuration.nodeId(), configuration.directory());
     }
+    RestoredState first =
+        RestoredState.first(
+            random.nextLong(Long.MAX_VALUE),
+            configuration.joins()
+                ? Configuration.NONE
+                : Configuration.first(configuration.members()),
+            configuration.timings());
     RestoredState restored =
         remembered
+            .map(state -> state.completedBy(first.state()))
             .map(state -> RestoredState.again(state, configuration.timings()))
-            .orElseGet(
-                () ->
-                    RestoredState.first(
-                        random.nextLong(Long.MAX_VALUE),
-                        configuration.joins()
-                            ? Configuration.NONE
-                            : Configuration.first(configuration.members()),
-                        configuration.timings()));
+            .orElse(first);
     PersistentState state = restored.state();
     Configuration listed = state.configuration();
     // Who still waits until it is added knows the list, and has never heard a leader.
@@ -64,6 +68,12 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
           "node %s has the members %s on record in %s: in dev mode a node is alone; give it a directory of its own with election.data-dir",
           configuration.nodeId(), listed.idsInWords(), configuration.directory());
     }
+    Founding founding = configuration.founding();
+    // B1: in a test no other cluster can exist.
+    if (founding == Founding.AFTER_LISTENING && LaunchMode.current() == LaunchMode.TEST) {
+      founding = Founding.AT_ONCE;
+    }
+    Supersession supersession = new SupersessionFile(configuration.directory()).read();
     store.save(state);
     if (remembered.isPresent()) {
       LOG.infof(
@@ -89,6 +99,6 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
           configuration.nodeId(),
           filed);
     }
-    return new NodeRecord(restored, remembered.isEmpty());
+    return new NodeRecord(restored.with(founding, supersession), remembered.isEmpty());
   }
 }

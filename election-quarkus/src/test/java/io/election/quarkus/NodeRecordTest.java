@@ -20,6 +20,7 @@ import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.engine.Founding;
 import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.quarkus.metrics.Measures;
@@ -112,6 +113,23 @@ class NodeRecordTest {
             "INFO node 1 restored term 9, vote for node 2 from store memory in data/node-1; this is start 4",
             "ready");
     assertThat(record).isEqualTo(THIRD_START.nextStart());
+  }
+
+  @Test
+  void aRecordOfFormat1GetsTheMembersOfTheFilesInOneSave() {
+    record = PersistentState.ofTermAndVote(3, 2);
+
+    start(3);
+
+    assertThat(story)
+        .containsExactly(
+            "save",
+            "INFO node 1 restored term 3, vote for node 2 from store memory in data/node-1; this is start 2",
+            "ready",
+            "close transport",
+            "close store");
+    assertThat(record.configuration()).isEqualTo(listing(3));
+    assertThat(record.directory()).isNotZero();
   }
 
   @Test
@@ -240,6 +258,7 @@ class NodeRecordTest {
             1,
             IntStream.rangeClosed(1, configured).mapToObj(NodeRecordTest::member).toList(),
             List.of(join),
+            Founding.AFTER_LISTENING,
             Timings.DEFAULT,
             1,
             true,
@@ -256,6 +275,7 @@ class NodeRecordTest {
             configuration,
             List.of(new Stores()),
             List.of(new Transports()),
+            NodeTokenFloor.NONE,
             Measures.Factory.NONE,
             Container.NONE)) {
       story.add("ready");

@@ -39,7 +39,13 @@ public final class Campaign {
   /** Clients that lead names while everything fails; seeds of their own. */
   public static Campaign ofNamedElections() {
     return new Campaign(
-        List.of(new NamedElectionsTrial()), "./election simulate seed --named-elections");
+        List.of(
+            new NamedElectionsTrial(),
+            new NamedElectionsTrial(),
+            new NamedElectionsTrial(),
+            new DrainingClientsTrial(),
+            new TunedNamesTrial()),
+        "./election simulate seed --named-elections");
   }
 
   /**
@@ -66,11 +72,14 @@ public final class Campaign {
                     new RollingRestartTrial(),
                     new RollingRetimeTrial(),
                     new TunedTimingsTrial(),
+                    new TunedMembersTrial(),
                     new ForgetfulNodesTrial(),
                     new ForgetfulVotersTrial(),
                     new LongerPromiseTrial(),
                     new TwinTrial(),
-                    new PartedTwinsTrial()))
+                    new PartedTwinsTrial(),
+                    new FoundingTrial(),
+                    new ReturningMembersTrial()))
             .<Trial>flatMap(List::stream)
             .toList());
   }

@@ -56,7 +56,7 @@ class CampaignTest {
   @Test
   void everythingHoldsWhenClientsLeadNames() throws InterruptedException {
     Campaign named = Campaign.ofNamedElections();
-    long half = IN_CI ? 100 : 25;
+    long half = IN_CI ? 132 : 32;
 
     Totals totals = run(named, 1, half).plus(run(named, TestedCommit.read().firstSeed(half), half));
 
@@ -95,7 +95,7 @@ class CampaignTest {
     Totals together = campaign.run(1, 120, 2, progress -> {});
 
     assertThat(together).isEqualTo(alone);
-    assertThat(alone.fingerprint()).isEqualTo(-5051041601518167940L);
+    assertThat(alone.fingerprint()).isEqualTo(3892465230300344067L);
   }
 
   @Test
