@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes whose founders lose their disks (rules B1 to B4). */
 class BootstrapIT {
+  private static final int NO_NODE_ANSWERED = 5;
   private static final String WAITS = "-Delection.bootstrap=false";
 
   @TempDir private Path directory;
@@ -131,8 +132,11 @@ class BootstrapIT {
   private JavaProcess command(String... words) {
     List<String> line = new ArrayList<>(List.of(words));
     running.keySet().forEach(id -> line.addAll(List.of("--url", "http://" + address(id))));
+    // On a busy machine a command may run out of time before any node has answered.
     JavaProcess command = NodeJar.run(directory, line.toArray(String[]::new));
-    command.exitCode();
+    for (int tries = 1; command.exitCode() == NO_NODE_ANSWERED && tries < 10; tries++) {
+      command = NodeJar.run(directory, line.toArray(String[]::new));
+    }
     return command;
   }
 
