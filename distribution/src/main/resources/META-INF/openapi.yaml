@@ -191,9 +191,9 @@ paths:
       operationId: work
       summary: Tells a program beside this node when to start its work and when to stop, as server-sent events.
       description: >-
-        start comes when this node leads; its data are term, nodeId and leaderAddress. stop comes when the work must end within
-        withinMs milliseconds, by a hand-over or because the lease is about to run out. The program closes the connection when
-        its work has stopped: a hand-over waits for that, up to half of election.timeout.max. A connection that ends without
+        start comes when this node leads; its data are term, nodeId, leaderAddress and workId. stop comes when the work must end within
+        withinMs milliseconds, by a hand-over or because the lease is about to run out. The program acknowledges when
+        its work has stopped: a hand-over waits for that, or else until the last lease that the node showed has run out. A connection that ends without
         stop is the same as stop with nothing left. For programs on the machine of the node, and for those that log in with the role
         worker or admin; not for pages.
       responses:
@@ -206,7 +206,7 @@ paths:
                 leadership:
                   value: |+
                     event: start
-                    data: {"term":8,"nodeId":2,"leaderAddress":"127.0.0.1:7102"}
+                    data: {"term":8,"nodeId":2,"leaderAddress":"127.0.0.1:7102","workId":"0b5e6c0e-3f0b-4c55-9d5e-6a1f1d2c7b90"}
 
                     event: stop
                     data: {"term":8,"withinMs":213}
@@ -214,6 +214,17 @@ paths:
         "401": {$ref: "#/components/responses/WhoAsks"}
         "403": {$ref: "#/components/responses/OtherPage"}
         "503": {$ref: "#/components/responses/TooMany"}
+  /election/work/{workId}:
+    delete:
+      tags: [events]
+      operationId: workHasStopped
+      summary: A program beside this node says that its work has stopped, so a hand-over need not wait for the lease.
+      parameters:
+        - {name: workId, in: path, required: true, description: From the start event., schema: {type: string}}
+      responses:
+        "204": {description: "The node no longer waits for this work. An unknown id changes nothing."}
+        "401": {$ref: "#/components/responses/WhoAsks"}
+        "403": {$ref: "#/components/responses/OtherPage"}
   /election/transfer:
     post:
       tags: [steering]
@@ -539,6 +550,7 @@ paths:
         - {$ref: "#/components/parameters/ElectionName"}
         - {$ref: "#/components/parameters/CandidateId"}
         - {name: instance, in: query, description: "As in the candidacy. It may stand in the body instead.", schema: {type: string}}
+        - {name: seq, in: query, description: "The next number of its calls. Without it the name may stay taken until the lease is over.", schema: {type: integer, format: int64, minimum: 1}}
       responses:
         "200": {$ref: "#/components/responses/Ended"}
         "400": {$ref: "#/components/responses/BadRequest"}
@@ -553,6 +565,7 @@ paths:
       summary: The session is over, and whatever it led is free.
       parameters:
         - {$ref: "#/components/parameters/SessionId"}
+        - {name: incarnation, in: query, description: "The incarnation that ends. A client that attaches with this id again must say it.", schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/Ended"}
         "400": {$ref: "#/components/responses/BadRequest"}
@@ -565,7 +578,7 @@ paths:
       tags: [sessions]
       operationId: attach
       summary: Begins an incarnation of a session.
-      description: What comes with it, holds and wishes, is its first keep-alive, with the operations 1, 2, and so on, the holds first.
+      description: What comes with it, holds and wishes, is its first keep-alive, with the operations 1, 2, and so on, the holds first. A name that an earlier incarnation led and that is not in holds is free when that lease is over.
       parameters:
         - {$ref: "#/components/parameters/SessionId"}
       requestBody:
@@ -803,7 +816,7 @@ components:
       name: name
       in: path
       required: true
-      description: 1 to 255 bytes, percent-encoded, slashes included.
+      description: 1 to 255 bytes of UTF-8, percent-encoded, slashes included.
       schema: {type: string, minLength: 1}
     CandidateId:
       name: id
@@ -882,7 +895,7 @@ components:
           schema: {$ref: "#/components/schemas/NamedRefusal"}
           example: {status: 429, title: Too Many Requests, detail: "there would be more than 100000 names, the most of a cluster", reason: LIMIT}
     NameNotAllowed:
-      description: Who asks has not the role elect, or may not lead this name, or a browser asks. Nothing has changed.
+      description: Who asks has not the role elect, or may not lead this name, or the name has a lone surrogate, or a browser asks. Nothing has changed.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NameRefusal"}

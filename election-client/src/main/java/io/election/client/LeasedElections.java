@@ -5,8 +5,10 @@ import io.election.api.lease.BackendElections;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
+import io.election.api.lease.TokenFloor;
 import io.election.api.named.Client;
 import io.election.client.lease.LeaseSession;
+import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.engine.loop.SuspensionAwareClock;
 import java.lang.System.Logger;
@@ -53,14 +55,20 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       Client client,
       Duration ttl,
       double maxClockDrift,
+      Duration drainTimeout,
       LongSupplier clock,
       Container container) {
     this.backend = backend;
     Owner owner = new Owner(client.name(), client.address(), UUID.randomUUID().toString());
     this.keeper =
         new BackendKeeper(
-            new LeaseSession(owner, ttl, maxClockDrift), client, clock, backend, asking);
-    this.participation = new ClientElections(client, keeper, container);
+            new LeaseSession(owner, ttl, maxClockDrift),
+            client,
+            drainTimeout,
+            clock,
+            backend,
+            asking);
+    this.participation = new ClientElections(client, keeper, drainTimeout, container);
   }
 
   /**
@@ -79,9 +87,11 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     private final Function<LongSupplier, LeaseBackend> backend;
     private Container container = Container.NONE;
     private Duration ttl = Duration.ofSeconds(5);
+    private Duration drainTimeout = Timings.DEFAULT_DRAIN_TIMEOUT;
     private double maxClockDrift = 0.05;
     private @Nullable String name;
     private String address = "";
+    private long tokenFloor = TokenFloor.NONE;
 
     private Builder(Function<LongSupplier, LeaseBackend> backend) {
       this.backend = backend;
@@ -117,6 +127,18 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       return this;
     }
 
+    /**
+     * How long a name is kept for work that has not stopped, after {@code close}, {@code leave}, a
+     * transfer, or a task that fails with {@code OnFailure.RESIGN}. At this limit the client logs a
+     * warning and releases the name. 25 seconds unless this is called.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public Builder drainTimeout(Duration timeout) {
+      this.drainTimeout = ClientElections.checkDrainTimeout(timeout);
+      return this;
+    }
+
     /** What others see as the leader's id; the host and the process id unless this is called. */
     public Builder name(String name) {
       this.name = name;
@@ -126,6 +148,17 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     /** Where others reach this process, as {@code host:port}; decides nothing. */
     public Builder address(String address) {
       this.address = address;
+      return this;
+    }
+
+    /**
+     * A number that all later tokens exceed, of every name. The server stores it when this client
+     * first asks for a name, and never lowers it.
+     *
+     * @throws IllegalArgumentException if it is negative, or above {@link TokenFloor#HIGHEST}
+     */
+    public Builder tokenFloor(long floor) {
+      this.tokenFloor = TokenFloor.check(floor);
       return this;
     }
 
@@ -140,10 +173,17 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       Client client = new Client(name == null ? ClientElections.nameOfProcess() : name, address);
       LongSupplier clock = new SuspensionAwareClock();
       LeaseBackend opened = backend.apply(clock);
+      try {
+        opened.raiseTokenFloor(tokenFloor);
+      } catch (IllegalArgumentException unreachable) {
+        opened.close();
+        throw unreachable;
+      }
       LOG.log(
           Level.INFO,
           () -> "client " + client.name() + ": who leads is decided by " + opened.description());
-      return new LeasedElections(opened, client, ttl, maxClockDrift, clock, container);
+      return new LeasedElections(
+          opened, client, ttl, maxClockDrift, drainTimeout, clock, container);
     }
   }
 
@@ -191,22 +231,26 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   }
 
   /**
-   * Leaves all elections: others lead within a moment. Where a task goes on for more than a second
-   * after its interrupt, they wait until the lease is over. Closing twice does no harm.
+   * Leaves all elections. {@link Election#isLeader} turns false and tasks are interrupted. Each
+   * name is renewed until its work has stopped, at most for the {@linkplain Builder#drainTimeout
+   * drain timeout}, and is then released.
+   *
+   * <p>Returns when that is done, also if another thread has called it first. A task, a listener, a
+   * {@code @LeaderOnly} call and an interrupted thread return at once, and the drain goes on.
    */
   @Override
   public void close() {
-    if (participation.end()) {
-      awaitRelease();
-    }
-    keeper.close();
-    asking.shutdown();
-    backend.close();
+    participation.close(this::released, this::disconnect);
   }
 
-  private void awaitRelease() {
+  private CompletableFuture<?> released() {
     CompletableFuture<Void> released = new CompletableFuture<>();
     keeper.execute(() -> keeper.releasedAll().thenRun(() -> released.complete(null)));
-    ClientElections.endsSoon(released);
+    return released;
+  }
+
+  private void disconnect() {
+    asking.shutdown();
+    backend.close();
   }
 }

@@ -8,6 +8,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.client.LeasedElections;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What every server promises by which leaders are elected. */
-public abstract class LeaseBackendContract {
+public abstract class LeaseBackendContract extends TokenFloorContract {
 
   private static final List<String> BILLING = List.of("billing");
 
@@ -30,6 +31,7 @@ public abstract class LeaseBackendContract {
   private LeaseBackend second;
 
   /** A server without any record. */
+  @Override
   protected abstract LeaseServer startServer() throws Exception;
 
   /** Seeds of the trial; more where the server is quick. */
@@ -179,6 +181,30 @@ public abstract class LeaseBackendContract {
 
     assertThat(second.acquire(BILLING, bob, ttl())).isEmpty();
     assertThat(first.renew(List.of(grant))).isEqualTo(Map.of(grant, Renewal.RENEWED));
+  }
+
+  @Test
+  void callsInRandomOrderKeepEveryPromise() throws Exception {
+    try (LeaseBackend observer = server.connect(System::nanoTime, Network.direct())) {
+      RandomCalls.Engine engine =
+          new RandomCalls.Engine() {
+            @Override
+            public RandomCalls.Client open(String name) {
+              LeasedElections client =
+                  LeasedElections.on(clock -> server.connect(clock, Network.direct()))
+                      .name(name)
+                      .ttl(ttl())
+                      .open();
+              return new RandomCalls.Client(client, client::close);
+            }
+
+            @Override
+            public boolean isHeld(String name) throws LeaseException {
+              return observer.observe(name).isPresent();
+            }
+          };
+      new RandomCalls(engine, Long.getLong("calls.seed", 1)).run();
+    }
   }
 
   @Test

@@ -16,9 +16,11 @@ public final class MutantClassLoader extends ClassLoader {
 
   private static final List<String> LOADED_AFRESH =
       List.of(
+          "io.election.api.work.RemoteWork",
           "io.election.engine.",
           "io.election.simulator.",
           "io.election.client.named.",
+          "io.election.client.participation.",
           "io.election.client.lease.");
 
   private final Map<String, byte[]> mutated;

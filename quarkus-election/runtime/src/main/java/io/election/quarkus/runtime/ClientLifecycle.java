@@ -7,14 +7,17 @@ import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Elections;
 import io.election.api.Leader;
 import io.election.api.lease.LeaseBackendFactory;
+import io.election.api.lease.TokenFloor;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.transport.TransportSettings;
 import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
 import io.election.engine.loop.Container;
 import io.election.http.access.Endpoints;
+import io.election.http.access.MemberPrincipal;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
+import io.quarkus.arc.Arc;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
@@ -73,6 +76,10 @@ public class ClientLifecycle {
   void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup) {
     ClientSettings settings = ClientSettings.read(config);
     KeyValues.otherEngine(config).ifPresent(engine -> engine(engine, settings));
+    if (KeyValues.areOfClient(config) && settings.tokenFloor() != TokenFloor.NONE) {
+      throw new StartRefused(
+          "a client of election.client.urls cannot raise the floor for tokens; set election.token-floor or election.named.token-floor on the nodes, and not here");
+    }
     if (KeyValues.areOfClient(config) && isOfNode() && !uses.ofOwnElection().isEmpty()) {
       throw new StartRefused(
           "%s asks for the election between the members, and this application is none, but a client of election.client.urls; name an election there, like @Named(\"billing\") or @LeaderOnly(\"billing\"), or say which member this is with node.id",
@@ -102,6 +109,7 @@ public class ClientLifecycle {
           LeasedElections.on(clock -> engine.open(clock, settings.ttl()))
               .ttl(settings.ttl())
               .maxClockDrift(settings.maxClockDrift())
+              .tokenFloor(settings.tokenFloor())
               .container(application);
       settings.name().ifPresent(builder::name);
       LeasedElections opened = builder.open();
@@ -149,9 +157,13 @@ public class ClientLifecycle {
           "the application brings an Election of its own and names others, which nobody decides; bring Elections, too (in tests: a @Mock that extends FakeElections)");
     }
     NamedRequestHandler handler = node.get();
+    String principal =
+        Arc.container()
+            .instance(MemberPrincipal.class)
+            .get()
+            .of(settings.user(), settings.sendsSecret(), settings.certificate().orElse(null));
     ElectionStatus status = monitor.get().status();
-    return ElectionClient.beside(
-            request -> handler.handle(settings.user(), request), this::otherLeader)
+    return ElectionClient.beside(request -> handler.handle(principal, request), this::otherLeader)
         .name(String.valueOf(status.nodeId()))
         .address(
             status.members().stream()
