@@ -72,7 +72,12 @@ class BootstrapIT {
     }
     Awaitility.await("the first cluster leads above the second")
         .atMost(JavaProcess.PATIENCE)
-        .until(() -> leaderOf(3, 4, 5).term() > secondTerm);
+        .until(
+            () ->
+                ports.stream()
+                    .flatMap(port -> NodeAnswer.of(port).stream())
+                    .anyMatch(
+                        node -> node.isLeader() && node.nodeId() >= 3 && node.term() > secondTerm));
     assertThat(command("doctor", "--samples", "3").output()).contains("empty its data directory");
 
     List.of(2, 3, 4, 5).forEach(id -> node(id).signal("STOP"));
