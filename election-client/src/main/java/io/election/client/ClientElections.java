@@ -2,9 +2,11 @@ package io.election.client;
 
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
+import io.election.api.named.LookalikeWarnings;
 import io.election.engine.loop.ApplicationThreads;
 import io.election.engine.loop.ApplicationWork;
 import io.election.engine.loop.Container;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -25,6 +27,9 @@ final class ClientElections {
 
   /** How long closing waits for the server, and for a keeper that is late. */
   private static final Duration PATIENCE_WHEN_CLOSING = Duration.ofSeconds(1);
+
+  private final LookalikeWarnings lookalikes =
+      new LookalikeWarnings(warning -> System.getLogger("io.election").log(Level.WARNING, warning));
 
   private final Client client;
   private final LeaseKeeper keeper;
@@ -75,7 +80,7 @@ final class ClientElections {
 
   /** See {@link io.election.api.Elections#election}. */
   LeasedElection election(String name) {
-    ElectionName.check(name);
+    lookalikes.check(ElectionName.check(name));
     return keeper.enter(name, () -> new LeasedElection(name, client, keeper, threads));
   }
 

@@ -2,6 +2,7 @@ package io.election.client;
 
 import io.election.api.Leader;
 import io.election.api.named.Client;
+import io.election.api.named.ElectionName;
 import io.election.client.participation.Effect;
 import io.election.client.participation.Leases;
 import io.election.client.participation.Participation;
@@ -266,12 +267,14 @@ abstract class LeaseKeeper {
   private void carryOut(Effect<LeasedElection> effect) {
     if (effect instanceof Effect.Began<LeasedElection> began) {
       LeasedElection election = began.election();
-      say(levelOfLeaderships(), "leads " + election.name() + ", with token " + began.token());
+      say(
+          levelOfLeaderships(),
+          "leads " + ElectionName.shown(election.name()) + ", with token " + began.token());
       election.acquired(began.token());
       nextRiskNanos = clock.getAsLong();
     } else if (effect instanceof Effect.Ended<LeasedElection> ended) {
       String name = ended.election().name();
-      say(levelOfLeaderships(), "leads " + name + " no more");
+      say(levelOfLeaderships(), "leads " + ElectionName.shown(name) + " no more");
       ended
           .election()
           .lost(ended.token(), ended.reason())
@@ -284,7 +287,8 @@ abstract class LeaseKeeper {
     } else if (effect instanceof Effect.Left<LeasedElection> left) {
       left.election().end();
     } else if (effect instanceof Effect.Refused<LeasedElection> refused) {
-      String refusal = refused.election().name() + " is not to be had: " + refused.reason();
+      String refusal =
+          ElectionName.shown(refused.election().name()) + " is not to be had: " + refused.reason();
       if (refusals.add(refusal)) {
         warn(refusal);
       }

@@ -8,6 +8,7 @@ import io.election.api.Leadership;
 import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.api.Registration;
+import io.election.api.named.ElectionName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ public final class ApplicationWork {
       LongSupplier leaseNanos,
       LeaderChanged first,
       Runnable resign) {
-    this("election " + name, false, shown, threads, leaseNanos, first, resign);
+    this("election " + ElectionName.shown(name), false, shown, threads, leaseNanos, first, resign);
   }
 
   /**
