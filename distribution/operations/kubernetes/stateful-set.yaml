@@ -25,7 +25,7 @@ spec:
       labels:
         app.kubernetes.io/name: election
     spec:
-      # SIGTERM hands leadership over within a second; no preStop hook is needed.
+      # SIGTERM hands leadership over, so no preStop hook is needed. Keep this above election.drain-timeout.
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
       # A Service named election-members, say, would set ELECTION_MEMBERS_SERVICE_HOST, which reads like a member.

@@ -4,10 +4,12 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Steers the election of this node. Every method returns at once and may be called by any thread;
- * the stages complete within about the longest election timeout, never exceptionally.
+ * the stages complete within about the longest election timeout after the drain, never
+ * exceptionally.
  *
  * <p>A hand-over lets the leader's work end first: listeners, tasks and {@link LeaderOnly} methods.
- * One of those that waits for the result itself is not waited for, so it should have done its work.
+ * It waits for them for up to {@code election.drain-timeout}, and a second request joins it. Work
+ * that waits for the result itself is not waited for, so it should have done its work.
  */
 public interface ElectionControl {
 

@@ -11,7 +11,7 @@ public sealed interface HandOverResult {
    */
   record HandedOver(int leaderId, long term) implements HandOverResult {}
 
-  /** This node does not lead, or is handing over already; nothing was changed. */
+  /** This node does not lead; nothing was changed. */
   record NotLeading() implements HandOverResult {}
 
   /**

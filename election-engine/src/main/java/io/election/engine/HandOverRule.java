@@ -132,11 +132,16 @@ final class HandOverRule {
         giveUp(goesOn(whyNot(handOver, leader)));
         return;
       }
-      // R3: whatever the timeout, work may rely on the lease that it was shown.
-      long drainUntilNanos = Math.max(handOver.drainUntilNanos(), leader.lease().untilNanos());
+      long drainUntilNanos = Math.max(handOver.drainUntilNanos(), shownUntilNanos(leader));
       handOver = handOver.in(Phase.DRAINING, drainUntilNanos);
       node.release(leader, handOver.target(), handOver.reason());
     }
+  }
+
+  /** R3: whatever the timeout, work may rely on the lease that it was shown, by its own clock. */
+  private long shownUntilNanos(LeaderState leader) {
+    long leftNanos = leader.lease().untilNanos() - node.now();
+    return node.now() + (long) (leftNanos / (1 - node.timings.maxClockDrift()));
   }
 
   /** When the present drain ends at the latest; null if this node does not drain. */

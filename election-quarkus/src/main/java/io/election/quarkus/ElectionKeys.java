@@ -96,7 +96,7 @@ public interface ElectionKeys {
   @WithDefault("1")
   ConfigValue priority();
 
-  /** On SIGTERM, hand leadership over before stopping. */
+  /** On SIGTERM, hand leadership over before stopping. A leader drains in either case. */
   @WithDefault("true")
   ConfigValue releaseOnShutdown();
 

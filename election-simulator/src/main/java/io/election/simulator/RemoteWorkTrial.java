@@ -98,7 +98,7 @@ public final class RemoteWorkTrial implements Trial {
       SimulatedProgram program =
           new SimulatedProgram(
               Kind.values()[random.nextInt(Kind.values().length)],
-              new RemoteWork(term, drift, Long.MAX_VALUE),
+              new RemoteWork(term, drift),
               cluster.agenda(),
               clock,
               random.split());

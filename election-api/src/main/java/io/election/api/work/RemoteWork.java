@@ -11,7 +11,6 @@ public final class RemoteWork {
 
   private final long term;
   private final double maxClockDrift;
-  private final long drainTimeoutNanos;
   private ShownLease shown = ShownLease.NONE;
   private boolean acknowledged;
   private boolean disconnected;
@@ -20,12 +19,10 @@ public final class RemoteWork {
   /**
    * @param term the leadership in which the work was told to start
    * @param maxClockDrift the largest relative error between the node's clock and the work's
-   * @param drainTimeoutNanos how long a hand-over waits for work at most
    */
-  public RemoteWork(long term, double maxClockDrift, long drainTimeoutNanos) {
+  public RemoteWork(long term, double maxClockDrift) {
     this.term = term;
     this.maxClockDrift = maxClockDrift;
-    this.drainTimeoutNanos = drainTimeoutNanos;
   }
 
   /** The node has shown these leases to anybody, by any route. */
@@ -75,7 +72,7 @@ public final class RemoteWork {
    */
   public synchronized long nanosToStopIn(long nowNanos, boolean leads) {
     long left = shown.term() == term ? Math.max(0, shown.endNanos() - nowNanos) : 0;
-    return leads ? left : Math.min(left, Math.min(shown.longestNanos() / 2, drainTimeoutNanos));
+    return leads ? left : Math.min(left, shown.longestNanos() / 2);
   }
 
   /** How long the work may still be running, unless more is observed; 0 if it has stopped. */

@@ -10,7 +10,6 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Response;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
@@ -29,7 +28,6 @@ class LeaderWork {
   private static final int MOST_OF_ONE_CLIENT = 20;
 
   private static final double USUAL_CLOCK_DRIFT = 0.05;
-  private static final Duration USUAL_DRAIN_TIMEOUT = Duration.ofSeconds(25);
 
   private final Vertx vertx;
   private final Election election;
@@ -45,20 +43,8 @@ class LeaderWork {
     this.monitor = monitor;
     double drift =
         config.getOptionalValue("election.max-clock-drift", Double.class).orElse(USUAL_CLOCK_DRIFT);
-    Duration drainTimeout = drainTimeout(config);
-    workOfTerm = term -> new RemoteWork(term, drift, drainTimeout.toNanos());
+    workOfTerm = term -> new RemoteWork(term, drift);
     keepAliveTimer = vertx.setPeriodic(Watchers.KEEP_ALIVE_MILLIS, due -> keepAlive());
-  }
-
-  private static Duration drainTimeout(Config config) {
-    try {
-      return config
-          .getOptionalValue("election.drain-timeout", Duration.class)
-          .orElse(USUAL_DRAIN_TIMEOUT);
-    } catch (IllegalArgumentException otherNotation) {
-      // The node checks this key. Here it only shortens the time that a stop gives.
-      return USUAL_DRAIN_TIMEOUT;
-    }
   }
 
   /** Tells a program when to start and when to stop. To be called on an event loop. */
