@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * at the call; for a method that returns a {@link Uni} at each subscription, since only then work
  * begins.
  *
- * <p>A hand-over waits for the calls that run, see {@link LeaderCalls}; nothing else can: they are
- * not interrupted. A call runs until it returns, or until its {@link Uni} or stage has ended.
+ * <p>A hand-over waits for the calls that run, see {@link LeaderCalls}; only a stop interrupts
+ * them, after its drain. A call runs until it returns, or until its {@link Uni} or stage has ended.
  *
  * <p>It stands outside transactions, request contexts, fault tolerance and metrics: a call that is
  * skipped begins no transaction and is no failure to retry. The build has seen to it that only what
@@ -46,13 +46,15 @@ class LeaderOnlyInterceptor {
   static final int OUTSIDE_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 50;
 
   private final Instance<Election> elections;
+  private final CallThreads threads;
   private final Map<String, Election> known = new ConcurrentHashMap<>();
 
   /** Of elections that wait for nobody, as those of tests. */
   private final LeaderCalls unawaited = new LeaderCalls();
 
-  LeaderOnlyInterceptor(@Any Instance<Election> elections) {
+  LeaderOnlyInterceptor(@Any Instance<Election> elections, CallThreads threads) {
     this.elections = elections;
+    this.threads = threads;
   }
 
   private Election election(InvocationContext context) {
@@ -80,9 +82,7 @@ class LeaderOnlyInterceptor {
     CompletionStage<?> end = call;
     try {
       Object result =
-          election.isLeader()
-              ? calls.proceed(call, context::proceed)
-              : onFollower(context, returned);
+          election.isLeader() ? proceed(context, calls, call) : onFollower(context, returned);
       if (result instanceof CompletionStage<?> stage) {
         end = stage;
       }
@@ -94,6 +94,14 @@ class LeaderOnlyInterceptor {
         end.whenComplete((value, failure) -> call.complete(null));
       }
     }
+  }
+
+  private @Nullable Object proceed(
+      InvocationContext context, LeaderCalls calls, CompletableFuture<Void> call) throws Exception {
+    // No drain has waited for the calls of other elections, so a stop leaves them alone.
+    return calls == unawaited
+        ? calls.proceed(call, context::proceed)
+        : threads.run(description(context), () -> calls.proceed(call, context::proceed));
   }
 
   private @Nullable Object onFollower(InvocationContext context, Class<?> returned) {
@@ -127,8 +135,7 @@ class LeaderOnlyInterceptor {
     }
     try {
       return Objects.requireNonNull(
-          (Uni<?>) calls.proceed(call, context::proceed),
-          () -> context.getMethod() + " returned no Uni");
+          (Uni<?>) proceed(context, calls, call), () -> context.getMethod() + " returned no Uni");
     } catch (Throwable failure) {
       // Whatever goes wrong, the call has to come to its end.
       return Uni.createFrom().failure(failure);

@@ -170,11 +170,13 @@ class NodeLifecycle {
     }
   }
 
-  void stop(@Observes ShutdownEvent shutdown) {
+  void stop(@Observes ShutdownEvent shutdown, CallThreads calls) {
     if (hasNode()) {
       // Dev mode and tests stop without the event above.
       nodes.get().release();
       nodes.get().close();
     }
+    // The client of named elections has closed earlier.
+    calls.interruptAll();
   }
 }
