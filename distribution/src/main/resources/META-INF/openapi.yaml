@@ -1198,6 +1198,7 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
     NamedElection:
       type: object
       required: [name, state, holder, token, since, waiting]
@@ -1388,6 +1389,13 @@ components:
         directory: {type: integer, format: int64, description: "A random number that its data directory got when it was made."}
         starts: {type: integer, format: int64, minimum: 1, description: "How often a node was started on it, this time included."}
         nonce: {type: integer, format: int64, description: "A random number of the process."}
+    ClusterReport:
+      type: object
+      description: What the sender knows of its cluster, for a meeting of two clusters with one id. Most messages have none.
+      required: [leased]
+      properties:
+        leased: {type: boolean, description: "Whether the sender knows of a leader with a lease."}
+        supersededBy: {$ref: "#/components/schemas/ListOfMembers"}
     ListOfMembers:
       type: string
       description: >-
@@ -1409,6 +1417,7 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
         term: {type: integer, format: int64, minimum: 0, maximum: 9223372036854775806}
         round: {type: integer, format: int64, minimum: 0}
         recipient: {$ref: "#/components/schemas/Recipient"}
@@ -1443,6 +1452,7 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
         term: {type: integer, format: int64, minimum: 0}
         granted: {type: boolean}
         promiseLeftNanos: {type: integer, format: int64, minimum: 0, description: "How long a promise still runs that forbids it; 0 if none does."}
@@ -1455,6 +1465,7 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
         term: {type: integer, format: int64, minimum: 0, maximum: 9223372036854775806}
         round: {type: integer, format: int64, minimum: 0}
         recipient: {$ref: "#/components/schemas/Recipient"}
@@ -1478,6 +1489,7 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
         term: {type: integer, format: int64, minimum: 0}
         accepted: {type: boolean}
         priority: {type: integer, minimum: 0, maximum: 100}
@@ -1492,6 +1504,7 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
         term: {type: integer, format: int64, minimum: 0, maximum: 9223372036854775806}
         round: {type: integer, format: int64, minimum: 0}
         recipient: {$ref: "#/components/schemas/Recipient"}
@@ -1507,6 +1520,7 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
         term: {type: integer, format: int64, minimum: 0}
         parts: {type: integer, minimum: 0}
     TimeoutNowRequest:
@@ -1518,6 +1532,7 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
         term: {type: integer, format: int64, minimum: 0, maximum: 9223372036854775806}
         round: {type: integer, format: int64, minimum: 0}
         recipient: {$ref: "#/components/schemas/Recipient"}
@@ -1531,5 +1546,6 @@ components:
         senderId: {type: integer, minimum: 1}
         incarnation: {$ref: "#/components/schemas/Incarnation"}
         configuration: {$ref: "#/components/schemas/ListOfMembers"}
+        report: {$ref: "#/components/schemas/ClusterReport"}
         term: {type: integer, format: int64, minimum: 0}
         accepted: {type: boolean}

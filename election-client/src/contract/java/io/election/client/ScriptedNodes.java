@@ -45,6 +45,10 @@ public final class ScriptedNodes implements AutoCloseable {
     return status(id, "LEADER", term, id, "127.0.0.1:1", true);
   }
 
+  public static String draining(int id, long term) {
+    return status(id, "LEADER", term, null, null, false);
+  }
+
   public static String following(int id, long term, int leaderId, String leaderAddress) {
     return status(id, "FOLLOWER", term, leaderId, leaderAddress, false);
   }

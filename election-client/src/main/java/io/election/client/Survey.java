@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.Engine;
+import io.election.api.Role;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -103,6 +104,18 @@ public record Survey(List<NodeReply> replies) {
   }
 
   /**
+   * The node that was elected in the latest term and shows no lease. It drains, or is about to
+   * lead, and it takes requests for names and for a hand-over.
+   */
+  private Optional<NodeStatus> leaderWithoutLease() {
+    List<NodeStatus> all = statuses();
+    return all.stream()
+        .filter(status -> status.role() == Role.LEADER && !status.isLeader())
+        .filter(status -> all.stream().allMatch(other -> other.term() <= status.term()))
+        .findFirst();
+  }
+
+  /**
    * A node that follows a leader which was not among those asked, and so could not speak for
    * itself.
    */
@@ -117,11 +130,12 @@ public record Survey(List<NodeReply> replies) {
    * follower may be a stranger on a node's port: see {@link NodeAccess#onlyAt}.
    */
   public Optional<URI> leaderUrl() {
+    Optional<NodeStatus> elected = leader().or(this::leaderWithoutLease);
     return replies.stream()
         .filter(
             reply ->
                 reply instanceof Answered answered
-                    && leader().equals(Optional.of(answered.status())))
+                    && elected.equals(Optional.of(answered.status())))
         .map(NodeReply::url)
         .findFirst()
         .or(() -> followerOfOther().flatMap(this::leaderUrlKnownBy));

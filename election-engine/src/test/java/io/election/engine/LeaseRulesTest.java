@@ -120,4 +120,14 @@ class LeaseRulesTest {
 
     assertThat(node.view().leadsAt(nanos(9000))).isFalse();
   }
+
+  /** Tasks start only with more than a quarter of this left, so it must be the real length. */
+  @Test
+  void lengthOfTheLeaseIsWhatWasPromisedAndNotWhatWasAskedFor() {
+    Node node = Node.electedLeader();
+
+    node.isAnswered(Peer.NODE_2.promises(1, 1, 100));
+
+    assertThat(node.leaseNanos()).isEqualTo(Node.nanos(95));
+  }
 }

@@ -42,6 +42,23 @@ class LeaseTest {
   }
 
   @Test
+  void lengthAndPaceFollowThePromisesOfThoseWhoStillAnswer() {
+    lease.sent(1, 1000);
+    lease.promised(2, 1, 100);
+    lease.promised(3, 1, 100);
+    lease.promised(4, 1, 18);
+    assertThat(lease.lengthNanos()).isEqualTo(100);
+
+    lease.sent(2, 1060);
+    lease.promised(2, 2, 100);
+    lease.promised(4, 2, 18);
+
+    assertThat(lease.lengthNanos()).isEqualTo(18);
+    assertThat(lease.longestIntervalNanos()).isEqualTo(6);
+    assertThat(lease.untilNanos()).as("what was promised still holds").isEqualTo(1100);
+  }
+
+  @Test
   void answersToDifferentRoundsCountFromTheEarlierOne() {
     lease.sent(1, 1000);
     lease.sent(2, 1030);

@@ -291,6 +291,10 @@ final class Node {
     return machine.view();
   }
 
+  long leaseNanos() {
+    return machine.leaseNanos();
+  }
+
   /** What this peer was asked last. */
   PeerRequest lastSentTo(Peer peer) {
     return lastSent.get(peer.id());

@@ -97,7 +97,7 @@ final class ElectionNode implements AutoCloseable {
     try {
       store = openedStore = storeFactory.open(configuration.storeLocation());
       RandomGenerator random = new SecureRandom();
-      NodeRecord record = NodeRecord.countStart(store, configuration, random);
+      NodeRecord record = NodeRecord.countStart(store, configuration, floor.floor().term(), random);
       if (record.isFresh()) {
         warnOfOtherRecords(storeFactory, stores, configuration.storeLocation());
       }

@@ -5,6 +5,7 @@ import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Member;
+import io.election.api.work.ShownLease;
 import io.election.engine.Founding;
 import java.util.List;
 import java.util.Locale;
@@ -60,6 +61,11 @@ final class FoundingWatch implements ElectionMonitor {
   @Override
   public ElectionStatus status() {
     return node.status();
+  }
+
+  @Override
+  public ShownLease shownLease() {
+    return node.shownLease();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.election.quarkus;
 import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
+import io.election.api.Role;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
@@ -44,7 +45,8 @@ final class HealthWatch implements AutoCloseable {
   void look() {
     boolean isHealthy = healthy.getAsBoolean();
     ElectionStatus status = monitor.status();
-    boolean mayStand = isHealthy || status.leader() == null;
+    // A leader that drains names no leader, but one is about to follow.
+    boolean mayStand = isHealthy || (status.leader() == null && status.role() != Role.LEADER);
     looksForAChange = mayStand == standsAside ? looksForAChange + 1 : 0;
     if (standsAside && looksForAChange == LOOKS_TO_COME_BACK) {
       LOG.info(

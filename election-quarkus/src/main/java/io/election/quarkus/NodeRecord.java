@@ -28,12 +28,13 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
    * Reads the record, counts this start in it and saves that durably: the node may speak then (rule
    * D11).
    *
+   * @param floorTerm the term that the floor for tokens gives a node without any leader
    * @param random for the number by which a new data directory is known
    * @throws StoreException if the record cannot be used or not be written
    * @throws StartRefused if this node was removed, or cannot count another start
    */
   static NodeRecord countStart(
-      ElectionStore store, NodeConfiguration configuration, RandomGenerator random)
+      ElectionStore store, NodeConfiguration configuration, long floorTerm, RandomGenerator random)
       throws StoreException {
     Optional<PersistentState> remembered = store.load();
     if (remembered.filter(PersistentState::wasLastStart).isPresent()) {
@@ -56,7 +57,7 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
     PersistentState state = restored.state();
     Configuration listed = state.configuration();
     // Who still waits until it is added knows the list, and has never heard a leader.
-    boolean wasMember = state.term() > 0;
+    boolean wasMember = state.term() > 0 && state.term() != floorTerm;
     if (wasMember && listed.settled() && listed.member(configuration.nodeId()).isEmpty()) {
       throw new StartRefused(
           "node %s was removed in configuration %s; to bring it back, empty %s and add it",

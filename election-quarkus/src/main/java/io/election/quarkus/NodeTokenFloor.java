@@ -48,6 +48,7 @@ record NodeTokenFloor(TermFloor floor) {
     LOG.infof(
         "node %s raised its term from %s to %s, because of the floor for tokens",
         nodeId, restored.state().term(), raised.term());
-    return new RestoredState(raised, restored.quietNanos());
+    return new RestoredState(raised, restored.quietNanos())
+        .with(restored.founding(), restored.supersession());
   }
 }

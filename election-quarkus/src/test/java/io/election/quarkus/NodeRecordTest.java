@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Configuration;
+import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Member;
 import io.election.api.store.ElectionStore;
@@ -21,17 +22,19 @@ import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
 import io.election.engine.Founding;
+import io.election.engine.RestoredState;
+import io.election.engine.TermFloor;
 import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.quarkus.metrics.Measures;
 import io.quarkus.runtime.LaunchMode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -49,8 +52,10 @@ class NodeRecordTest {
   private static final PersistentState THIRD_START =
       new PersistentState(77, 3, listing(3), 9, new Vote(2, new Incarnation(5, 6, 7)), 512);
 
+  private static final NodeTokenFloor FLOOR = new NodeTokenFloor(new TermFloor(1000));
+
   /** What happened, in order. */
-  private final List<String> story = new ArrayList<>();
+  private final List<String> story = new CopyOnWriteArrayList<>();
 
   private final Logger log = Logger.getLogger("io.election");
 
@@ -251,14 +256,60 @@ class NodeRecordTest {
   }
 
   /** Opens node 1 and closes it, configured with so many members. */
+  @Test
+  void theFloorForTokensDoesNotLetANodeFoundACluster() throws StoreException {
+    RestoredState waiting =
+        RestoredState.first(77, listing(1), Timings.DEFAULT).with(Founding.ON_INIT, null);
+    ElectionStore store = new Stores().open(new StoreLocation("local", 1, Path.of("data")));
+
+    RestoredState raised = FLOOR.raise(waiting, store, 1);
+
+    assertThat(raised.state().term()).isEqualTo(1000);
+    assertThat(raised.founding()).isEqualTo(Founding.ON_INIT);
+  }
+
+  @Test
+  void theTermOfTheFloorDoesNotMakeAWaitingNodeARemovedOne() {
+    Configuration others = new Configuration(7, 3, 2, true, List.of(member(2), member(3)));
+    record = new PersistentState(77, 3, others, 1000, null, 512);
+
+    open(3, Founding.AFTER_LISTENING, FLOOR).close();
+
+    assertThat(record.starts()).isEqualTo(4);
+  }
+
+  /** Work in another process is waited for until the last lease that was shown is over. */
+  @Test
+  void theMonitorRemembersTheLeasesThatItShows() throws InterruptedException {
+    try (ElectionNode node = open(1, Founding.AT_ONCE, NodeTokenFloor.NONE)) {
+      node.start();
+      ElectionStatus status = node.monitor().status();
+      while (!status.isLeader()) {
+        assertThat(node.election().awaitLeadership(Duration.ofSeconds(30))).isPresent();
+        status = node.monitor().status();
+      }
+
+      assertThat(node.monitor().shownLease().term()).isGreaterThanOrEqualTo(status.term());
+    }
+  }
+
   private void start(int configured, String... join) {
+    try (ElectionNode node =
+        open(configured, Founding.AFTER_LISTENING, NodeTokenFloor.NONE, join)) {
+      story.add("ready");
+      members = node.monitor().status().members().stream().map(MemberStatus::id).toList();
+    }
+  }
+
+  private ElectionNode open(
+      int configured, Founding founding, NodeTokenFloor floor, String... join) {
     NodeConfiguration configuration =
         new NodeConfiguration(
             "local",
             1,
             IntStream.rangeClosed(1, configured).mapToObj(NodeRecordTest::member).toList(),
             List.of(join),
-            Founding.AFTER_LISTENING,
+            founding,
             Timings.DEFAULT,
             1,
             true,
@@ -270,17 +321,13 @@ class NodeRecordTest {
             LastWords.OFF,
             Path.of("data", "node-1"),
             Duration.ofSeconds(15));
-    try (ElectionNode node =
-        new ElectionNode(
-            configuration,
-            List.of(new Stores()),
-            List.of(new Transports()),
-            NodeTokenFloor.NONE,
-            Measures.Factory.NONE,
-            Container.NONE)) {
-      story.add("ready");
-      members = node.monitor().status().members().stream().map(MemberStatus::id).toList();
-    }
+    return new ElectionNode(
+        configuration,
+        List.of(new Stores()),
+        List.of(new Transports()),
+        floor,
+        Measures.Factory.NONE,
+        Container.NONE);
   }
 
   private final class Stores implements ElectionStoreFactory {

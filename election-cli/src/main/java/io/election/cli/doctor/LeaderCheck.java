@@ -1,11 +1,13 @@
 package io.election.cli.doctor;
 
+import io.election.api.Role;
 import io.election.client.NodeStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -44,11 +46,24 @@ final class LeaderCheck {
                     "leader",
                     String.format(
                         Locale.ROOT, "node %d leads in term %d", leader.nodeId(), leader.term())))
+        .or(() -> draining(nodes))
         .orElseGet(
             () ->
                 Finding.fail(
                     "leader",
                     "nobody leads; a majority has to answer, hear each other and not be paused"));
+  }
+
+  private static Optional<Finding> draining(List<ExaminedNode> nodes) {
+    return nodes.stream()
+        .filter(node -> node.status().role() == Role.LEADER)
+        .findFirst()
+        .map(
+            node ->
+                Finding.warn(
+                    "leader",
+                    node.name()
+                        + " hands over and waits for its work to end, or has only just been elected; its log names the work"));
   }
 
   private static Finding version(List<ExaminedNode> nodes) {

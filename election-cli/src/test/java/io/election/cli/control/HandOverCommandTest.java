@@ -44,6 +44,17 @@ class HandOverCommandTest {
   }
 
   @Test
+  void leaderThatDrainsIsAskedAmongSeveralNodes() throws Exception {
+    ScriptedNode follower = nodes.node().says(ScriptedNodes.following(1, 8, 2, "127.0.0.1:2"));
+    ScriptedNode leader = answering(ScriptedNodes.draining(2, 8), "resign", 200, NODE_3_LEADS);
+
+    Ran ran = Ran.election("resign", "--url", follower.url(), "--url", leader.url());
+
+    assertThat(ran.exitCode()).isZero();
+    assertThat(leader.orders()).containsExactly("/election/resign {}");
+  }
+
+  @Test
   void resigningNamesNoTarget() throws Exception {
     ScriptedNode node = nodes.node().answers("/election/resign", 200, NODE_3_LEADS);
 
