@@ -272,7 +272,7 @@ final class HandOverRule {
       shippingRule.act();
       actWithLease(handOver, handingOver.leader());
     } else if (node.now() >= handOver.phaseUntilNanos()) {
-      giveUp(notElected(handOver));
+      giveUp(String.format(Locale.ROOT, "node %d was not elected in time", handOver.target()));
     } else if (isTelling() && node.now() >= nextWordAtNanos) {
       tellToStand(targetOf(handOver), Objects.requireNonNull(word).token());
     }
@@ -296,12 +296,6 @@ final class HandOverRule {
 
   private static int targetOf(HandOver begun) {
     return Objects.requireNonNull(begun.target());
-  }
-
-  private static String notElected(HandOver begun) {
-    return begun.target() == null
-        ? NO_SUCCESSOR
-        : String.format(Locale.ROOT, "node %d was not elected in time", begun.target());
   }
 
   long nextNanos() {
@@ -345,7 +339,10 @@ final class HandOverRule {
       wishes.answerThatItLeads(leader);
       end();
     } else if (phase != Phase.AWAITING) {
-      handOver = handOver.in(Phase.AWAITING, node.now() + longestNanos());
+      // A node that stops must not linger with its work while the others elect.
+      giveUp(
+          String.format(
+              Locale.ROOT, "node %d lost its lease before it could hand over", node.self.nodeId()));
     }
   }
 

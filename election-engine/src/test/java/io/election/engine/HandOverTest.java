@@ -237,8 +237,8 @@ class HandOverTest {
 
       assertThat(node.at(1075).wakesUp())
           .doesNotContain(leadershipEnded(1, LossReason.LOST_MAJORITY))
-          .noneMatch(Effect.Send.class::isInstance);
-      assertThat(node.at(2075).wakesUp()).contains(notHandedOver("node 2 was not elected in time"));
+          .noneMatch(Effect.Send.class::isInstance)
+          .contains(notHandedOver("node 1 lost its lease before it could hand over"));
     }
   }
 

@@ -3,10 +3,10 @@ package io.election.simulator.invariant;
 import io.election.api.HandOverResult;
 import io.election.api.HandOverResult.HandedOver;
 import io.election.api.HandOverResult.NotLeading;
-import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.TableRequest;
+import io.election.api.transport.TimeoutNowRequest;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class WishesAreAnswered implements Invariant {
   private final long longestNanos;
   private final long longestDrainNanos;
 
-  /** The term whose work has been told to stop and has not; 0 if there is none. */
+  /** The term that the node drains, until its first request after the drain; else 0. */
   private long drainedTerm;
 
   private long drainUntilNanos;
@@ -55,7 +55,7 @@ public final class WishesAreAnswered implements Invariant {
   @Override
   public void workStopped(int node, long term) {
     if (term == drainedTerm) {
-      drainedTerm = 0;
+      drainUntilNanos = Long.MIN_VALUE;
     }
   }
 
@@ -97,10 +97,10 @@ public final class WishesAreAnswered implements Invariant {
 
   @Override
   public void requestLeft(Moment sender, int recipient, PeerRequest request) {
-    boolean drains =
-        request instanceof HeartbeatRequest
-            && request.term() == drainedTerm
-            && sender.clockNanos() < drainUntilNanos;
+    boolean drains = drainedTerm != 0 && request.term() == drainedTerm;
+    if (request instanceof TimeoutNowRequest || sender.clockNanos() >= drainUntilNanos) {
+      drainedTerm = 0;
+    }
     if (drains || (request instanceof TableRequest && sender.status().isLeader())) {
       // N17, R2: its heir learns, or its work stops; the time counts from then.
       open(sender).replaceAll((number, wish) -> new Wish(sender.clockNanos()));
