@@ -164,9 +164,10 @@ class NodeLifecycle {
   }
 
   /** While HTTP still answers: the new leader may need this node's vote. */
-  void release(@Observes ShutdownDelayInitiatedEvent shutdown) {
+  void release(@Observes ShutdownDelayInitiatedEvent shutdown, HandOverAnswers answers) {
     if (hasNode()) {
       nodes.get().release();
+      answers.await();
     }
   }
 
