@@ -137,10 +137,17 @@ public final class ChangingMembersTrial implements Trial {
     Set<Integer> voters = voters(list);
     long free =
         voters.stream()
+            .filter(id -> hasItsDirectory(cluster.node(id), list))
             .map(id -> cluster.node(id).disk().content().configuration())
             .filter(written -> !list.isOlderThan(written))
             .count();
     return free > voters.size() / 2;
+  }
+
+  /** C11: a node on another directory than the listed one has no vote under this list. */
+  private static boolean hasItsDirectory(SimulatedNode node, Configuration list) {
+    Long listed = list.member(node.id()).map(Member::directory).orElse(null);
+    return listed == null || listed == node.disk().content().directory();
   }
 
   private static Set<Integer> voters(Configuration list) {
