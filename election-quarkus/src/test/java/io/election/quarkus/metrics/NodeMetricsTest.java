@@ -223,6 +223,8 @@ class NodeMetricsTest {
     assertThat(impediments())
         .containsExactlyInAnyOrder(
             "told-to-stop 0",
+            "not-founded 0",
+            "superseded 0",
             "other-directory 0",
             "learning 0",
             "no-member 0",
@@ -236,6 +238,8 @@ class NodeMetricsTest {
     assertThat(impediments())
         .containsExactlyInAnyOrder(
             "told-to-stop 0",
+            "not-founded 0",
+            "superseded 0",
             "other-directory 0",
             "learning 0",
             "no-member 0",
