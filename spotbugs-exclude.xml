@@ -59,6 +59,11 @@
     <Class name="~io\.election\.(quarkus\.ListenAddress|test\.RealNode|cli\.cluster\.(ClusterPlan|TrainingRun))"/>
     <Bug pattern="UNENCRYPTED_SERVER_SOCKET"/>
   </Match>
+  <!-- Only looks whether anything accepts a connection, and sends nothing. -->
+  <Match>
+    <Class name="io.election.cli.control.Presence"/>
+    <Bug pattern="UNENCRYPTED_SOCKET"/>
+  </Match>
   <!-- The command line runs what the person who calls it asks for, as that person, and without a shell. -->
   <Match>
     <Class name="~io\.election\.cli\..*"/>

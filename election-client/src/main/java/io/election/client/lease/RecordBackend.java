@@ -81,7 +81,9 @@ public final class RecordBackend implements LeaseBackend {
       Sighting sighting = see(name, stored, now);
       if (isFree(stored, sighting, owner, now)) {
         // Read only for a grant, so that a replica that waits costs no further request.
-        floor = floor == null ? storedFloor() : floor;
+        if (floor == null) {
+          floor = storedFloor();
+        }
         Grant grant = new Grant(name, owner, ttl, Math.max(floor, sighting.token()) + 1);
         LeaseRecord record = new LeaseRecord(name, owner, grant.token(), ttl, "");
         if (records.write(record, sighting.version())) {
