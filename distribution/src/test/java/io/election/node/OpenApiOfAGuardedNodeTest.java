@@ -55,7 +55,8 @@ class OpenApiOfAGuardedNodeTest {
             Stream.of("GET", "HEAD", "OPTIONS")
                 .flatMap(
                     method -> Stream.of(of(method, "/leader", 401), of(method, "/follower", 401))),
-            Stream.of(of("POST", "/election/members", 401)),
+            Stream.of(
+                of("POST", "/election/members", 401), of("POST", "/election/members/init", 401)),
             Stream.of("", "/history", "/events", "/members", "s", "s/events")
                 .map(path -> of("GET", "/election" + path, 401)),
             Stream.of(of("GET", "/q/metrics", 401)),

@@ -3,9 +3,9 @@ package io.election.client;
 import io.election.api.Leader;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
-import io.election.client.participation.Effect;
+import io.election.client.participation.ClientEffect;
+import io.election.client.participation.ClientStates;
 import io.election.client.participation.Leases;
-import io.election.client.participation.Participation;
 import io.election.engine.loop.LeadershipView.Glance;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 
 /**
  * Keeps the leases of a client's elections, for ever, whoever grants them, and tells the elections
- * what comes of it. A {@link Participation} decides; one thread, which waits for nothing else,
+ * what comes of it. A {@link ClientStates} decides; one thread, which waits for nothing else,
  * carries out its effects.
  */
 abstract class LeaseKeeper {
@@ -48,7 +48,7 @@ abstract class LeaseKeeper {
   private final Leases session;
 
   /** Guarded by session. */
-  private final Participation<LeasedElection> participation;
+  private final ClientStates<LeasedElection> participation;
 
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
@@ -69,7 +69,7 @@ abstract class LeaseKeeper {
   LeaseKeeper(
       Leases session, Duration drainTimeout, Client client, LongSupplier clock, Executor asking) {
     this.session = session;
-    this.participation = new Participation<>(session, drainTimeout);
+    this.participation = new ClientStates<>(session, drainTimeout);
     this.client = client;
     this.clock = clock;
     this.asking = asking;
@@ -145,7 +145,7 @@ abstract class LeaseKeeper {
 
   // The application's calls take effect before they return. For any thread.
 
-  /** See {@link Participation#enter}. */
+  /** See {@link ClientStates#enter}. */
   final LeasedElection enter(String name, Supplier<LeasedElection> fresh) {
     synchronized (session) {
       return participation.enter(
@@ -158,18 +158,18 @@ abstract class LeaseKeeper {
     }
   }
 
-  /** See {@link Participation#leave}. */
+  /** See {@link ClientStates#leave}. */
   final void leave(String name) {
     step(now -> participation.leave(name, now));
   }
 
-  /** See {@link Participation#resign}. */
+  /** See {@link ClientStates#resign}. */
   final void resign(LeasedElection election) {
     step(now -> participation.resign(election.name(), election, now));
   }
 
   /**
-   * See {@link Participation#close}.
+   * See {@link ClientStates#close}.
    *
    * @return completes when no lease is kept for any work
    */
@@ -197,7 +197,7 @@ abstract class LeaseKeeper {
     }
   }
 
-  /** See {@link Participation#follows}. */
+  /** See {@link ClientStates#follows}. */
   final boolean follows(LeasedElection election) {
     synchronized (session) {
       return participation.follows(election.name(), election);
@@ -256,7 +256,7 @@ abstract class LeaseKeeper {
    * @return whether there were any
    */
   final boolean advance() {
-    List<Effect<LeasedElection>> effects;
+    List<ClientEffect<LeasedElection>> effects;
     synchronized (session) {
       effects = participation.advance(clock.getAsLong());
     }
@@ -264,15 +264,15 @@ abstract class LeaseKeeper {
     return !effects.isEmpty();
   }
 
-  private void carryOut(Effect<LeasedElection> effect) {
-    if (effect instanceof Effect.Began<LeasedElection> began) {
+  private void carryOut(ClientEffect<LeasedElection> effect) {
+    if (effect instanceof ClientEffect.Began<LeasedElection> began) {
       LeasedElection election = began.election();
       say(
           levelOfLeaderships(),
           "leads " + ElectionName.shown(election.name()) + ", with token " + began.token());
       election.acquired(began.token());
       nextRiskNanos = clock.getAsLong();
-    } else if (effect instanceof Effect.Ended<LeasedElection> ended) {
+    } else if (effect instanceof ClientEffect.Ended<LeasedElection> ended) {
       String name = ended.election().name();
       say(levelOfLeaderships(), "leads " + ElectionName.shown(name) + " no more");
       ended
@@ -280,19 +280,19 @@ abstract class LeaseKeeper {
           .lost(ended.token(), ended.reason())
           .whenComplete(
               (done, failure) -> step(now -> participation.workStopped(name, ended.token(), now)));
-    } else if (effect instanceof Effect.DrainBegan<LeasedElection> drain) {
+    } else if (effect instanceof ClientEffect.DrainBegan<LeasedElection> drain) {
       drain.election().drainBegan(drain.deadlineNanos());
-    } else if (effect instanceof Effect.DrainEnded<LeasedElection> drain) {
+    } else if (effect instanceof ClientEffect.DrainEnded<LeasedElection> drain) {
       drain.election().drainEnded(drain.isTimedOut());
-    } else if (effect instanceof Effect.Left<LeasedElection> left) {
+    } else if (effect instanceof ClientEffect.Left<LeasedElection> left) {
       left.election().end();
-    } else if (effect instanceof Effect.Refused<LeasedElection> refused) {
+    } else if (effect instanceof ClientEffect.Refused<LeasedElection> refused) {
       String refusal =
           ElectionName.shown(refused.election().name()) + " is not to be had: " + refused.reason();
       if (refusals.add(refusal)) {
         warn(refusal);
       }
-    } else if (effect instanceof Effect.Closed) {
+    } else if (effect instanceof ClientEffect.Closed) {
       drained.complete(null);
     }
   }

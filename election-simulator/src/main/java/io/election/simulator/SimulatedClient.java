@@ -8,8 +8,8 @@ import io.election.api.named.NamedResponse.Reason;
 import io.election.client.named.Change;
 import io.election.client.named.ClientSession;
 import io.election.client.named.ClientSession.Sent;
-import io.election.client.participation.Effect;
-import io.election.client.participation.Participation;
+import io.election.client.participation.ClientEffect;
+import io.election.client.participation.ClientStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ final class SimulatedClient implements Contender {
 
   private UUID sessionId;
   private ClientSession session;
-  private Participation<Entry> participation;
+  private ClientStates<Entry> participation;
   private boolean isClosing;
   private int asked = 1;
   private long process;
@@ -103,7 +103,7 @@ final class SimulatedClient implements Contender {
     entries.clear();
     sessionId = new UUID(random.nextLong(), random.nextLong());
     session = new ClientSession(sessionId, new Client("client-" + id, ""), ttlMillis);
-    participation = new Participation<>(session, work.drainTimeout);
+    participation = new ClientStates<>(session, work.drainTimeout);
   }
 
   /** Whether its session holds the name, also during a drain. */
@@ -242,16 +242,16 @@ final class SimulatedClient implements Contender {
    * @return whether anything has happened
    */
   private boolean advance(List<Change> changes) {
-    List<Effect<Entry>> effects = participation.advance(clock.read());
-    for (Effect<Entry> effect : effects) {
-      if (effect instanceof Effect.Began<Entry> began) {
+    List<ClientEffect<Entry>> effects = participation.advance(clock.read());
+    for (ClientEffect<Entry> effect : effects) {
+      if (effect instanceof ClientEffect.Began<Entry> began) {
         String name = began.election().name;
         changes.add(new Change.Acquired(new Hold(name, 1, began.token(), "")));
         work.begins(this, name, began.token());
-      } else if (effect instanceof Effect.Ended<Entry> ended) {
+      } else if (effect instanceof ClientEffect.Ended<Entry> ended) {
         changes.add(new Change.Lost(ended.election().name, ended.token()));
         stopWork(ended);
-      } else if (effect instanceof Effect.Closed) {
+      } else if (effect instanceof ClientEffect.Closed) {
         NamedRequest detach = new NamedRequest.Detach(sessionId);
         SimulatedNode node = cluster.node(asked);
         network.carry(id, () -> network.receiver(node).ask(detach, answer -> {}));
@@ -261,9 +261,9 @@ final class SimulatedClient implements Contender {
     return !effects.isEmpty();
   }
 
-  private void stopWork(Effect.Ended<Entry> ended) {
+  private void stopWork(ClientEffect.Ended<Entry> ended) {
     String name = ended.election().name;
-    Participation<Entry> owner = participation;
+    ClientStates<Entry> owner = participation;
     Runnable tell = () -> owner.workStopped(name, ended.token(), clock.read());
     Runnable later =
         () -> {

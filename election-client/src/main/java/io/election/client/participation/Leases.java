@@ -2,7 +2,7 @@ package io.election.client.participation;
 
 import io.election.api.LossReason;
 
-/** A session that acquires and renews leases, as a {@link Participation} uses it. */
+/** A session that acquires and renews leases, as a {@link ClientStates} uses it. */
 public interface Leases {
 
   /** Acquires this name, renews it, and acquires it again after each loss. */

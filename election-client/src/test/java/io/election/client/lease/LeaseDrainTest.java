@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.LossReason;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
-import io.election.client.participation.Effect;
-import io.election.client.participation.Participation;
+import io.election.client.participation.ClientEffect;
+import io.election.client.participation.ClientStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,19 +25,19 @@ class LeaseDrainTest {
   private final RecordBackend backend = new RecordBackend(new RecordsInMemory(), () -> now);
   private final LeaseSession session =
       new LeaseSession(new Owner("ada", "", "1"), Duration.ofSeconds(5), 0.05);
-  private final Participation<String> participation =
-      new Participation<>(session, Duration.ofSeconds(25));
+  private final ClientStates<String> participation =
+      new ClientStates<>(session, Duration.ofSeconds(25));
   private long token;
 
   @BeforeEach
   void lead() throws LeaseException {
     participation.enter(BILLING, () -> ELECTION, now);
-    assertThat(pass(1)).singleElement().isInstanceOf(Effect.Began.class);
+    assertThat(pass(1)).singleElement().isInstanceOf(ClientEffect.Began.class);
     token = session.grant(BILLING, now).token();
   }
 
-  private List<Effect<String>> pass(int seconds) throws LeaseException {
-    List<Effect<String>> effects = new ArrayList<>();
+  private List<ClientEffect<String>> pass(int seconds) throws LeaseException {
+    List<ClientEffect<String>> effects = new ArrayList<>();
     for (long end = now + seconds * SECOND; now < end; now += SECOND / 10) {
       effects.addAll(participation.advance(now));
       for (LeaseSession.Call call : session.next(now)) {
@@ -57,12 +57,12 @@ class LeaseDrainTest {
 
     assertThat(pass(20))
         .hasSize(2)
-        .startsWith(new Effect.Ended<>(ELECTION, token, LossReason.TRANSFERRED));
+        .startsWith(new ClientEffect.Ended<>(ELECTION, token, LossReason.TRANSFERRED));
     assertThat(participation.shows(BILLING, ELECTION, token)).isFalse();
     assertThat(session.grant(BILLING, now)).isNotNull();
 
     participation.workStopped(BILLING, token, now);
-    assertThat(pass(1)).containsExactly(new Effect.DrainEnded<>(ELECTION, false));
+    assertThat(pass(1)).containsExactly(new ClientEffect.DrainEnded<>(ELECTION, false));
     assertThat(backend.observe(BILLING)).isEmpty();
   }
 
@@ -74,7 +74,8 @@ class LeaseDrainTest {
 
     assertThat(pass(5)).isEmpty();
     assertThat(pass(1))
-        .containsExactly(new Effect.DrainEnded<>(ELECTION, true), new Effect.Closed<>());
+        .containsExactly(
+            new ClientEffect.DrainEnded<>(ELECTION, true), new ClientEffect.Closed<>());
     assertThat(backend.observe(BILLING)).isEmpty();
   }
 
@@ -85,7 +86,8 @@ class LeaseDrainTest {
     isCutOff = true;
 
     assertThat(pass(6))
-        .containsExactly(new Effect.DrainEnded<>(ELECTION, false), new Effect.Closed<>());
+        .containsExactly(
+            new ClientEffect.DrainEnded<>(ELECTION, false), new ClientEffect.Closed<>());
     isCutOff = false;
     pass(10);
     assertThat(session.grant(BILLING, now)).as("acquired again").isNull();

@@ -58,11 +58,6 @@ public final class ApplicationThreads implements AutoCloseable {
     works.remove(work);
   }
 
-  /** How many tasks the elections that lead are without, since they failed or did not end. */
-  public long missingTasks() {
-    return works.stream().mapToLong(ApplicationWork::missingTasks).sum();
-  }
-
   /** Listeners that threw or hung, and leader tasks that failed. */
   public ListenerFailures failures() {
     return failures;

@@ -3,37 +3,37 @@ package io.election.client.participation;
 import io.election.api.LossReason;
 
 /**
- * Something that the driver of a {@link Participation} has to do, in order.
+ * Something that the driver of a {@link ClientStates} has to do, in order.
  *
  * @param <E> the application's handle of one election
  */
-public sealed interface Effect<E> {
+public sealed interface ClientEffect<E> {
 
   /** A leadership has begun: tell the listeners and start the tasks. */
-  record Began<E>(E election, long token) implements Effect<E> {}
+  record Began<E>(E election, long token) implements ClientEffect<E> {}
 
   /**
    * A leadership has ended: tell the listeners, interrupt the tasks, and call {@link
-   * Participation#workStopped} when its work has stopped.
+   * ClientStates#workStopped} when its work has stopped.
    */
-  record Ended<E>(E election, long token, LossReason reason) implements Effect<E> {}
+  record Ended<E>(E election, long token, LossReason reason) implements ClientEffect<E> {}
 
   /** The lease is renewed until the work has stopped, at most until the deadline. */
-  record DrainBegan<E>(E election, long deadlineNanos) implements Effect<E> {}
+  record DrainBegan<E>(E election, long deadlineNanos) implements ClientEffect<E> {}
 
   /**
    * The lease is no longer kept for the work.
    *
    * @param isTimedOut whether the deadline has passed while the work still runs
    */
-  record DrainEnded<E>(E election, boolean isTimedOut) implements Effect<E> {}
+  record DrainEnded<E>(E election, boolean isTimedOut) implements ClientEffect<E> {}
 
   /** This election will never lead again: end its waits and its tasks. */
-  record Left<E>(E election) implements Effect<E> {}
+  record Left<E>(E election) implements ClientEffect<E> {}
 
   /** The server refuses this election for now. The client asks again later. */
-  record Refused<E>(E election, String reason) implements Effect<E> {}
+  record Refused<E>(E election, String reason) implements ClientEffect<E> {}
 
   /** The client is closed and keeps no lease for any work: the session may end. */
-  record Closed<E>() implements Effect<E> {}
+  record Closed<E>() implements ClientEffect<E> {}
 }

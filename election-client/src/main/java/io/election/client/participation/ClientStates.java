@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the application's handle of one election, from {@link #enter} to {@link #leave}
  */
-public final class Participation<E> {
+public final class ClientStates<E> {
 
   /** Gives another client the first chance, and slows down work that fails at once. */
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -34,7 +34,7 @@ public final class Participation<E> {
   private final long drainNanos;
   private final Map<String, Seat> seats = new LinkedHashMap<>();
   private final Leases.Listener listener = new SessionListener();
-  private List<Effect<E>> effects = new ArrayList<>();
+  private List<ClientEffect<E>> effects = new ArrayList<>();
   private long nowNanos;
   private boolean isClosing;
   private boolean isClosed;
@@ -55,7 +55,7 @@ public final class Participation<E> {
   /**
    * @param drainTimeout the longest that a name is kept for work that does not stop
    */
-  public Participation(Leases leases, Duration drainTimeout) {
+  public ClientStates(Leases leases, Duration drainTimeout) {
     this.leases = leases;
     this.drainNanos = TimeUnit.NANOSECONDS.convert(drainTimeout);
   }
@@ -111,7 +111,7 @@ public final class Participation<E> {
     List.copyOf(seats.values()).forEach(seat -> seat.leave(LossReason.STOPPED));
   }
 
-  /** The work of the leadership that {@link Effect.Ended} named has stopped. */
+  /** The work of the leadership that {@link ClientEffect.Ended} named has stopped. */
   public void workStopped(String name, long token, long now) {
     catchUp(now);
     Seat seat = seats.get(name);
@@ -125,14 +125,14 @@ public final class Participation<E> {
    *
    * @return the effects since the last call
    */
-  public List<Effect<E>> advance(long now) {
+  public List<ClientEffect<E>> advance(long now) {
     catchUp(now);
     seats.values().stream().filter(seat -> now >= seat.dueNanos).toList().forEach(Seat::timeOut);
     if (isClosing && !isClosed && seats.values().stream().noneMatch(Seat::protectsWork)) {
       isClosed = true;
-      effects.add(new Effect.Closed<>());
+      effects.add(new ClientEffect.Closed<>());
     }
-    List<Effect<E>> taken = effects;
+    List<ClientEffect<E>> taken = effects;
     effects = new ArrayList<>();
     return taken;
   }
@@ -243,13 +243,13 @@ public final class Participation<E> {
         become(State.LEADING, NEVER);
         isHeld = true;
         token = granted;
-        effects.add(new Effect.Began<>(election, token));
+        effects.add(new ClientEffect.Began<>(election, token));
       }
     }
 
     private void endLeadership(LossReason reason) {
       stopping.add(token);
-      effects.add(new Effect.Ended<>(election, token, reason));
+      effects.add(new ClientEffect.Ended<>(election, token, reason));
     }
 
     private void lost(LossReason reason) {
@@ -273,7 +273,7 @@ public final class Participation<E> {
       if (state != State.DRAINING) {
         drain(reason);
       }
-      effects.add(new Effect.Left<>(left));
+      effects.add(new ClientEffect.Left<>(left));
     }
 
     private void drain(LossReason reason) {
@@ -281,7 +281,7 @@ public final class Participation<E> {
       if (isHeld) {
         // R2: the session keeps the name, so it renews it, also at a new leader of the cluster.
         endLeadership(reason);
-        effects.add(new Effect.DrainBegan<>(election, dueNanos));
+        effects.add(new ClientEffect.DrainBegan<>(election, dueNanos));
       } else {
         release(false);
       }
@@ -324,7 +324,7 @@ public final class Participation<E> {
     private void release(boolean isTimedOut) {
       if (isHeld) {
         isHeld = false;
-        effects.add(new Effect.DrainEnded<>(election, isTimedOut));
+        effects.add(new ClientEffect.DrainEnded<>(election, isTimedOut));
       }
       leases.leave(name, nowNanos);
     }
@@ -376,7 +376,7 @@ public final class Participation<E> {
       Seat seat = seats.get(name);
       if (seat != null && seat.state == State.STANDING) {
         seat.become(State.REFUSED, after(AFTER_REFUSAL_NANOS));
-        effects.add(new Effect.Refused<>(seat.election, reason));
+        effects.add(new ClientEffect.Refused<>(seat.election, reason));
       }
     }
   }
