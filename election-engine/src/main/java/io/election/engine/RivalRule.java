@@ -60,7 +60,7 @@ final class RivalRule {
         if (leased) {
           giveWayTo(theirs, true);
         }
-      } else if (leased || winner != null && winner.birth() == own.birth()) {
+      } else if (leased || (winner != null && winner.birth() == own.birth())) {
         rivalTerm = theirs.term();
         rivalNode = sender.nodeId();
       }

@@ -97,7 +97,7 @@ public final class RemoteWorkTrial implements Trial {
       clock.runAt(random.nextBoolean() ? 1 : 1 - drift);
       SimulatedProgram program =
           new SimulatedProgram(
-              Kind.values()[random.nextInt(Kind.values().length)],
+              List.of(Kind.values()).get(random.nextInt(Kind.values().length)),
               new RemoteWork(term, drift),
               cluster.agenda(),
               clock,

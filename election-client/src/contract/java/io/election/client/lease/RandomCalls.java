@@ -84,6 +84,8 @@ public final class RandomCalls {
   }
 
   /**
+   * Makes the calls and checks the outcome.
+   *
    * @throws AssertionError if a promise is broken
    */
   public void run() throws Exception {

@@ -47,6 +47,7 @@ public final class Target {
    * Refuses {@code /elections/;a} and {@code /elections/events;a}, which ask for a name and are
    * routed to an endpoint that takes none.
    */
+  @SuppressWarnings("OrphanedFormatString") // %3B is percent-encoding.
   public Target withoutName() {
     if (path.contains(";")) {
       throw new UnreadableMessageException("write the semicolon in this path as %3B");
