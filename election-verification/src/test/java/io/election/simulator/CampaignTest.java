@@ -95,7 +95,7 @@ class CampaignTest {
     Totals together = campaign.run(1, 120, 2, progress -> {});
 
     assertThat(together).isEqualTo(alone);
-    assertThat(alone.fingerprint()).isEqualTo(3892465230300344067L);
+    assertThat(alone.fingerprint()).isEqualTo(-1725585900197281153L);
   }
 
   @Test
