@@ -99,6 +99,8 @@ public final class FoundingTrial implements Trial {
       requireNoBirth("B3: a cluster is founded without members init");
       last.foundClusters(Founding.ON_INIT);
       operator.empty(last);
+      // An answer that it sent before may still be on its way.
+      operator.waitTimeouts(1);
       founders.forEach(SimulatedNode::initCluster);
       operator.waitTimeouts(3);
       requireNoBirth("B3: members init founds a cluster although a member does not answer");

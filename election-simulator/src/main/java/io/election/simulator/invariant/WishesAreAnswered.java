@@ -110,6 +110,10 @@ public final class WishesAreAnswered implements Invariant {
 
   @Override
   public void responseLeft(Moment sender, PeerRequest request, PeerResponse response) {
+    if (drainedTerm != 0 && sender.clockNanos() < drainUntilNanos) {
+      // The only member of a cluster drains without sending a request.
+      open(sender).replaceAll((number, wish) -> new Wish(sender.clockNanos()));
+    }
     requireInTime(sender);
   }
 
