@@ -21,7 +21,7 @@ class CampaignTest {
   private static final long MOST_OF_THE_COMMAND = 1_000_000_000_000_000L;
 
   /** In CI 100,000 elections and three weeks, elsewhere a taste of them. */
-  private static final long SEEDS = IN_CI ? 5_000 : 3_000;
+  private static final long SEEDS = IN_CI ? 5_600 : 3_000;
 
   private static final long LEAST_ELECTIONS = IN_CI ? 100_000 : 50_000;
   private static final long LEAST_DAYS = IN_CI ? 20 : 10;
