@@ -128,6 +128,12 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.1.0</version>
       </plugin>
+      <!-- Maven looks for the prefix of `mvn quarkus:dev` in each module. The version is the parent's quarkus.version. -->
+      <plugin>
+        <groupId>io.quarkus.platform</groupId>
+        <artifactId>quarkus-maven-plugin</artifactId>
+        <version>3.30.6</version>
+      </plugin>
     </plugins>
   </build>
 </project>
