@@ -26,6 +26,7 @@ class HandOverAnswers {
     router.route().order(-1).handler(this::watch);
   }
 
+  @SuppressWarnings("CollectionUndefinedEquality") // Each future is equal only to itself.
   private void watch(RoutingContext request) {
     String path = request.request().path();
     if (path.endsWith("/election/transfer") || path.endsWith("/election/resign")) {
