@@ -175,6 +175,8 @@ public final class ApplicationWork {
   }
 
   private final class Drained implements DrainLog.Work {
+    private final Runnable abandonment = calls.abandonment();
+
     @Override
     public String election() {
       return election;
@@ -187,7 +189,7 @@ public final class ApplicationWork {
 
     @Override
     public void abandon() {
-      calls.abandon();
+      abandonment.run();
     }
   }
 

@@ -70,6 +70,11 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
   private final Thread thread;
   private final LoopWatchdog watchdog;
   private long lastSequence;
+  private @Nullable ReportedDrain drain;
+
+  /** The drain that the log reports until {@code over} completes. */
+  private record ReportedDrain(CompletableFuture<Void> over, long untilNanos) {}
+
   private volatile Consumer<@Nullable Supersession> supersessions = supersession -> {};
 
   /**
@@ -304,6 +309,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
         log.refusedBy(addresses.of(arrived.peer()), refusal);
       }
       View view = driver.shown().view();
+      endReportOfDrain(nowNanos);
       work.viewPublished();
       log.impediment(view.impediment());
       course.wentOn(view, clock.getAsLong());
@@ -360,9 +366,22 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             new LeadershipLost(++lastSequence, ended.term(), Role.FOLLOWER, ended.reason(), now()));
     Long drainUntilNanos = driver.drainUntilNanos();
     if (drainUntilNanos != null) {
-      work.reportDrain(stopped, drainUntilNanos);
+      ReportedDrain begun = new ReportedDrain(new CompletableFuture<>(), drainUntilNanos);
+      drain = begun;
+      stopped.thenRun(() -> begun.over().complete(null));
+      work.reportDrain(begun.over(), drainUntilNanos);
     }
     stopped.thenRun(() -> driver.put(new Input.WorkStopped(ended.term())));
+  }
+
+  /** R4: a drain that ends with the lease neither waits nor reaches its timeout. */
+  private void endReportOfDrain(long nowNanos) {
+    if (drain != null && driver.drainUntilNanos() == null) {
+      if (nowNanos < drain.untilNanos()) {
+        drain.over().complete(null);
+      }
+      drain = null;
+    }
   }
 
   private void send(Member peer, PeerRequest request) {

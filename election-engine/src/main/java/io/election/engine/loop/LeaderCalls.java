@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Calls of the application that act as the leader while they last. Nobody can interrupt them, so
+ * Calls of the application that act as the leader while they last. Only a stop interrupts them, so
  * each drain waits for them (rule R2) until one reaches its timeout and abandons them (rule R3).
  * Safe for use by any thread.
  */
@@ -128,8 +128,12 @@ public final class LeaderCalls {
         .toList();
   }
 
-  /** No later drain waits for the calls that are under way: they may never end. */
-  void abandon() {
-    underWay.clear();
+  /**
+   * Returns the action that abandons the calls that are under way now. No later drain waits for
+   * those, since they may never end; calls that begin afterwards are not affected.
+   */
+  Runnable abandonment() {
+    List<CompletableFuture<Void>> present = List.copyOf(underWay.keySet());
+    return () -> present.forEach(underWay::remove);
   }
 }

@@ -64,8 +64,21 @@ class LeaderCallsTest {
 
     assertThat(calls.ended()).isNotCompleted();
     assertThat(calls.ended()).isNotCompleted();
-    calls.abandon();
+    calls.abandonment().run();
     assertThat(calls.ended()).isCompleted();
+  }
+
+  /** The node may lose its lease during a drain, and lead again before that drain's timeout. */
+  @Test
+  void drainAbandonsNoCallThatBeganAfterIt() {
+    LeaderCalls calls = new LeaderCalls();
+    calls.begin("old");
+    Runnable timeout = calls.abandonment();
+    calls.begin("new");
+
+    timeout.run();
+
+    assertThat(calls.running()).containsExactly("new");
   }
 
   @Test
