@@ -56,13 +56,13 @@ final class HandOverRule {
     LeaderState leader = node.holdsLease() ? node.leading() : null;
     String refusal = leader == null || wanted == null ? null : refusal(leader, wanted);
     if (wanted != null && node.membership().member(wanted) == null) {
-      wishes.refuse(wish, new UnknownMember(wanted));
+      wishes.reply(wish, new UnknownMember(wanted));
     } else if (refusal != null) {
-      wishes.refuse(wish, new NotHandedOver(refusal));
+      wishes.reply(wish, new NotHandedOver(refusal));
     } else if (handOver != null && handOver.phase() != Phase.SERVING) {
       join(wish, handOver, leader);
     } else if (leader == null || handOver != null) {
-      wishes.refuse(wish, new NotLeading());
+      wishes.reply(wish, new NotLeading());
     } else {
       begin(wish, leader);
     }
@@ -109,7 +109,7 @@ final class HandOverRule {
       target = leader.successors().best(node.now()).orElse(null);
     }
     if (target == null && wish.reason() != LossReason.STOPPED) {
-      wishes.refuse(wish, new NotHandedOver(goesOn(NO_SUCCESSOR)));
+      wishes.reply(wish, new NotHandedOver(goesOn(NO_SUCCESSOR)));
       return;
     }
     long drainNanos = node.timings.drainTimeout().toNanos();

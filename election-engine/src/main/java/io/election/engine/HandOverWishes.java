@@ -54,12 +54,12 @@ final class HandOverWishes {
   }
 
   private void answer(Predicate<Input.HandOverRequested> which, HandOverResult result) {
-    open.stream().filter(which).forEach(wish -> refuse(wish, result));
+    open.stream().filter(which).forEach(wish -> reply(wish, result));
     open.removeIf(which);
   }
 
-  /** Answers a request that does not wait. */
-  void refuse(Input.HandOverRequested wish, HandOverResult result) {
+  /** Answers one request, whether it has waited or not. */
+  void reply(Input.HandOverRequested wish, HandOverResult result) {
     node.outbox.add(new Effect.HandOverEnded(wish.request(), result));
   }
 }

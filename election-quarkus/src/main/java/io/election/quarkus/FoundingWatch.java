@@ -7,6 +7,7 @@ import io.election.api.ElectionStatus;
 import io.election.api.Member;
 import io.election.api.work.ShownLease;
 import io.election.engine.Founding;
+import io.election.engine.Quorum;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,7 +31,8 @@ final class FoundingWatch implements ElectionMonitor {
     List<Integer> voters =
         onRecord.members().stream().filter(Member::votes).map(Member::id).toList();
     long others = files.stream().filter(member -> !voters.contains(member.id())).count();
-    return onRecord.birth() != 0 && files.size() / 2 + 1 - others <= voters.size() / 2;
+    return onRecord.birth() != 0
+        && Quorum.majorityOf(files.size()) - others < Quorum.majorityOf(voters.size());
   }
 
   /** Logs the warning when it begins to apply. */
@@ -43,10 +45,11 @@ final class FoundingWatch implements ElectionMonitor {
 
   @Override
   public List<String> warnings() {
+    if (configuration.founding() != Founding.AFTER_LISTENING || configuration.joins()) {
+      return List.of();
+    }
     Configuration onRecord = node.status().configuration();
-    if (configuration.founding() != Founding.AFTER_LISTENING
-        || configuration.joins()
-        || !couldFoundAnother(configuration.members(), onRecord)) {
+    if (!couldFoundAnother(configuration.members(), onRecord)) {
       return List.of();
     }
     return List.of(

@@ -24,6 +24,8 @@ import java.util.function.Function;
 @NonBlocking
 public class StreamResource {
 
+  private static final String WORK = "/work";
+
   private final Watchers watchers;
   private final LeaderWork work;
 
@@ -42,7 +44,7 @@ public class StreamResource {
 
   /** When a program beside this node may work, and when it has to stop. */
   @GET
-  @Path("/work")
+  @Path(WORK)
   @Takes(value = Demand.WORK, withoutNode = true)
   public Uni<Response> work(@Context RoutingContext request) {
     return answer(request, work::add);
@@ -50,7 +52,7 @@ public class StreamResource {
 
   /** A program says that its work has stopped (rule R1). It may say so more than once. */
   @DELETE
-  @Path("/work/{workId}")
+  @Path(WORK + "/{workId}")
   @Takes(value = Demand.WORK, withoutNode = true)
   public Response workHasStopped(@PathParam("workId") String workId) {
     work.acknowledge(workId);
