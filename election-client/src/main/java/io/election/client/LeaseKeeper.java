@@ -288,7 +288,10 @@ abstract class LeaseKeeper {
       left.election().end();
     } else if (effect instanceof ClientEffect.Refused<LeasedElection> refused) {
       String refusal =
-          ElectionName.shown(refused.election().name()) + " is not to be had: " + refused.reason();
+          "cannot stand for "
+              + ElectionName.shown(refused.election().name())
+              + ": "
+              + refused.reason();
       if (refusals.add(refusal)) {
         warn(refusal);
       }

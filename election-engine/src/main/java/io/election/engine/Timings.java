@@ -35,7 +35,7 @@ public record Timings(
     @Nullable Duration timeoutFloor,
     Duration drainTimeout) {
 
-  /** Below Kubernetes' grace period, and below the 30 s that clients wait for a transfer. */
+  /** Below Kubernetes' grace period, and below the 30 s that 0.1.0 clients wait for a transfer. */
   public static final Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(25);
 
   /**

@@ -4,7 +4,8 @@ import io.election.api.named.Hold;
 import io.election.api.named.SessionEvent;
 
 /**
- * Who led a name under an earlier leader leads it on, if it comes in time (rules N12 to N16, N22).
+ * A holder keeps its name under a new leader if it reasserts the name in time (rules N12 to N16,
+ * N22).
  */
 final class InheritanceRule {
 

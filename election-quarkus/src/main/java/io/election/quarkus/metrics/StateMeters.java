@@ -58,7 +58,7 @@ final class StateMeters {
         listenerFailures);
     meters.gauge(
         "election.tasks.missing",
-        "How many tasks of the leader this node leads without, since they failed or an earlier run does not end",
+        "How many tasks of the leader this node leads without, because they fail or ignore an interrupt",
         Tags.empty(),
         missingTasks::getAsLong);
   }
