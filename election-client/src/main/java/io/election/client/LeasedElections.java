@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -78,13 +79,23 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
    *     nanoseconds; it is closed with the client
    */
   public static Builder on(Function<LongSupplier, LeaseBackend> backend) {
+    return new Builder((clock, ttl) -> backend.apply(clock));
+  }
+
+  /**
+   * Begins to describe a client whose backend needs to know the ttl.
+   *
+   * @param backend opens the server's side with the clock by which leases are counted, in
+   *     nanoseconds, and with the {@linkplain Builder#ttl ttl}; it is closed with the client
+   */
+  public static Builder using(BiFunction<LongSupplier, Duration, LeaseBackend> backend) {
     return new Builder(backend);
   }
 
   /** What a client is to be like. */
   public static final class Builder {
 
-    private final Function<LongSupplier, LeaseBackend> backend;
+    private final BiFunction<LongSupplier, Duration, LeaseBackend> backend;
     private Container container = Container.NONE;
     private Duration ttl = Duration.ofSeconds(5);
     private Duration drainTimeout = Timings.DEFAULT_DRAIN_TIMEOUT;
@@ -93,7 +104,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     private String address = "";
     private long tokenFloor = TokenFloor.NONE;
 
-    private Builder(Function<LongSupplier, LeaseBackend> backend) {
+    private Builder(BiFunction<LongSupplier, Duration, LeaseBackend> backend) {
       this.backend = backend;
     }
 
@@ -172,7 +183,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     public LeasedElections open() {
       Client client = new Client(name == null ? ClientElections.nameOfProcess() : name, address);
       LongSupplier clock = new SuspensionAwareClock();
-      LeaseBackend opened = backend.apply(clock);
+      LeaseBackend opened = backend.apply(clock, ttl);
       try {
         opened.raiseTokenFloor(tokenFloor);
       } catch (IllegalArgumentException unreachable) {

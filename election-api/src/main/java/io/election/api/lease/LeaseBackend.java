@@ -20,8 +20,13 @@ import java.util.Optional;
  * its answer late. No call waits for a name to come free.
  *
  * <p>Every call may block, and must end within about a quarter of the ttl, by an exception if need
- * be. Whether a failed call has done anything does not matter. Two threads may call at once, never
- * two for {@link #acquire} and never two for {@link #renew}.
+ * be. Whether a failed call has done anything does not matter. Several threads may call at once,
+ * but never two for {@link #acquire} or two for {@link #renew} unless the {@link #callPolicy}
+ * allows it.
+ *
+ * <p>Each name fails alone. If the server refuses only some names of a call, {@link #acquire} and
+ * {@link #renew} return the results of the others and report the cause as {@link #trouble}; {@link
+ * #release} releases the others and then throws.
  */
 public interface LeaseBackend extends AutoCloseable {
 
@@ -83,6 +88,19 @@ public interface LeaseBackend extends AutoCloseable {
       throw new IllegalArgumentException(
           "this engine cannot keep a floor for tokens: " + description());
     }
+  }
+
+  /** How the client divides its names among calls. Asked once, and never blocks. */
+  default CallPolicy callPolicy() {
+    return CallPolicy.DEFAULT;
+  }
+
+  /**
+   * The cause for which the server currently refuses single names, in one line that names one of
+   * them; empty if it refuses none. Never blocks.
+   */
+  default Optional<String> trouble() {
+    return Optional.empty();
   }
 
   /** What this engine is, and what it cannot promise, in one line for people. */

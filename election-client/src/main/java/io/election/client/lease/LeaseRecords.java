@@ -1,8 +1,14 @@
 package io.election.client.lease;
 
+import io.election.api.lease.CallPolicy;
 import io.election.api.lease.LeaseException;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * A server that stores a record for each name, and no more: a table of a database, or objects of
@@ -36,6 +42,50 @@ public interface LeaseRecords extends AutoCloseable {
    * @return whether it is written
    */
   boolean write(LeaseRecord record, String version) throws LeaseException;
+
+  /**
+   * The result of {@link #writeAll}. A name in neither part had another version.
+   *
+   * @param written the names whose records were written
+   * @param failed the names that the server refused or did not answer for, each with its cause
+   */
+  record WriteResults(Set<String> written, Map<String, LeaseException> failed) {}
+
+  /**
+   * Does a {@link #write} for each record. A name that fails must not affect the others. Override
+   * this if the server can write many records in one round trip.
+   *
+   * @param writes each new record with the version that it replaces; no name occurs twice
+   * @throws LeaseException if the call failed as a whole
+   */
+  default WriteResults writeAll(List<Stored> writes) throws LeaseException {
+    Set<String> written = new HashSet<>();
+    Map<String, LeaseException> failed = new LinkedHashMap<>();
+    for (Stored next : writes) {
+      try {
+        if (write(next.record(), next.version())) {
+          written.add(next.record().name());
+        }
+      } catch (LeaseException failure) {
+        failed.put(next.record().name(), failure);
+      }
+    }
+    return new WriteResults(written, failed);
+  }
+
+  /**
+   * The record as this object wrote it last, with the version that the server gave it. A renewal
+   * then needs no read. Return it only if the server never reuses a version, not even after the
+   * record was deleted. Never blocks.
+   */
+  default Optional<Stored> lastWritten(String name) {
+    return Optional.empty();
+  }
+
+  /** See {@link io.election.api.lease.LeaseBackend#callPolicy}. */
+  default CallPolicy callPolicy() {
+    return CallPolicy.DEFAULT;
+  }
 
   /**
    * See {@link io.election.api.lease.LeaseBackend#onChange}. A renewal, which changes nothing but
