@@ -58,6 +58,18 @@ public final class ElectionClient implements Elections, AutoCloseable {
       SessionKeeper.Line line,
       Container container,
       Consumer<? super String> troubleListener) {
+    this(client, ttlMillis, drainTimeout, clock, line, container, troubleListener, reason -> {});
+  }
+
+  private ElectionClient(
+      Client client,
+      long ttlMillis,
+      Duration drainTimeout,
+      LongSupplier clock,
+      SessionKeeper.Line line,
+      Container container,
+      Consumer<? super String> troubleListener,
+      Consumer<? super String> refusalListener) {
     this.id = UUID.randomUUID();
     this.line = line;
     this.keeper =
@@ -70,6 +82,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
             line,
             asking);
     keeper.onTrouble(troubleListener);
+    keeper.onRefusal(refusalListener);
     this.participation = new ClientElections(client, keeper, drainTimeout, container);
   }
 
@@ -113,6 +126,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
     private NodeAccess access = NodeAccess.ANONYMOUS;
     private Container container = Container.NONE;
     private Consumer<? super String> troubleListener = cause -> {};
+    private Consumer<? super String> refusalListener = reason -> {};
     private Duration ttl = Duration.ofSeconds(5);
     private Duration drainTimeout = Timings.DEFAULT_DRAIN_TIMEOUT;
     private @Nullable String name;
@@ -192,6 +206,19 @@ public final class ElectionClient implements Elections, AutoCloseable {
     }
 
     /**
+     * Sets the listener for trouble that waiting does not cure: the cluster refuses the login, its
+     * role, or a name that it may not lead. The client keeps trying, because credentials can be
+     * renewed; a program that would rather end can do so from here.
+     *
+     * <p>The listener gets one line for people at each refusal, before the {@linkplain #onTrouble
+     * listener for trouble} does. It runs on the client's thread, which must not be blocked.
+     */
+    public Builder onRefusal(Consumer<? super String> listener) {
+      this.refusalListener = listener;
+      return this;
+    }
+
+    /**
      * Sets the client going. It returns at once, whether a node answers or not.
      *
      * @throws IllegalArgumentException if the ttl is shorter than a second, or a name is too long
@@ -209,7 +236,8 @@ public final class ElectionClient implements Elections, AutoCloseable {
           line.apply(
               access, patience.compareTo(SHORTEST_PATIENCE) < 0 ? SHORTEST_PATIENCE : patience),
           container,
-          troubleListener);
+          troubleListener,
+          refusalListener);
     }
   }
 

@@ -2,10 +2,12 @@ package io.election.client;
 
 import io.election.api.Leader;
 import io.election.api.named.Client;
+import io.election.api.named.ElectionName;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.Numbered;
+import io.election.client.NodeException.Problem;
 import io.election.client.named.ClientSession;
 import io.election.client.named.ClientSession.Sent;
 import io.election.engine.loop.LeadershipView.Glance;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,6 +27,7 @@ final class SessionKeeper extends LeaseKeeper {
 
   private final Line line;
   private volatile long leaseNanos;
+  private volatile Consumer<? super String> refusalListener = reason -> {};
 
   /** Guarded by itself. */
   private final ClientSession session;
@@ -59,6 +63,11 @@ final class SessionKeeper extends LeaseKeeper {
     this.session = session;
     this.leaseNanos = ttlNanos;
     this.line = line;
+  }
+
+  /** See {@link ElectionClient.Builder#onRefusal}. To be called once. */
+  void onRefusal(Consumer<? super String> listener) {
+    refusalListener = listener;
   }
 
   @Override
@@ -124,13 +133,20 @@ final class SessionKeeper extends LeaseKeeper {
       session.forbidden(
           sent, forbidden.name(), String.valueOf(forbidden.getMessage()), clock.getAsLong());
     }
+    refusalListener.accept(
+        "cannot stand for " + ElectionName.shown(forbidden.name()) + ": " + forbidden.getMessage());
   }
 
   private void failed(Sent sent, Throwable failure) {
-    hasTrouble(String.valueOf(failure.getMessage()));
+    // First, because a listener may throw.
     synchronized (session) {
       session.failed(sent, clock.getAsLong());
     }
+    String cause = String.valueOf(failure.getMessage());
+    if (failure instanceof NodeException refusal && refusal.problem() == Problem.LOGIN_REFUSED) {
+      refusalListener.accept(cause);
+    }
+    hasTrouble(cause);
   }
 
   private void answered(Sent sent, NamedResponse response) {
