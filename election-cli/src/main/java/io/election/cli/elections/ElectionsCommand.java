@@ -7,9 +7,6 @@ import io.election.cli.option.ElectionNameOption;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
-import io.election.cli.output.OutputReader;
-import io.election.cli.output.TimeText;
-import io.election.client.NamedElectionEvents;
 import io.election.client.NamedElectionStatus;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
@@ -17,7 +14,6 @@ import io.election.client.NodeException;
 import io.election.client.Survey;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -38,12 +34,12 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ElectionsCommand.Browse.class,
       ElectionsCommand.Show.class,
-      ElectionsCommand.Watch.class,
+      ElectionsWatchCommand.class,
       ElectionsCommand.Release.class
     })
 public final class ElectionsCommand implements Runnable {
 
-  private static final String EXIT_CODES =
+  static final String EXIT_CODES =
       "Exit codes: 0 done, 1 error, 2 usage, 4 no leader, 5 no node answered.";
 
   @Spec private CommandSpec spec;
@@ -179,75 +175,6 @@ public final class ElectionsCommand implements Runnable {
       NamedElectionStatus election = leader.election(name);
       tellTitles();
       tell(election);
-    }
-  }
-
-  /** {@code election elections watch}. */
-  @Command(
-      name = "watch",
-      description =
-          "Say who leads what, and then every change as it happens, one line each, until it is"
-              + " stopped. Follows the cluster's leader.",
-      footer = {"", EXIT_CODES})
-  static final class Watch extends Question {
-
-    private static final long MILLIS_BEFORE_NEXT_TRY = 250;
-
-    @Parameters(
-        arity = "0..1",
-        paramLabel = "PREFIX",
-        defaultValue = "",
-        description = "Only those whose names begin so.")
-    private String prefix;
-
-    Watch() {}
-
-    @Override
-    void ask(NodeClient first) throws NodeException, InterruptedException {
-      try (OutputReader reader = OutputReader.find()) {
-        boolean isRead;
-        try (NamedElectionEvents events = first.electionEvents(prefix)) {
-          isRead = tellAll(events, reader);
-        }
-        while (isRead && !reader.isGone()) {
-          Thread.sleep(MILLIS_BEFORE_NEXT_TRY);
-          try (NamedElectionEvents events = leader().electionEvents(prefix)) {
-            isRead = tellAll(events, reader);
-          } catch (NodeException | CommandFailure betweenLeaders) {
-            // The next one tells it all again.
-          }
-        }
-      }
-    }
-
-    /**
-     * @return false if nobody reads it any more
-     */
-    private boolean tellAll(NamedElectionEvents events, OutputReader reader) {
-      // There may be nothing to tell him for a long time.
-      reader.whenGone(events::close);
-      try {
-        NamedElectionStatus election;
-        while ((election = events.next()) != null) {
-          if (!say(asJson ? json(election) : sentence(election))) {
-            return false;
-          }
-        }
-      } catch (NodeException brokenOff) {
-        // As at the end.
-      }
-      return true;
-    }
-
-    private static String sentence(NamedElectionStatus election) {
-      Leader leader = election.holder();
-      return TimeText.ofDay(Clock.systemDefaultZone())
-          + "  "
-          + ElectionName.shown(election.name())
-          + ": "
-          + (leader == null
-              ? "nobody leads"
-              : String.format(Locale.ROOT, "%s leads with token %d", leader.id(), leader.term()));
     }
   }
 
