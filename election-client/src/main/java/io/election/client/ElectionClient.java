@@ -5,6 +5,7 @@ import io.election.api.Elections;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
+import io.election.client.finder.LeaderFinder;
 import io.election.client.named.ClientSession;
 import io.election.engine.Timings;
 import io.election.engine.loop.Container;
@@ -37,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>One request to the cluster's leader renews everything that the client leads. It follows the
- * leader, asks the next node after a failure, and never gives up. If nothing renews its lease in
- * time, {@link Election#isLeader} is false before anybody else leads, and its tasks are interrupted
- * before that. It has connections and threads of its own, which keep no process alive. Safe for use
- * by any thread.
+ * leader, asks another node as soon as an answer is overdue, and never gives up. If nothing renews
+ * its lease in time, {@link Election#isLeader} is false before anybody else leads, and its tasks
+ * are interrupted before that. It has connections and threads of its own, which keep no process
+ * alive. Safe for use by any thread.
  */
 public final class ElectionClient implements Elections, AutoCloseable {
 
@@ -90,7 +91,8 @@ public final class ElectionClient implements Elections, AutoCloseable {
    * Begins to describe a client.
    *
    * @param urls of the cluster's nodes, with commas between them: as many as may be needed to find
-   *     one that answers. A login goes to their hosts only, so name all if there is one
+   *     one that answers, or of a balancer in front of them. A login goes to their hosts only, so
+   *     name all if there is one
    * @throws IllegalArgumentException if one is not the URL of a node
    */
   public static Builder connect(String urls) {
@@ -119,8 +121,6 @@ public final class ElectionClient implements Elections, AutoCloseable {
 
   /** What a client is to be like. */
   public static final class Builder {
-
-    private static final Duration SHORTEST_PATIENCE = Duration.ofMillis(250);
 
     private final BiFunction<NodeAccess, Duration, SessionKeeper.Line> line;
     private NodeAccess access = NodeAccess.ANONYMOUS;
@@ -227,14 +227,12 @@ public final class ElectionClient implements Elections, AutoCloseable {
       Client client = new Client(name == null ? ClientElections.nameOfProcess() : name, address);
       // Refuses what the cluster would refuse.
       new NamedRequest.Attach(UUID.randomUUID(), 1, ttl.toMillis(), client);
-      Duration patience = ttl.dividedBy(5);
       return new ElectionClient(
           client,
           ttl.toMillis(),
           drainTimeout,
           new SuspensionAwareClock(),
-          line.apply(
-              access, patience.compareTo(SHORTEST_PATIENCE) < 0 ? SHORTEST_PATIENCE : patience),
+          line.apply(access, LeaderFinder.patienceFor(ttl)),
           container,
           troubleListener,
           refusalListener);

@@ -8,8 +8,11 @@ import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -56,14 +59,19 @@ final class EventReader implements AutoCloseable {
 
   static EventReader open(URI url, String path, NodeAccess access)
       throws NodeException, InterruptedException {
+    return open(url, path, access, NodeClient.LONGEST_SILENCE);
+  }
+
+  /** Opens a stream, and waits at most so long for the beginning of the answer. */
+  static EventReader open(URI url, String path, NodeAccess access, Duration patience)
+      throws NodeException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url + path)).header("Accept", "text/event-stream");
     access.applyTo(request, url);
     CompletableFuture<HttpResponse<InputStream>> asked =
-        access.client().sendAsync(request.build(), BodyHandlers.ofInputStream());
+        access.client().sendAsync(request.build(), EventReader::bodyOf);
     try {
-      HttpResponse<InputStream> response =
-          asked.get(NodeClient.LONGEST_SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+      HttpResponse<InputStream> response = asked.get(patience.toMillis(), TimeUnit.MILLISECONDS);
       String type = response.headers().firstValue("Content-Type").orElse("");
       if (response.statusCode() != 200 || !type.startsWith("text/event-stream")) {
         throw refused(url, path, access, response);
@@ -79,13 +87,20 @@ final class EventReader implements AutoCloseable {
           ConnectionFailure.inWords(cause, url, access, NodeAccess.CONNECT_TIMEOUT));
     } catch (TimeoutException exception) {
       throw new NodeException(
-          url,
-          Problem.NO_ANSWER,
-          "no answer within " + NodeClient.LONGEST_SILENCE.toSeconds() + " s");
+          url, Problem.NO_ANSWER, "no answer within " + patience.toMillis() + " ms");
     } finally {
       // Of no effect on an answer that has come.
       asked.cancel(true);
     }
+  }
+
+  private static BodySubscriber<InputStream> bodyOf(ResponseInfo response) {
+    long length = response.headers().firstValueAsLong("Content-Length").orElse(0);
+    return HttpRefusal.mayBeOfFollower(response.statusCode())
+            && length > 0
+            && length <= LONGEST_PROBLEM_BYTES
+        ? new LastBody((int) length)
+        : BodySubscribers.ofInputStream();
   }
 
   private static NodeException refused(

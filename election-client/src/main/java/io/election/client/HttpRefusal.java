@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.client.NodeException.Problem;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's answer that it does not do something.
@@ -21,6 +22,23 @@ record HttpRefusal(URI url, String path, int httpStatus, ObjectNode problem) {
   boolean isOfLogin() {
     return httpStatus == HttpURLConnection.HTTP_UNAUTHORIZED
         || httpStatus == HttpURLConnection.HTTP_FORBIDDEN;
+  }
+
+  /** Whether a node that does not lead may refuse a question with this status. */
+  static boolean mayBeOfFollower(int httpStatus) {
+    return httpStatus == ASK_ANOTHER || httpStatus == HttpURLConnection.HTTP_UNAVAILABLE;
+  }
+
+  /** Whether the node has done nothing because it does not lead. */
+  boolean isOfFollower() {
+    return httpStatus == ASK_ANOTHER
+        || reason().equals("NOT_LEADING")
+        || httpStatus == HttpURLConnection.HTTP_CONFLICT && reason().isEmpty();
+  }
+
+  /** The leader that the node names; null if it names none. */
+  @Nullable URI leader() {
+    return Survey.urlOfMember(problem.path("leaderAddress").asText(), url).orElse(null);
   }
 
   boolean hasWords() {
@@ -85,6 +103,6 @@ record HttpRefusal(URI url, String path, int httpStatus, ObjectNode problem) {
   }
 
   private NodeException failure(Problem kind, String reason) {
-    return new NodeException(url, kind, reason);
+    return new NodeException(url, kind, reason, this);
   }
 }

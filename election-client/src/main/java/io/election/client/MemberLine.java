@@ -3,13 +3,21 @@ package io.election.client;
 import io.election.api.Leader;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
-import io.election.api.named.NamedResponse.Reason;
+import io.election.client.NodeException.Problem;
+import io.election.client.SearchDriver.NotLeading;
+import io.election.client.SearchDriver.Outcome;
+import io.election.client.SessionCall.Reply;
+import io.election.client.finder.LeaderSearch.Attempt;
+import io.election.client.named.Polls;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -19,6 +27,10 @@ import java.util.function.Supplier;
  */
 final class MemberLine implements SessionKeeper.Line {
 
+  /** Stands for the node in this process among the finder's addresses. */
+  private static final URI OWN_NODE = URI.create("this-node");
+
+  private final SearchDriver driver;
   private final Function<NamedRequest, CompletionStage<NamedResponse>> node;
   private final Supplier<Optional<URI>> otherLeader;
   private final NodeAccess access;
@@ -35,6 +47,7 @@ final class MemberLine implements SessionKeeper.Line {
       Supplier<Optional<URI>> otherLeader,
       NodeAccess access,
       Duration patience) {
+    this.driver = new SearchDriver(List.of(OWN_NODE), patience, null);
     this.node = node;
     this.otherLeader = otherLeader;
     this.access = access;
@@ -43,18 +56,53 @@ final class MemberLine implements SessionKeeper.Line {
 
   @Override
   public NamedResponse ask(NamedRequest request) throws NodeException, ForbiddenNameException {
-    NamedResponse answer = askNode(request);
-    boolean isElsewhere =
-        answer instanceof NamedResponse.Refused refused && refused.reason() == Reason.NOT_LEADING;
-    Optional<URI> leader = isElsewhere ? otherLeader.get() : Optional.empty();
-    return leader.isPresent() ? lineTo(leader.get()).ask(request) : answer;
+    SessionCall call = new SessionCall(request, driver, patience);
+    SearchResult<Reply> result =
+        call.run(
+            attempt ->
+                attempt.url().equals(OWN_NODE)
+                    ? askOwnNode(request, attempt)
+                    : askOther(call, attempt));
+    // The members' addresses are this process's own configuration, so a message may name them.
+    Optional<NodeException> ofLeader = result.failureOfNamedLeader();
+    if (result.answer() == null && ofLeader.isPresent()) {
+      throw ofLeader.get();
+    }
+    return result.orFollowersAnswer().get();
+  }
+
+  private Outcome<Reply> askOwnNode(NamedRequest request, Attempt attempt)
+      throws NodeException, InterruptedException {
+    try {
+      NamedResponse response =
+          node.apply(Polls.copy(request, attempt.waitNanos()))
+              .toCompletableFuture()
+              .get(patience.toNanos() + attempt.waitNanos(), TimeUnit.NANOSECONDS);
+      Outcome<Reply> outcome = SessionCall.outcome(response, null);
+      return outcome instanceof NotLeading
+          ? SessionCall.outcome(response, otherLeader.get().orElse(null))
+          : outcome;
+    } catch (TimeoutException late) {
+      throw new NodeException(
+          OWN_NODE, Problem.NO_ANSWER, "no answer within " + patience.toMillis() + " ms");
+    } catch (ExecutionException failed) {
+      throw new NodeException(OWN_NODE, Problem.FAILED, String.valueOf(failed.getCause()));
+    }
+  }
+
+  /** The login goes to every address that the finder knows, so only the own node may name one. */
+  private Outcome<Reply> askOther(SessionCall call, Attempt attempt) throws NodeException {
+    Outcome<Reply> outcome = call.send(attempt, access.onlyAt(List.of(attempt.url())));
+    return outcome instanceof NotLeading<Reply> other
+        ? new NotLeading<>(other.value(), null)
+        : outcome;
   }
 
   @Override
   public Optional<Leader> leaderOf(String name) {
     return askNode(new NamedRequest.Show(name)) instanceof NamedResponse.Election election
         ? leaderOf(election)
-        : otherLeader.get().flatMap(leader -> lineTo(leader).leaderOf(name));
+        : otherLeader.get().flatMap(leader -> leaderAt(leader, name));
   }
 
   private static Optional<Leader> leaderOf(NamedResponse.Election election) {
@@ -72,7 +120,13 @@ final class MemberLine implements SessionKeeper.Line {
     return node.apply(request).toCompletableFuture().join();
   }
 
-  private LeaderLine lineTo(URI leader) {
-    return new LeaderLine(List.of(leader), access.onlyAt(List.of(leader)), patience);
+  private Optional<Leader> leaderAt(URI leader, String name) {
+    try {
+      return new NodeClient(leader, access.onlyAt(List.of(leader)), patience)
+          .election(name)
+          .leader();
+    } catch (NodeException unknown) {
+      return Optional.empty();
+    }
   }
 }

@@ -2,7 +2,10 @@ package io.election.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -27,22 +30,45 @@ public final class NamedElectionEvents implements AutoCloseable {
    */
   public @Nullable NamedElectionStatus next() throws NodeException {
     while (waiting.isEmpty()) {
-      EventReader.Event event = events.next();
-      if (event == null) {
+      Batch batch = nextBatch();
+      if (batch == null) {
         return null;
       }
-      ObjectNode json = NodeJson.withNames(event.data().getBytes(StandardCharsets.UTF_8));
-      switch (event.name()) {
-        case "elections" ->
-            json.path("elections")
-                .forEach(each -> waiting.add(NamedElectionStatus.of((ObjectNode) each)));
-        case "election-changed" -> waiting.add(NamedElectionStatus.of(json));
-        default -> {
-          // An event of a later version.
-        }
-      }
+      waiting.addAll(batch.elections());
     }
     return waiting.remove();
+  }
+
+  /**
+   * The elections of one event: a page of the present state, or one change.
+   *
+   * @param unknownFor null unless this is the last page of the present state. Then a name that no
+   *     page had is free, or, if this is not zero, may be reasserted by its holder for so long
+   */
+  public record Batch(List<NamedElectionStatus> elections, @Nullable Duration unknownFor) {}
+
+  /**
+   * Waits for the next event. A reader uses either this or {@link #next}.
+   *
+   * @return null at the end of the stream: this node leads no more
+   * @throws NodeException if the stream broke
+   */
+  public @Nullable Batch nextBatch() throws NodeException {
+    EventReader.Event event;
+    while ((event = events.next()) != null) {
+      ObjectNode json = NodeJson.withNames(event.data().getBytes(StandardCharsets.UTF_8));
+      // Any other event is of a later version.
+      if (event.name().equals("election-changed")) {
+        return new Batch(List.of(NamedElectionStatus.of(json)), null);
+      } else if (event.name().equals("elections")) {
+        List<NamedElectionStatus> page = new ArrayList<>();
+        json.path("elections").forEach(each -> page.add(NamedElectionStatus.of((ObjectNode) each)));
+        return new Batch(
+            List.copyOf(page),
+            json.hasNonNull("next") ? null : Duration.ofMillis(json.path("inheritingMs").asLong()));
+      }
+    }
+    return null;
   }
 
   /** Breaks the connection off. */

@@ -3,11 +3,14 @@ package io.election.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.Role;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
@@ -20,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +38,7 @@ public final class NodeClient {
   /** A stream on which nothing is heard for so long has lost its node, and ends. */
   public static final Duration LONGEST_SILENCE = Duration.ofSeconds(40);
 
-  private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(2);
+  static final Duration USUAL_TIMEOUT = Duration.ofSeconds(2);
 
   /** A leader drains for as long as it is configured to; this only frees the waiting thread. */
   private static final Duration LONGEST_HAND_OVER = Duration.ofHours(1);
@@ -45,6 +49,9 @@ public final class NodeClient {
   /** Far more than a status needs; a stranger on the port cannot fill the memory. */
   private static final int LONGEST_ANSWER_BYTES = 1 << 20;
 
+  /** A balancer that takes turns reaches each member of a large cluster within so many. */
+  private static final int MOST_CONNECTIONS = 7;
+
   private static final String NO_NODE = "not an election node";
 
   /** Where a node says how long its election clock has run; a clock that never goes back. */
@@ -53,6 +60,9 @@ public final class NodeClient {
   private final URI url;
   private final NodeAccess access;
   private final Duration timeout;
+
+  /** Whether another connection to the URL may reach another node. */
+  private final boolean mayBeBalancer;
 
   record Answer(int httpStatus, byte[] body, @Nullable Long uptimeNanos) {
 
@@ -67,6 +77,17 @@ public final class NodeClient {
    * @param timeout the longest wait for a connection, and again for the answer
    */
   public NodeClient(URI url, NodeAccess access, Duration timeout) {
+    this(url, access, timeout, false);
+  }
+
+  /**
+   * Creates a client that looks for the leader behind a balancer.
+   *
+   * @param mayBeBalancer whether a connection to a follower is closed, and a request that only the
+   *     leader takes is then sent on another one
+   */
+  NodeClient(URI url, NodeAccess access, Duration timeout, boolean mayBeBalancer) {
+    this.mayBeBalancer = mayBeBalancer;
     this.url = url;
     this.access = access;
     this.timeout = timeout;
@@ -94,10 +115,14 @@ public final class NodeClient {
   /** The same for who asks again and again, and is not surprised by a node that does not answer. */
   public NodeReply ask() {
     try {
-      return answered(exchange("GET", "/election", null, timeout));
+      return answered(exchange("GET", "/election", null, timeout, this::isStatusOfFollower));
     } catch (NodeException failure) {
       return new Unanswered(failure);
     }
+  }
+
+  private boolean isStatusOfFollower(Answer answer) {
+    return !NodeJson.object(answer.body()).path("role").asText().equals(Role.LEADER.name());
   }
 
   private Answered answered(Answer answer) throws NodeException {
@@ -232,7 +257,7 @@ public final class NodeClient {
 
   private void changeMembers(String method, String path, @Nullable ObjectNode order)
       throws NodeException {
-    Answer answer = exchange(method, path, order, HAND_OVER_TIMEOUT);
+    Answer answer = askLeader(method, path, order, HAND_OVER_TIMEOUT);
     if (!answer.isDone()) {
       throw new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()))
           .explainedForMember(access);
@@ -240,7 +265,7 @@ public final class NodeClient {
   }
 
   private ObjectNode order(String path, ObjectNode order, Duration patience) throws NodeException {
-    Answer answer = exchange("POST", path, order, patience);
+    Answer answer = askLeader("POST", path, order, patience);
     ObjectNode json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       HttpRefusal refusal = new HttpRefusal(url, path, answer.httpStatus(), json);
@@ -293,7 +318,8 @@ public final class NodeClient {
   public NamedElectionEvents electionEvents(String prefix)
       throws NodeException, InterruptedException {
     return new NamedElectionEvents(
-        EventReader.open(url, "/elections/events?prefix=" + encoded(prefix), access));
+        EventReader.open(
+            url, "/elections/events?prefix=" + encoded(prefix), access, timeout.multipliedBy(2)));
   }
 
   private static String pathOf(String name) {
@@ -306,7 +332,7 @@ public final class NodeClient {
 
   private ObjectNode ask(String method, String path, @Nullable ObjectNode order)
       throws NodeException {
-    Answer answer = exchange(method, path, order, timeout);
+    Answer answer = askLeader(method, path, order, timeout);
     ObjectNode json =
         path.startsWith("/elections")
             ? NodeJson.withNames(answer.body())
@@ -319,7 +345,8 @@ public final class NodeClient {
 
   /** What happens to the node's leader, as it happens. */
   public NodeEvents events() throws NodeException, InterruptedException {
-    return new NodeEvents(EventReader.open(url, "/election/events", access));
+    return new NodeEvents(
+        EventReader.open(url, "/election/events", access, timeout.multipliedBy(2)));
   }
 
   /**
@@ -338,24 +365,109 @@ public final class NodeClient {
     }
   }
 
+  /** Sends a request that takes effect at most once, whatever happens to the connection. */
+  private Answer askLeader(
+      String method, String path, @Nullable ObjectNode order, Duration patience)
+      throws NodeException {
+    for (int connections = 1; ; connections++) {
+      Answer answer =
+          method.equals("GET")
+              ? exchange(method, path, order, patience)
+              : exchangeOnce(method, path, order, patience);
+      if (!mayBeBalancer || !isRefusalOfFollower(answer) || connections == MOST_CONNECTIONS) {
+        return answer;
+      }
+    }
+  }
+
+  private boolean isRefusalOfFollower(Answer answer) {
+    return !answer.isDone()
+        && new HttpRefusal(url, "", answer.httpStatus(), NodeJson.object(answer.body()))
+            .isOfFollower();
+  }
+
   /**
+   * K11: the JDK repeats a request whose connection ends without an answer, unless its body is
+   * streamed. A second {@code resign} would depose the next leader, too.
+   */
+  private Answer exchangeOnce(
+      String method, String path, @Nullable ObjectNode order, Duration patience)
+      throws NodeException {
+    try {
+      byte[] body = order == null ? new byte[0] : NodeJson.MAPPER.writeValueAsBytes(order);
+      HttpURLConnection connection = connect(path, patience);
+      connection.setRequestMethod(method);
+      connection.setFixedLengthStreamingMode(body.length);
+      send(connection, body);
+      if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
+        return receive(connection, this::isRefusalOfFollower);
+      }
+    } catch (HttpRetryException loginRefused) {
+      if (loginRefused.responseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
+        throw noAnswer(NO_NODE + " (HTTP " + loginRefused.responseCode() + ")");
+      }
+    } catch (IOException exception) {
+      throw noAnswer(ConnectionFailure.inWords(exception, url, access, patience));
+    }
+    // The JDK drops the text of a 401 to a streamed request. The node has done nothing, and says
+    // why once more.
+    return exchange(method, path, order, patience);
+  }
+
+  /**
+   * Sends a request that is safe to repeat.
+   *
    * @param order what is sent; null for nothing
    */
   Answer exchange(String method, String path, @Nullable ObjectNode order, Duration patience)
+      throws NodeException {
+    return exchange(method, path, order, patience, this::isRefusalOfFollower);
+  }
+
+  private Answer exchange(
+      String method,
+      String path,
+      @Nullable ObjectNode order,
+      Duration patience,
+      Predicate<Answer> isOfFollower)
       throws NodeException {
     try {
       HttpURLConnection connection = connect(path, patience);
       connection.setRequestMethod(method);
       if (order != null) {
-        connection.setRequestProperty("Content-Type", "application/json");
-        connection.setDoOutput(true);
-        connection.getOutputStream().write(NodeJson.MAPPER.writeValueAsBytes(order));
+        send(connection, NodeJson.MAPPER.writeValueAsBytes(order));
       }
-      int httpStatus = connection.getResponseCode();
-      long uptimeNanos = connection.getHeaderFieldLong(UPTIME_HEADER, -1);
-      return new Answer(httpStatus, body(connection), uptimeNanos < 0 ? null : uptimeNanos);
+      return receive(connection, isOfFollower);
     } catch (IOException exception) {
       throw noAnswer(ConnectionFailure.inWords(exception, url, access, patience));
+    }
+  }
+
+  private static void send(HttpURLConnection connection, byte[] body) throws IOException {
+    connection.setRequestProperty("Content-Type", "application/json");
+    connection.setDoOutput(true);
+    try (OutputStream out = connection.getOutputStream()) {
+      out.write(body);
+    }
+  }
+
+  /** Reads to the end, so that the connection can be used again. */
+  private Answer receive(HttpURLConnection connection, Predicate<Answer> isOfFollower)
+      throws IOException {
+    int httpStatus = connection.getResponseCode();
+    long uptimeNanos = connection.getHeaderFieldLong(UPTIME_HEADER, -1);
+    boolean isError = httpStatus >= HttpURLConnection.HTTP_BAD_REQUEST;
+    try (InputStream body = isError ? connection.getErrorStream() : connection.getInputStream()) {
+      Answer answer =
+          new Answer(
+              httpStatus,
+              body == null ? new byte[0] : body.readNBytes(LONGEST_ANSWER_BYTES),
+              uptimeNanos < 0 ? null : uptimeNanos);
+      if (mayBeBalancer && isOfFollower.test(answer)) {
+        // K8: a kept connection would reach this follower again. No effect once the body is closed.
+        connection.disconnect();
+      }
+      return answer;
     }
   }
 
@@ -369,14 +481,6 @@ public final class NodeClient {
     access.applyTo(connection, url);
     connection.setRequestProperty("Accept", "application/json, application/problem+json");
     return connection;
-  }
-
-  /** Read to its end, so that the connection can be used again. */
-  private static byte[] body(HttpURLConnection connection) throws IOException {
-    boolean isError = connection.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
-    try (InputStream body = isError ? connection.getErrorStream() : connection.getInputStream()) {
-      return body == null ? new byte[0] : body.readNBytes(LONGEST_ANSWER_BYTES);
-    }
   }
 
   private NodeException noAnswer(String reason) {

@@ -2,6 +2,7 @@ package io.election.client;
 
 import java.io.IOException;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node did not do what it was asked. The message is one line that names the node and says why.
@@ -39,12 +40,23 @@ public final class NodeException extends IOException {
   private final URI url;
   private final Problem problem;
   private final String reason;
+  private final transient @Nullable HttpRefusal refusal;
 
   NodeException(URI url, Problem problem, String reason) {
+    this(url, problem, reason, null);
+  }
+
+  NodeException(URI url, Problem problem, String reason, @Nullable HttpRefusal refusal) {
     super(url + ": " + reason);
+    this.refusal = refusal;
     this.url = url;
     this.problem = problem;
     this.reason = reason;
+  }
+
+  /** The node's answer; null if there was none. */
+  @Nullable HttpRefusal refusal() {
+    return refusal;
   }
 
   /** The node that was asked. */

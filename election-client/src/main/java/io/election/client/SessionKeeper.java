@@ -154,6 +154,8 @@ final class SessionKeeper extends LeaseKeeper {
       leaseNanos = attached.leaseMillis() * 1_000_000;
       hasNoTrouble();
       say(Level.INFO, "attached to the leader of term " + Numbered.term(attached.incarnation()));
+    } else if (response instanceof NamedResponse.KeptAlive) {
+      hasNoTrouble();
     } else if (response instanceof NamedResponse.Refused refused) {
       say(Level.DEBUG, refused.detail());
     }

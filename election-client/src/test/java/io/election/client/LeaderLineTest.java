@@ -116,7 +116,7 @@ class LeaderLineTest {
                 + "{\"op\":\"WITHDRAW\",\"wish\":3},"
                 + "{\"op\":\"REASSERT\",\"name\":\"k\",\"wish\":4,\"token\":\"5\",\"ticket\":\"t\"},"
                 + "{\"op\":\"RELEASE\",\"name\":\"r\",\"token\":\"6\"}],"
-                + "\"ackEvent\":2,\"waitMs\":800}");
+                + "\"ackEvent\":2,\"waitMs\":0}");
   }
 
   @Test
@@ -163,7 +163,7 @@ class LeaderLineTest {
         421,
         "{\"reason\":\"NOT_LEADING\",\"leaderAddress\":\"" + first.authority() + "\"}");
 
-    assertThat(line(first.url()).ask(ATTACH))
+    assertThat(hastyLine(NodeAccess.ANONYMOUS, first.url()).ask(ATTACH))
         .isInstanceOfSatisfying(
             Refused.class, refused -> assertThat(refused.reason()).isEqualTo(Reason.NOT_LEADING));
   }
@@ -174,13 +174,38 @@ class LeaderLineTest {
     String nobody = ScriptedNodes.nobody();
     LeaderLine line = line(nobody, first.url(), second.url());
 
-    assertThatExceptionOfType(NodeException.class)
-        .isThrownBy(() -> line.ask(ATTACH))
-        .withMessage(nobody + ": connection refused");
-    assertThatExceptionOfType(NodeException.class)
-        .as("it offers no sessions")
-        .isThrownBy(() -> line.ask(ATTACH));
     assertThat(line.ask(ATTACH)).isInstanceOf(Attached.class);
+    assertThat(line.ask(ATTACH)).isInstanceOf(Attached.class);
+
+    assertThat(first.orders()).as("it offers no sessions, and is not asked again").hasSize(1);
+  }
+
+  @Test
+  void failureOfAllNodesNamesEach() throws Exception {
+    String nobody = ScriptedNodes.nobody();
+
+    assertThatExceptionOfType(NodeException.class)
+        .isThrownBy(() -> line(nobody, first.url()).ask(ATTACH))
+        .withMessageStartingWith(
+            nobody + ": connection refused; " + first.url() + ": does not offer");
+  }
+
+  @Test
+  void leaderThatCannotBeReachedIsToldWithTheGivenAddressAlone() throws Exception {
+    String hidden = URI.create(ScriptedNodes.nobody()).getAuthority();
+    first.answers(
+        SESSION + "/attach",
+        421,
+        "{\"reason\":\"NOT_LEADING\",\"leaderAddress\":\"" + hidden + "\"}");
+
+    assertThatExceptionOfType(NodeException.class)
+        .isThrownBy(() -> hastyLine(NodeAccess.ANONYMOUS, first.url()).ask(ATTACH))
+        .withMessageStartingWith(first.url() + ": ")
+        .withMessageNotContaining(hidden);
+  }
+
+  private static LeaderLine hastyLine(NodeAccess access, String url) {
+    return new LeaderLine(List.of(URI.create(url)), access, Duration.ofMillis(500));
   }
 
   @Test

@@ -33,6 +33,9 @@ public final class ClientSession implements Leases {
   /** Where the work of a name that was taken away does not end, the other names must not suffer. */
   private static final int PART_OF_LEASE_TO_STOP_IN = 4;
 
+  /** K10: each has threads and connections. Further news waits, and goes out in one request. */
+  private static final int MOST_UNDER_WAY = 4;
+
   private final UUID id;
   private final Client client;
   private final long ttlMillis;
@@ -148,7 +151,7 @@ public final class ClientSession implements Leases {
   /** What is to be sent now; null if nothing is. It is sent once. */
   public @Nullable Sent next(long nowNanos) {
     lapse(nowNanos);
-    if (nowNanos < notBeforeNanos || underWay > 0 && (incarnation == 0 || !mail.hasNews())) {
+    if (nowNanos < notBeforeNanos || !hasRequest()) {
       return null;
     }
     underWay++;
@@ -175,9 +178,11 @@ public final class ClientSession implements Leases {
     for (Desire desire : desires.values()) {
       lapse = desire.hold == null ? lapse : Math.min(lapse, leaseEnd(desire));
     }
-    return underWay == 0 || incarnation != 0 && mail.hasNews()
-        ? Math.min(lapse, notBeforeNanos)
-        : lapse;
+    return hasRequest() ? Math.min(lapse, notBeforeNanos) : lapse;
+  }
+
+  private boolean hasRequest() {
+    return underWay == 0 || underWay < MOST_UNDER_WAY && incarnation != 0 && mail.hasNews();
   }
 
   /** There was no answer in time, and there will be none. */

@@ -1,0 +1,80 @@
+package io.election.client;
+
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
+import io.election.api.named.NamedResponse.Reason;
+import io.election.client.NodeException.Problem;
+import io.election.client.SearchDriver.Done;
+import io.election.client.SearchDriver.NotLeading;
+import io.election.client.SearchDriver.Outcome;
+import io.election.client.finder.LeaderSearch.Attempt;
+import io.election.client.named.Polls;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the copies of one request of a session over HTTP. */
+record SessionCall(NamedRequest request, SearchDriver driver, Duration patience) {
+
+  /** A node's answer to the request, or its refusal of a name in it. */
+  interface Reply {
+    NamedResponse get() throws ForbiddenNameException;
+  }
+
+  /** Blocks until the leader has answered, or the search for it is over. */
+  SearchResult<Reply> run(SearchDriver.Call<Reply> call) throws NodeException {
+    try {
+      return driver.run(Polls.waitNanos(request), call, late -> {});
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new NodeException(driver.given().get(0), Problem.NO_ANSWER, "the wait was interrupted");
+    }
+  }
+
+  Outcome<Reply> send(Attempt attempt, NodeAccess access) throws NodeException {
+    URI url = attempt.url();
+    String path = SessionJson.path(request);
+    NodeClient.Answer answer =
+        new NodeClient(url, access, patience, driver.mayBeBalancer(url))
+            .exchange(
+                request instanceof NamedRequest.Detach ? "DELETE" : "POST",
+                path,
+                SessionJson.write(Polls.copy(request, attempt.waitNanos())),
+                patience.plusNanos(attempt.waitNanos()));
+    if (answer.isDone()) {
+      return outcome(read(url, answer), null);
+    }
+    HttpRefusal refusal =
+        new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()));
+    if (refusal.isOfLogin() && refusal.problem().hasNonNull("name")) {
+      return new Done<>(
+          () -> {
+            throw new ForbiddenNameException(SessionJson.name(answer.body()), refusal.words());
+          },
+          false);
+    }
+    NamedResponse.Refused refused = SessionJson.refusal(refusal);
+    if (refused == null) {
+      throw refusal.explained(access);
+    }
+    return outcome(refused, refusal.leader());
+  }
+
+  /** Any answer but "not leading" is the leader's. */
+  static Outcome<Reply> outcome(NamedResponse response, @Nullable URI leader) {
+    return response instanceof NamedResponse.Refused refused
+            && refused.reason() == Reason.NOT_LEADING
+        ? new NotLeading<>(() -> response, leader)
+        : new Done<>(() -> response, true);
+  }
+
+  private NamedResponse read(URI url, NodeClient.Answer answer) throws NodeException {
+    try {
+      return SessionJson.read(request, answer.body());
+    } catch (IOException | IllegalArgumentException notUnderstood) {
+      throw new NodeException(
+          url, Problem.FAILED, "an answer without sense: " + notUnderstood.getMessage());
+    }
+  }
+}

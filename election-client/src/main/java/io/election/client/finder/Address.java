@@ -1,0 +1,29 @@
+package io.election.client.finder;
+
+import java.net.URI;
+
+/** A place where a node, or a balancer in front of nodes, may listen, and how it has behaved. */
+final class Address {
+
+  final URI url;
+
+  /** Whether the user gave it. Otherwise a node has named it. */
+  final boolean isGiven;
+
+  /** Whether a member listens there itself, so that another connection leads to the same node. */
+  boolean isMember;
+
+  /** Whether it failed last, was removed from the cluster, or was learned and never answered. */
+  boolean isDoubtful;
+
+  /** Orders addresses by their last attempt; 0 if there was none. */
+  long lastAttempt;
+
+  long restsUntilNanos = Long.MIN_VALUE;
+
+  Address(URI url, boolean isGiven) {
+    this.url = url;
+    this.isGiven = isGiven;
+    this.isDoubtful = !isGiven;
+  }
+}

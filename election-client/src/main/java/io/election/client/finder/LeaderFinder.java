@@ -1,0 +1,200 @@
+package io.election.client.finder;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the addresses of a cluster between requests: which one led last, which have failed, and
+ * which members there are (rules K7 to K9). A {@link LeaderSearch} chooses among them for one
+ * request.
+ *
+ * <p>All times are nanoseconds of one monotonic clock. A finder and its searches are not safe for
+ * use by several threads, and share one lock.
+ */
+public final class LeaderFinder {
+
+  /** Far more than a cluster has; a stranger on a node's port cannot fill the memory. */
+  private static final int MOST_LEARNED = 32;
+
+  private static final int STEPS_IN_PATIENCE = 5;
+  private static final int PATIENCES_IN_TTL = 5;
+  private static final int TTLS_BETWEEN_LISTS = 2;
+  private static final Duration SHORTEST_PATIENCE = Duration.ofMillis(250);
+
+  /** The longest wait for an answer that a node does not hold back on request. */
+  final long patienceNanos;
+
+  /** An answer that is so late is overdue. */
+  final long stepNanos;
+
+  private final List<URI> given;
+
+  /** The given ones first. */
+  private final Map<URI, Address> addresses = new LinkedHashMap<>();
+
+  private @Nullable Address leader;
+  private @Nullable URI lastLeader;
+  private @Nullable URI lastNamed;
+  private long attempts;
+  private long hurriesUntilNanos = Long.MIN_VALUE;
+  private long listDueNanos = Long.MIN_VALUE;
+  private @Nullable URI listSource;
+
+  /**
+   * Creates a finder that knows only the addresses that the user gave.
+   *
+   * @param given at least one
+   * @param patience the longest wait for an answer that a node does not hold back on request
+   */
+  public LeaderFinder(List<URI> given, Duration patience) {
+    if (given.isEmpty()) {
+      throw new IllegalArgumentException("give the URL of at least one node");
+    }
+    this.given = given.stream().distinct().toList();
+    this.patienceNanos = patience.toNanos();
+    this.stepNanos = patienceNanos / STEPS_IN_PATIENCE;
+    this.given.forEach(url -> addresses.put(url, new Address(url, true)));
+  }
+
+  /** The patience of a client whose session has this ttl. */
+  public static Duration patienceFor(Duration ttl) {
+    Duration patience = ttl.dividedBy(PATIENCES_IN_TTL);
+    return patience.compareTo(SHORTEST_PATIENCE) < 0 ? SHORTEST_PATIENCE : patience;
+  }
+
+  /**
+   * Begins to bring one request to the leader.
+   *
+   * @param waitNanos how long the request allows the leader to hold its answer back
+   */
+  public LeaderSearch search(long waitNanos, long nowNanos) {
+    if (hurriesUntilNanos == Long.MIN_VALUE) {
+      hurry(nowNanos);
+    }
+    return new LeaderSearch(this, waitNanos, nowNanos);
+  }
+
+  /** The addresses that the user gave, none twice. */
+  public List<URI> given() {
+    return given;
+  }
+
+  /** Where the leader answered last; the first given address if none has. */
+  public URI likelyLeader() {
+    return lastLeader == null ? given.get(0) : lastLeader;
+  }
+
+  /** Whether another connection to this address may reach another node. */
+  public boolean mayBeBalancer(URI url) {
+    Address address = addresses.get(url);
+    return address != null && address.isGiven && !address.isMember;
+  }
+
+  /**
+   * K9: the node to ask for the list of members now; null if none is to be asked. Each is returned
+   * once, and the answer goes to {@link #learn}.
+   */
+  public @Nullable URI takeListSource() {
+    URI source = listSource;
+    listSource = null;
+    return source;
+  }
+
+  /** K9: these are the members now. Learned addresses that are not among them are forgotten. */
+  public void learn(Collection<URI> members) {
+    if (members.isEmpty()) {
+      return;
+    }
+    for (Address address : List.copyOf(addresses.values())) {
+      if (address.isMember && !members.contains(address.url) && address != leader) {
+        address.isDoubtful = true;
+        if (!address.isGiven) {
+          addresses.remove(address.url);
+        }
+      }
+    }
+    members.stream().limit(MOST_LEARNED).forEach(this::member);
+  }
+
+  /** The address of a member that a node has named. */
+  Address member(URI url) {
+    Address address = addresses.computeIfAbsent(url, unknown -> new Address(url, false));
+    address.isMember = true;
+    if (addresses.size() > given.size() + MOST_LEARNED) {
+      addresses.keySet().stream().skip(given.size()).findFirst().ifPresent(addresses::remove);
+    }
+    return address;
+  }
+
+  Collection<Address> addresses() {
+    return addresses.values();
+  }
+
+  /** Where the leader has answered, if nothing has spoken against that since. */
+  @Nullable Address leader() {
+    return leader;
+  }
+
+  void asked(Address address) {
+    address.lastAttempt = ++attempts;
+  }
+
+  void led(Address address, long nowNanos) {
+    answered(address);
+    hurry(nowNanos);
+    if (nowNanos >= listDueNanos) {
+      listSource = address.url;
+      listDueNanos = nowNanos + TTLS_BETWEEN_LISTS * PATIENCES_IN_TTL * patienceNanos;
+    } else if (!address.url.equals(lastLeader)) {
+      // Not at once: all clients come to a new leader at the same time.
+      listDueNanos = Math.min(listDueNanos, nowNanos + patienceNanos);
+    }
+    leader = address;
+    lastLeader = address.url;
+  }
+
+  void doesNotLead(Address address, @Nullable URI named) {
+    answered(address);
+    if (address == leader) {
+      leader = null;
+      if (named == null || !named.equals(lastNamed)) {
+        // A leader hands over before it is removed, and may be the last member that is known.
+        listSource = address.url;
+      }
+    }
+    lastNamed = named;
+  }
+
+  private static void answered(Address address) {
+    address.isDoubtful = false;
+    address.restsUntilNanos = Long.MIN_VALUE;
+  }
+
+  /** K7: it is left alone until then, unless every address is doubtful. */
+  void failed(Address address, long restsUntilNanos) {
+    address.isDoubtful = true;
+    address.restsUntilNanos = Math.max(address.restsUntilNanos, restsUntilNanos);
+    if (address == leader) {
+      leader = null;
+    }
+  }
+
+  private void hurry(long nowNanos) {
+    hurriesUntilNanos = nowNanos + PATIENCES_IN_TTL * patienceNanos;
+  }
+
+  /**
+   * The pause after a node has named another one as the leader. It is short where the next
+   * connection may reach that leader, and while a lease may still be saved.
+   */
+  long pauseAfterReferralNanos(Address address, long nowNanos) {
+    return mayBeBalancer(address.url) && nowNanos < hurriesUntilNanos
+        ? Math.min(stepNanos, stepNanos * given.size() / 4)
+        : stepNanos;
+  }
+}
