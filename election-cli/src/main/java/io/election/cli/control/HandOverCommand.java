@@ -5,12 +5,11 @@ import io.election.cli.option.AccessOptions;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
+import io.election.client.ClusterClient;
 import io.election.client.NewLeader;
-import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
 import io.election.client.NodeException.Problem;
-import io.election.client.Survey;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
@@ -105,9 +104,9 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     List<URI> nodes = addresses.toAsk();
-    NodeAccess access = login.access(nodes);
-    URI node = nodes.size() == 1 ? nodes.get(0) : leaderAmong(nodes, access);
-    NewLeader leader = handOver(node, access);
+    ClusterClient cluster = ClusterClient.of(nodes, login.access(nodes));
+    URI node = nodes.size() == 1 ? nodes.get(0) : leaderOf(cluster);
+    NewLeader leader = handOver(node, cluster);
     PrintWriter out = spec.commandLine().getOut();
     out.println(
         asJson
@@ -121,9 +120,9 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
     return ExitCode.DONE.number();
   }
 
-  private NewLeader handOver(URI node, NodeAccess access) {
+  private NewLeader handOver(URI node, ClusterClient cluster) {
     try {
-      return handOver(NodeClient.of(node, access));
+      return handOver(cluster.at(node));
     } catch (NodeException failure) {
       if (failure.problem() == Problem.NO_ANSWER) {
         throw new CommandFailure(
@@ -134,7 +133,11 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
   }
 
   /** Where the leader is asked, whether it was named or one of these follows it. */
-  static URI leaderAmong(List<URI> nodes, NodeAccess access) throws InterruptedException {
-    return CommandFailure.requireLeader(Survey.of(nodes, access));
+  private static URI leaderOf(ClusterClient cluster) throws InterruptedException {
+    try {
+      return CommandFailure.requireLeader(cluster.findLeader());
+    } catch (NodeException unreachable) {
+      throw CommandFailure.of(unreachable);
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.cli.status.Voters;
+import io.election.client.ClusterClient;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
@@ -62,6 +63,9 @@ abstract class MembersOrder implements Callable<Integer> {
   @Mixin private NodeAddresses addresses;
   @Mixin private AccessOptions login;
 
+  /** One for the whole command: it remembers the members when the given ones are removed. */
+  private @Nullable ClusterClient cluster;
+
   abstract void execute() throws NodeException, InterruptedException;
 
   @Override
@@ -94,10 +98,13 @@ abstract class MembersOrder implements Callable<Integer> {
 
   /** Who leads at this moment, and what it says. */
   Leading leader() throws NodeException, InterruptedException {
-    List<URI> nodes = addresses.toAsk();
-    NodeAccess access = login.access(nodes);
-    NodeClient node = NodeClient.of(HandOverCommand.leaderAmong(nodes, access), access);
-    return new Leading(node, node.status());
+    if (cluster == null) {
+      List<URI> nodes = addresses.toAsk();
+      cluster = ClusterClient.of(nodes, login.access(nodes));
+    }
+    Survey survey = cluster.findLeader();
+    NodeClient node = cluster.at(CommandFailure.requireLeader(survey));
+    return new Leading(node, survey.leader().isPresent() ? survey.leader().get() : node.status());
   }
 
   /**

@@ -7,11 +7,10 @@ import io.election.cli.option.ElectionNameOption;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
+import io.election.client.ClusterClient;
 import io.election.client.NamedElectionStatus;
-import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
-import io.election.client.Survey;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
@@ -79,10 +78,14 @@ public final class ElectionsCommand implements Runnable {
       return ExitCode.DONE.number();
     }
 
-    NodeClient leader() throws InterruptedException {
+    NodeClient leader() throws NodeException, InterruptedException {
+      ClusterClient cluster = cluster();
+      return cluster.at(CommandFailure.requireLeader(cluster.findLeader()));
+    }
+
+    ClusterClient cluster() {
       List<URI> nodes = addresses.toAsk();
-      NodeAccess access = login.access(nodes);
-      return NodeClient.of(CommandFailure.requireLeader(Survey.of(nodes, access)), access);
+      return ClusterClient.of(nodes, login.access(nodes));
     }
 
     void tellTitles() {

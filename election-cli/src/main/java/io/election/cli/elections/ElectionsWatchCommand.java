@@ -2,13 +2,14 @@ package io.election.cli.elections;
 
 import io.election.api.Leader;
 import io.election.api.named.ElectionName;
-import io.election.cli.output.CommandFailure;
 import io.election.cli.output.OutputReader;
 import io.election.cli.output.TimeText;
+import io.election.client.ClusterClient;
 import io.election.client.NamedElectionEvents;
 import io.election.client.NamedElectionStatus;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
+import io.election.client.NodeStatus;
 import java.time.Clock;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -24,6 +25,9 @@ import picocli.CommandLine.Parameters;
 final class ElectionsWatchCommand extends ElectionsCommand.Question {
 
   private static final long MILLIS_BEFORE_NEXT_TRY = 250;
+  private static final long MILLIS_BETWEEN_LOOKS = 500;
+
+  private final HolderChanges changes = new HolderChanges();
 
   @Parameters(
       arity = "0..1",
@@ -36,33 +40,68 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
 
   @Override
   void ask(NodeClient first) throws NodeException, InterruptedException {
+    ClusterClient cluster = cluster();
     try (OutputReader reader = OutputReader.find()) {
-      boolean isRead;
-      try (NamedElectionEvents events = first.electionEvents(prefix)) {
-        isRead = tellAll(events, reader);
-      }
+      boolean isRead = follow(cluster, reader);
       while (isRead && !reader.isGone()) {
         Thread.sleep(MILLIS_BEFORE_NEXT_TRY);
-        try (NamedElectionEvents events = leader().electionEvents(prefix)) {
-          isRead = tellAll(events, reader);
-        } catch (NodeException | CommandFailure betweenLeaders) {
-          // The next one tells it all again.
+        try {
+          isRead = follow(cluster, reader);
+        } catch (NodeException betweenLeaders) {
+          // The next one tells what has changed.
         }
       }
     }
   }
 
-  /**
-   * @return false if nobody reads it any more
-   */
-  private boolean tellAll(NamedElectionEvents events, OutputReader reader) {
-    // There may be nothing to tell him for a long time.
-    reader.whenGone(events::close);
+  /** Reads the stream of one leader, and returns false if nobody reads the output any more. */
+  private boolean follow(ClusterClient cluster, OutputReader reader)
+      throws NodeException, InterruptedException {
+    long term = termOfLeader(cluster);
+    try (NamedElectionEvents events = cluster.electionEvents(prefix)) {
+      // There may be nothing to print for a long time.
+      reader.whenGone(events::close);
+      changes.streamBegins();
+      Thread guard = new Thread(() -> closeWhenStale(events, cluster, term), "look for the leader");
+      guard.setDaemon(true);
+      guard.start();
+      try {
+        return tellAll(events);
+      } finally {
+        guard.interrupt();
+      }
+    }
+  }
+
+  /** A leader that freezes keeps its stream open. */
+  private void closeWhenStale(NamedElectionEvents events, ClusterClient cluster, long term) {
     try {
-      NamedElectionStatus election;
-      while ((election = events.next()) != null) {
-        if (!say(asJson ? json(election) : sentence(election))) {
-          return false;
+      do {
+        Thread.sleep(MILLIS_BETWEEN_LOOKS);
+      } while (!changes.needsNewStream(System.nanoTime()) && termOfLeader(cluster) <= term);
+      events.close();
+    } catch (InterruptedException streamHasEnded) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns 0 if no leader answers. */
+  private static long termOfLeader(ClusterClient cluster) throws InterruptedException {
+    try {
+      return cluster.findLeader().leader().map(NodeStatus::term).orElse(0L);
+    } catch (NodeException unreachable) {
+      return 0;
+    }
+  }
+
+  private boolean tellAll(NamedElectionEvents events) {
+    try {
+      NamedElectionEvents.Batch batch;
+      while ((batch = events.nextBatch()) != null) {
+        for (NamedElectionStatus election : changes.take(batch, System.nanoTime())) {
+          if (!say(asJson ? json(election) : sentence(election))) {
+            return false;
+          }
         }
       }
     } catch (NodeException brokenOff) {

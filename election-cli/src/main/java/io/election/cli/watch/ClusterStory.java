@@ -123,7 +123,8 @@ final class ClusterStory {
   private void told(Told told, long nowNanos, List<ClusterEvent> events) {
     Integer leader = told.event().leaderId();
     switch (told.event().name()) {
-      case "leadership-acquired" -> follows(told, told.nodeId(), events);
+      // Behind a balancer, the stream may be of another node than the one that gave its id.
+      case "leadership-acquired" -> follows(told, leader == null ? told.nodeId() : leader, events);
       case "leader-changed" -> {
         if (leader != null) {
           follows(told, leader, events);

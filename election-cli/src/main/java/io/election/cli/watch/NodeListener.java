@@ -10,9 +10,11 @@ import io.election.client.NodeEvents.NodeEvent;
 import io.election.client.NodeException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Listens to the events of one node, on a thread of its own, and connects anew for ever. */
+/** Listens to the events of one node, on a thread of its own, and connects anew until stopped. */
 final class NodeListener {
 
   private static final Duration BEFORE_NEXT_TRY = Duration.ofMillis(500);
@@ -24,27 +26,59 @@ final class NodeListener {
   /** That it still does not answer is no news. */
   private boolean knownToBeSilent;
 
+  private final Thread thread;
+
+  /** The stream that is open, and why another thread has closed it. */
+  private volatile @Nullable NodeEvents stream;
+
+  private volatile @Nullable String whyClosed;
+  private volatile boolean isStopped;
+
   private NodeListener(URI url, NodeAccess access, Consumer<NodeNews> news) {
     this.url = url;
     this.access = access;
     this.news = news;
+    this.thread = new Thread(this::run, "listen to " + url);
   }
 
   /** Starts to listen; what is heard is handed over on the listener's thread. */
-  static void start(URI url, NodeAccess access, Consumer<NodeNews> news) {
-    Thread thread = new Thread(new NodeListener(url, access, news)::run, "listen to " + url);
-    thread.setDaemon(true);
-    thread.start();
+  static NodeListener start(URI url, NodeAccess access, Consumer<NodeNews> news) {
+    NodeListener listener = new NodeListener(url, access, news);
+    listener.thread.setDaemon(true);
+    listener.thread.start();
+    return listener;
+  }
+
+  /** Whether it is about to open a stream at this address. */
+  boolean isConnectingTo(@Nullable URI other) {
+    return url.equals(other) && stream == null;
+  }
+
+  /** Gives the stream up that is open, if one is, and opens another. */
+  void reconnect(String reason) {
+    NodeEvents open = stream;
+    if (open != null) {
+      whyClosed = reason;
+      open.close();
+    }
+  }
+
+  /** Ends the thread without another word. */
+  void stop() {
+    isStopped = true;
+    thread.interrupt();
+    reconnect("stopped");
   }
 
   private void run() {
     try {
-      while (true) {
+      while (!isStopped) {
         String reason = listenToItsEnd();
-        if (!knownToBeSilent) {
+        if (!knownToBeSilent && !isStopped) {
           knownToBeSilent = true;
-          news.accept(new Disconnected(url, reason));
+          news.accept(new Disconnected(url, Objects.requireNonNullElse(whyClosed, reason)));
         }
+        whyClosed = null;
         Thread.sleep(BEFORE_NEXT_TRY.toMillis());
       }
     } catch (InterruptedException exception) {
@@ -60,16 +94,19 @@ final class NodeListener {
     try {
       int nodeId = node.status().nodeId();
       try (NodeEvents events = node.events()) {
+        stream = events;
         knownToBeSilent = false;
         news.accept(new Connected(url, nodeId));
         NodeEvent event;
-        while ((event = events.next()) != null) {
+        while (!isStopped && (event = events.next()) != null) {
           news.accept(new Told(url, nodeId, event));
         }
         return "it ended the connection";
       }
     } catch (NodeException failure) {
       return failure.reason();
+    } finally {
+      stream = null;
     }
   }
 }

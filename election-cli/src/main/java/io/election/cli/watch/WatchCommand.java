@@ -77,8 +77,9 @@ public final class WatchCommand implements Callable<Integer> {
       out.println(line(story.begin(survey.leader().or(survey::followerOfOther).orElse(null))));
     }
     BlockingQueue<NodeNews> heard = new LinkedBlockingQueue<>();
-    nodes.forEach(node -> NodeListener.start(node, access, heard::add));
-    try (OutputReader reader = OutputReader.find()) {
+    ClusterListener listener = ClusterListener.start(nodes, access, heard::add);
+    try (listener;
+        OutputReader reader = OutputReader.find()) {
       // checkError flushes.
       while (!out.checkError() && !reader.isGone()) {
         tell(next(heard), out);

@@ -91,7 +91,11 @@ class HandOverCommandTest {
 
   @Test
   void aLeaderThatWasNotNamedIsFoundThroughItsFollowers() throws Exception {
-    ScriptedNode leader = nodes.node().answers("/election/resign", 200, NODE_3_LEADS);
+    ScriptedNode leader =
+        nodes
+            .node()
+            .says(ScriptedNodes.leading(2, 8))
+            .answers("/election/resign", 200, NODE_3_LEADS);
     String first = nodes.follower(1, 8, 2, leader.authority());
     String second = nodes.follower(3, 8, 2, leader.authority());
 
