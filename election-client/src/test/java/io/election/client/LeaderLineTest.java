@@ -19,6 +19,8 @@ import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
 import io.election.client.named.ClientSession;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -202,6 +204,69 @@ class LeaderLineTest {
         .isThrownBy(() -> hastyLine(NodeAccess.ANONYMOUS, first.url()).ask(ATTACH))
         .withMessageStartingWith(first.url() + ": ")
         .withMessageNotContaining(hidden);
+  }
+
+  @Test
+  void copyGoesToAnotherNodeWhileTheFirstIsSilent() throws Exception {
+    second.answers(SESSION + "/keep-alive", 200, "{\"op\":0,\"event\":1}");
+    try (ServerSocket frozen = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
+      LeaderLine line =
+          new LeaderLine(
+              List.of(
+                  URI.create("http://127.0.0.1:" + frozen.getLocalPort()),
+                  URI.create(second.url())),
+              NodeAccess.ANONYMOUS,
+              Duration.ofSeconds(5));
+
+      assertThat(line.ask(new KeepAlive(ID, 1, 1, List.of(), 0, 800)))
+          .isInstanceOf(KeptAlive.class);
+      assertThat(line.ask(new KeepAlive(ID, 1, 1, List.of(), 0, 800)))
+          .isInstanceOf(KeptAlive.class);
+    }
+
+    assertThat(second.orders())
+        .as("only the known leader may hold its answer back")
+        .satisfiesExactly(
+            copy -> assertThat(copy).endsWith("\"ackEvent\":0,\"waitMs\":0}"),
+            next -> assertThat(next).doesNotEndWith("\"waitMs\":0}"));
+  }
+
+  @Test
+  void learnedMemberIsAskedWhenTheGivenOneIsGone() throws Exception {
+    first
+        .says(ScriptedNodes.leading(1, 7).replace("127.0.0.1:2", second.authority()))
+        .answers(SESSION + "/attach", 200, ATTACHED);
+    second.answers(SESSION + "/attach", 200, ATTACHED);
+    LeaderLine line = line(first.url());
+    line.ask(ATTACH);
+
+    first.answers(SESSION + "/attach", 503, "{\"reason\":\"NOT_LEADING\"}");
+
+    // The list is read in the background.
+    while (line.ask(ATTACH) instanceof Refused refused) {
+      assertThat(refused.reason()).isEqualTo(Reason.NOT_LEADING);
+    }
+    assertThat(second.orders()).isNotEmpty();
+  }
+
+  @Test
+  void loginDoesNotFollowAReferralToAHostThatWasNotNamed() {
+    second.knowsOnly("Bearer secret");
+    first.answers(
+        SESSION + "/attach",
+        421,
+        "{\"reason\":\"NOT_LEADING\",\"leaderAddress\":\"" + second.authority() + "\"}");
+    // Both listen on this machine, so the named host is another one.
+    NodeAccess access =
+        NodeAccess.ANONYMOUS.withToken("secret").onlyAt(List.of(URI.create("http://n1.invalid")));
+
+    assertThatExceptionOfType(NodeException.class)
+        .isThrownBy(() -> hastyLine(access, first.url()).ask(ATTACH))
+        .withMessageNotContaining(second.authority())
+        .extracting(NodeException::problem)
+        .as("no reason for a program to end")
+        .isNotEqualTo(NodeException.Problem.LOGIN_REFUSED);
+    assertThat(second.orders()).as("it takes orders with the login alone").isEmpty();
   }
 
   private static LeaderLine hastyLine(NodeAccess access, String url) {

@@ -1,0 +1,142 @@
+package io.election.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.sun.net.httpserver.HttpServer;
+import io.election.api.named.Client;
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The connections that the JDK keeps and repeats, seen through a TCP balancer (rules K8, K11). */
+@Timeout(60)
+class BalancerTest {
+
+  private static final UUID ID = new UUID(0, 1);
+  private static final String ATTACH = "/named/v1/sessions/" + ID + "/attach";
+
+  private final ScriptedNodes nodes = new ScriptedNodes();
+  private ScriptedNode follower;
+  private ScriptedNode leader;
+  private RoundRobin balancer;
+  private List<URI> given;
+
+  @BeforeEach
+  void start() throws IOException {
+    String hidden = URI.create(ScriptedNodes.nobody()).getAuthority();
+    String elsewhere = "{\"reason\":\"NOT_LEADING\",\"leaderAddress\":\"" + hidden + "\"}";
+    follower =
+        nodes
+            .node()
+            .says(ScriptedNodes.following(2, 7, 1, hidden))
+            .answers(ATTACH, 421, elsewhere)
+            .answers("/elections/events", 421, elsewhere)
+            .answers("/election/resign", 409, "{\"leaderId\":1}");
+    leader = nodes.node().says(ScriptedNodes.leading(1, 7));
+    balancer = new RoundRobin(follower, follower, leader);
+    given = List.of(URI.create(balancer.url()));
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    balancer.close();
+    nodes.close();
+  }
+
+  @Test
+  void sessionGetsPastTheFollowers() throws Exception {
+    leader.answers(ATTACH, 200, "{\"incarnation\":\"9\",\"leaseMs\":4750,\"inheritingMs\":0}");
+    LeaderLine line = new LeaderLine(given, NodeAccess.ANONYMOUS, Duration.ofSeconds(5));
+
+    assertThat(line.ask(new NamedRequest.Attach(ID, 1, 5_000, new Client("me", ""))))
+        .isEqualTo(new NamedResponse.Attached(9, 4750, 0));
+    assertThat(follower.orders()).hasSize(2);
+  }
+
+  @Test
+  void orderGoesOnTheConnectionThatFoundTheLeader() throws Exception {
+    leader.answers("/election/resign", 200, "{\"leaderId\":2,\"term\":8}");
+    ClusterClient cluster = ClusterClient.of(given, NodeAccess.ANONYMOUS);
+
+    URI found = cluster.findLeader().leaderUrl().orElseThrow();
+
+    assertThat(found).isEqualTo(given.get(0));
+    assertThat(cluster.at(found).resign()).isEqualTo(new NewLeader(2, 8));
+    assertThat(follower.orders()).isEmpty();
+  }
+
+  @Test
+  void orderThatFollowersRefuseReachesTheLeaderOnce() throws Exception {
+    leader.answers("/election/resign", 200, "{\"leaderId\":2,\"term\":8}");
+
+    ClusterClient.of(given, NodeAccess.ANONYMOUS).at(given.get(0)).resign();
+
+    assertThat(leader.orders()).hasSize(1);
+  }
+
+  @Test
+  void streamGetsPastTheFollowers() throws Exception {
+    leader.streams("/elections/events", "event: election-changed\ndata: {\"name\":\"x\"}\n\n");
+
+    try (NamedElectionEvents events =
+        ClusterClient.of(given, NodeAccess.ANONYMOUS).electionEvents("")) {
+      assertThat(events.next().name()).isEqualTo("x");
+    }
+  }
+
+  @Test
+  void noOrderIsRepeatedWhenItsConnectionIsCut() throws IOException {
+    List<String> heard = new CopyOnWriteArrayList<>();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.getRequestBody().readAllBytes();
+          heard.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+          throw new IOException("the server closes the connection");
+        });
+    server.start();
+    NodeClient node =
+        NodeClient.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+    List<ThrowingCallable> orders =
+        List.of(
+            node::resign,
+            node::transfer,
+            node::initCluster,
+            () -> node.releaseElection("billing"),
+            () -> node.addMember(4, "n4:1", "VOTER"),
+            () -> node.promoteMember(4),
+            () -> node.moveMember(4, "n4:2"),
+            () -> node.removeMember(4));
+    try {
+      orders.forEach(order -> assertThatExceptionOfType(NodeException.class).isThrownBy(order));
+    } finally {
+      server.stop(0);
+    }
+
+    assertThat(heard).doesNotHaveDuplicates().hasSameSizeAs(orders);
+  }
+
+  @Test
+  void refusedLoginOfAnOrderKeepsTheWordsOfTheNode() {
+    leader.knowsOnly("Bearer other");
+
+    assertThatExceptionOfType(NodeException.class)
+        .isThrownBy(NodeClient.of(URI.create(leader.url()))::resign)
+        .withMessage(leader.url() + ": log in here");
+  }
+}

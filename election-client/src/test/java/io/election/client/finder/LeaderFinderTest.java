@@ -1,0 +1,110 @@
+package io.election.client.finder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.client.finder.LeaderSearch.Attempt;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The choice of node, with a patience of one second. */
+class LeaderFinderTest {
+
+  private static final long MILLI = 1_000_000;
+  private static final URI A = URI.create("http://a");
+  private static final URI B = URI.create("http://b");
+  private static final URI C = URI.create("http://c");
+
+  private static LeaderFinder finderLedByA(URI... given) {
+    LeaderFinder finder = new LeaderFinder(List.of(given), Duration.ofSeconds(1));
+    LeaderSearch search = finder.search(0, 0);
+    search.answered(search.next(0), 0);
+    return finder;
+  }
+
+  @Test
+  void secondNodeIsAskedWhenTheAnswerIsOverdue() {
+    LeaderSearch search = finderLedByA(A, B).search(750 * MILLI, 0);
+    assertThat(search.next(0)).returns(A, Attempt::url).returns(750 * MILLI, Attempt::waitNanos);
+    assertThat(search.next(0)).isNull();
+
+    assertThat(search.wakeUpAtNanos(0)).isEqualTo(950 * MILLI);
+    assertThat(search.next(950 * MILLI - 1)).isNull();
+    assertThat(search.next(950 * MILLI)).returns(B, Attempt::url).returns(0L, Attempt::waitNanos);
+  }
+
+  @Test
+  void referralToASilentNodeIsFollowedOnlyAfterItsRest() {
+    LeaderSearch search = finderLedByA(A, B).search(0, 0);
+    search.next(0);
+
+    for (long now = 200 * MILLI; now < 1_200 * MILLI; now += 200 * MILLI) {
+      Attempt attempt = search.next(now);
+      assertThat(attempt.url()).isEqualTo(B);
+      search.doesNotLead(attempt, A, now);
+      assertThat(search.next(now)).isNull();
+    }
+
+    assertThat(search.next(1_200 * MILLI).url()).isEqualTo(A);
+  }
+
+  @Test
+  void onlyAddressIsAskedAgainThoughItIsSilent() {
+    LeaderSearch search = finderLedByA(A).search(0, 0);
+    search.next(0);
+
+    assertThat(search.next(200 * MILLI).url()).isEqualTo(A);
+    assertThat(search.next(399 * MILLI)).isNull();
+  }
+
+  @Test
+  void givenAddressesComeBeforeALearnedOneWhichDelaysNobody() {
+    LeaderSearch search = finderLedByA(A, B).search(0, 0);
+    search.doesNotLead(search.next(0), C, 0);
+
+    Attempt second = search.next(0);
+    assertThat(second.url()).isEqualTo(B);
+    search.doesNotLead(second, C, 0);
+
+    assertThat(search.next(0).url()).isEqualTo(C);
+    assertThat(search.next(100 * MILLI).url()).isEqualTo(A);
+  }
+
+  @Test
+  void requestMovesAtOnceToTheLeaderThatAnotherHasFound() {
+    LeaderFinder finder = finderLedByA(A, B);
+    LeaderSearch poll = finder.search(750 * MILLI, 0);
+    poll.next(0);
+    LeaderSearch news = finder.search(0, 0);
+    news.next(0);
+
+    news.answered(news.next(200 * MILLI), 201 * MILLI);
+
+    assertThat(poll.next(201 * MILLI).url()).isEqualTo(B);
+  }
+
+  @Test
+  void searchEndsAtOnceWhenNoNodeKnowsALeader() {
+    LeaderSearch search = finderLedByA(A, B).search(0, 0);
+    search.failed(search.next(0), 0);
+    assertThat(search.isOver(0)).isFalse();
+
+    search.doesNotLead(search.next(0), null, 0);
+
+    assertThat(search.isOver(0)).isTrue();
+  }
+
+  @Test
+  void removedMemberIsForgottenAndAStrangerCannotFillTheMemory() {
+    LeaderFinder finder = finderLedByA(A);
+    finder.learn(List.of(A, B));
+    finder.learn(List.of(A, C));
+    assertThat(finder.addresses()).extracting(address -> address.url).containsExactly(A, C);
+
+    IntStream.range(0, 1_000).forEach(port -> finder.member(URI.create("http://x:" + port)));
+
+    assertThat(finder.addresses()).hasSize(33).first().returns(A, address -> address.url);
+  }
+}
