@@ -44,7 +44,8 @@ public final class Campaign {
             new NamedElectionsTrial(),
             new NamedElectionsTrial(),
             new DrainingClientsTrial(),
-            new TunedNamesTrial()),
+            new TunedNamesTrial(),
+            new LeaderFindingTrial()),
         "./election simulate seed --named-elections");
   }
 

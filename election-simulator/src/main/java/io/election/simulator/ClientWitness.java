@@ -49,6 +49,8 @@ final class ClientWitness {
    */
   private boolean isInUse;
 
+  private boolean areAllNodesMembers = true;
+
   private long acquisitions;
   private long losses;
 
@@ -63,6 +65,11 @@ final class ClientWitness {
 
   void watch(Contender client) {
     clients.add(client);
+  }
+
+  /** Only some nodes are members, so I6 cannot count a majority. */
+  void membersChange() {
+    areAllNodesMembers = false;
   }
 
   long acquisitions() {
@@ -145,7 +152,7 @@ final class ClientWitness {
                     node.disk().content().configuration().leaseCapMillis() >= client.ttlMillis())
             .count();
     require(
-        2 * covering > cluster.nodes().size(),
+        !areAllNodesMembers || 2 * covering > cluster.nodes().size(),
         "I6: %s leads %s with a ttl of %d ms, and only %d members know of so long a one",
         client,
         name,

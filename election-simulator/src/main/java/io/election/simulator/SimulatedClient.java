@@ -20,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,11 @@ final class SimulatedClient implements Contender {
   private long wakeUp;
   private boolean standsStill;
   private boolean isMended;
+
+  /** Without a line, requests go to nodes by chance. Each process has a new one. */
+  private Supplier<@Nullable ClientLine> lines = () -> null;
+
+  private @Nullable ClientLine line;
 
   /** Stands for the {@code Election} that an application gets. */
   private static final class Entry {
@@ -96,8 +102,15 @@ final class SimulatedClient implements Contender {
     startProcess();
   }
 
+  /** From now on such lines choose its nodes. */
+  void useLine(Supplier<ClientLine> newLines) {
+    lines = newLines::get;
+    line = newLines.get();
+  }
+
   private void startProcess() {
     process++;
+    line = lines.get();
     standsStill = false;
     isClosing = false;
     entries.clear();
@@ -115,6 +128,11 @@ final class SimulatedClient implements Contender {
   @Override
   public long ttlMillis() {
     return ttlMillis;
+  }
+
+  /** The rest of its lease of this name, in nanoseconds; 0 if it has none. */
+  long leaseLeft(String name) {
+    return isLeader(name) ? session.leaseEndNanos(name) - clock.read() : 0;
   }
 
   /** The token of the leadership that the application sees; null if it sees none. */
@@ -277,6 +295,18 @@ final class SimulatedClient implements Contender {
 
   private void send(Sent sent) {
     Exchange exchange = new Exchange(sent);
+    if (line != null) {
+      line.ask(
+          sent.request(),
+          answer -> {
+            if (answer == null) {
+              exchange.giveUp();
+            } else {
+              exchange.take(answer, 0);
+            }
+          });
+      return;
+    }
     SimulatedNode node = cluster.node(asked);
     network.carry(
         id,

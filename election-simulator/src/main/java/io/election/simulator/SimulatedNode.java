@@ -361,6 +361,10 @@ public final class SimulatedNode {
     standsStill = process != null;
   }
 
+  boolean isStill() {
+    return standsStill;
+  }
+
   /** The process goes on. */
   public void goOn() {
     if (standsStill) {

@@ -1,0 +1,124 @@
+package io.election.simulator;
+
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
+import io.election.client.finder.LeaderFinder;
+import io.election.client.finder.LeaderSearch;
+import io.election.client.finder.LeaderSearch.Attempt;
+import io.election.client.named.Polls;
+import io.election.simulator.ClientRoutes.Reply;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Drives the {@link LeaderFinder} of a real client in simulated time. */
+final class FinderLine implements ClientLine {
+
+  private final ClientRoutes routes;
+  private final Agenda agenda;
+  private final SimulatedClock clock;
+  private final long patienceNanos;
+  private final LeaderFinder finder;
+  private final List<Request> requests = new ArrayList<>();
+  private long wakeUps;
+
+  FinderLine(ClientRoutes routes, Agenda agenda, SimulatedClock clock, Duration ttl) {
+    Duration patience = LeaderFinder.patienceFor(ttl);
+    this.routes = routes;
+    this.agenda = agenda;
+    this.clock = clock;
+    this.patienceNanos = patience.toNanos();
+    this.finder = new LeaderFinder(routes.given, patience);
+  }
+
+  private static final class Request {
+    private final NamedRequest request;
+    private final LeaderSearch search;
+    private final Consumer<@Nullable NamedResponse> asker;
+    private @Nullable NamedResponse lastAnswer;
+
+    private Request(
+        NamedRequest request, LeaderSearch search, Consumer<@Nullable NamedResponse> asker) {
+      this.request = request;
+      this.search = search;
+      this.asker = asker;
+    }
+  }
+
+  @Override
+  public void ask(NamedRequest request, Consumer<@Nullable NamedResponse> asker) {
+    requests.add(
+        new Request(request, finder.search(Polls.waitNanos(request), clock.read()), asker));
+    turn();
+  }
+
+  private void turn() {
+    long now = clock.read();
+    long next = Long.MAX_VALUE;
+    for (Request request : List.copyOf(requests)) {
+      Attempt attempt;
+      while ((attempt = request.search.next(now)) != null) {
+        send(request, attempt);
+      }
+      if (request.search.isOver(now)) {
+        end(request);
+      } else {
+        next = Math.min(next, request.search.wakeUpAtNanos(now));
+      }
+    }
+    long number = ++wakeUps;
+    if (next != Long.MAX_VALUE) {
+      agenda.after(
+          Math.max(1, clock.untilItShows(next)),
+          () -> {
+            if (number == wakeUps) {
+              turn();
+            }
+          });
+    }
+  }
+
+  private void send(Request request, Attempt attempt) {
+    routes.ask(
+        attempt.url(),
+        Polls.copy(request.request, attempt.waitNanos()),
+        patienceNanos + attempt.waitNanos(),
+        finder.mayBeBalancer(attempt.url()),
+        reply -> {
+          if (requests.contains(request)) {
+            take(request, attempt, reply);
+            readMembers();
+            turn();
+          }
+        });
+  }
+
+  private void take(Request request, Attempt attempt, Reply reply) {
+    if (reply.response() == null) {
+      request.search.failed(attempt, clock.read());
+      return;
+    }
+    request.lastAnswer = reply.response();
+    if (reply.isNotLeading()) {
+      request.search.doesNotLead(attempt, reply.leader(), clock.read());
+    } else {
+      request.search.answered(attempt, clock.read());
+      end(request);
+    }
+  }
+
+  private void readMembers() {
+    URI source = finder.takeListSource();
+    if (source != null && routes.kind != ClientRoutes.Kind.MEMBER) {
+      routes.askForMembers(source, patienceNanos, finder::learn);
+    }
+  }
+
+  private void end(Request request) {
+    requests.remove(request);
+    agenda.after(0, () -> request.asker.accept(request.lastAnswer));
+  }
+}
