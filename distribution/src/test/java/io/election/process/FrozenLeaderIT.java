@@ -1,0 +1,232 @@
+package io.election.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Election;
+import io.election.client.ClusterClient;
+import io.election.client.ElectionClient;
+import io.election.client.NodeAccess;
+import io.election.client.NodeException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Java clients and {@code run --election} keep their names and their work while the cluster's
+ * leader freezes and while its members are replaced (rules K5 to K9).
+ *
+ * <p>{@code -Dfreezes} sets the dose. The timings are the defaults, which need a quiet machine;
+ * {@code -Dslower=4} multiplies them all.
+ */
+@Tag("long")
+class FrozenLeaderIT {
+
+  private static final int FREEZES = Integer.getInteger("freezes", 30);
+  private static final int SLOWER = Integer.getInteger("slower", 1);
+  private static final Duration TTL = Duration.ofSeconds(5).multipliedBy(SLOWER);
+  private static final List<List<Integer>> ORDERS =
+      List.of(
+          List.of(1, 2, 3),
+          List.of(1, 3, 2),
+          List.of(2, 1, 3),
+          List.of(2, 3, 1),
+          List.of(3, 1, 2),
+          List.of(3, 2, 1));
+
+  @TempDir private Path directory;
+
+  private final List<Integer> ports = Ports.consecutive(6);
+  private final ClusterObserver observer = new ClusterObserver(ports);
+  private final Map<Integer, JavaProcess> nodes = new TreeMap<>();
+  private final List<JavaProcess> commands = new ArrayList<>();
+  private final List<ElectionClient> clients = new ArrayList<>();
+
+  /** The holders by their names. */
+  private final Map<String, Election> elections = new TreeMap<>();
+
+  private final Map<String, JavaProcess> runs = new TreeMap<>();
+  private final Queue<String> stoppedTasks = new ConcurrentLinkedQueue<>();
+  private final Queue<String> troubles = new ConcurrentLinkedQueue<>();
+
+  @BeforeEach
+  void startCluster() {
+    List.of(1, 2, 3).forEach(this::start);
+    observer.awaitAgreement(nodes.keySet());
+  }
+
+  @AfterEach
+  void stopAll() {
+    commands.forEach(JavaProcess::close);
+    clients.forEach(ElectionClient::close);
+    nodes.values().forEach(JavaProcess::close);
+  }
+
+  private void start(int id, String... more) {
+    Stream<String> timings =
+        SLOWER == 1
+            ? Stream.of()
+            : Stream.of(
+                "-Delection.timeout.min=" + 500 * SLOWER + "ms",
+                "-Delection.timeout.max=" + SLOWER + "s",
+                "-Delection.named.max-ttl=" + TTL.toSeconds() + "s");
+    String[] options = Stream.concat(timings, Stream.of(more)).toArray(String[]::new);
+    nodes.put(
+        id, NodeJar.run(directory, NodeJar.node(id, ports.subList(0, Math.max(3, id)), options)));
+  }
+
+  private String address(int id) {
+    return "127.0.0.1:" + ports.get(id - 1);
+  }
+
+  private String urls(List<Integer> ids) {
+    return ids.stream().map(id -> "http://" + address(id)).collect(Collectors.joining(","));
+  }
+
+  private JavaProcess command(String urls, String... arguments) {
+    JavaProcess command =
+        NodeJar.run(directory, Map.of("ELECTION_URL", urls), List.of(), arguments);
+    commands.add(command);
+    return command;
+  }
+
+  /** Starts a Java client and a {@code run}, each with a name of its own. */
+  private void hold(String urls) {
+    String name = "java-" + clients.size();
+    ElectionClient client = ElectionClient.connect(urls).ttl(TTL).onTrouble(troubles::add).open();
+    clients.add(client);
+    Election election = client.election(name);
+    elections.put(name, election);
+    election.runAsLeader(
+        leadership -> {
+          try {
+            new CountDownLatch(1).await();
+          } finally {
+            stoppedTasks.add(name);
+          }
+        });
+    String ofRun = "run-" + runs.size();
+    String script = "echo $ELECTION_TERM; exec sleep 10000";
+    JavaProcess run =
+        command(
+            urls, "run", "--election", ofRun, "--ttl", TTL.toSeconds() + "s", "sh", "-c", script);
+    runs.put(ofRun, run);
+    await(ofRun + " leads", () -> !run.output().isEmpty() && election.isLeader());
+  }
+
+  private static void await(String what, Callable<Boolean> condition) {
+    Awaitility.await(what)
+        .atMost(JavaProcess.PATIENCE.multipliedBy(SLOWER))
+        .ignoreExceptionsInstanceOf(NodeException.class)
+        .until(condition);
+  }
+
+  @Test
+  void everyOrderOfUrlsSurvivesAFrozenLeader() {
+    ORDERS.forEach(order -> hold(urls(order)));
+
+    for (int freeze = 0; freeze < FREEZES; freeze++) {
+      freezeLeader();
+    }
+  }
+
+  @Test
+  void clientsBehindABalancerSurviveAFrozenLeader() throws Exception {
+    try (HidingBalancer balancer = new HidingBalancer(ports.subList(0, 3))) {
+      hold(balancer.url());
+      hold(balancer.url());
+
+      for (int freeze = 0; freeze < FREEZES; freeze++) {
+        freezeLeader();
+      }
+
+      assertThat(troubles).noneMatch(trouble -> trouble.contains(HidingBalancer.HIDDEN_HOST));
+      JavaProcess list = command(balancer.url(), "elections", "list");
+      assertThat(list.exitCode()).as(list.errors()).isZero();
+      assertThat(list.output()).contains(runs.keySet());
+      JavaProcess resign = command(balancer.url(), "resign");
+      assertThat(resign.exitCode()).as(resign.errors()).isZero();
+    }
+  }
+
+  @Test
+  void clientsOfOneMemberSurviveTheReplacementOfAll() {
+    hold(urls(List.of(1)));
+    hold(urls(List.of(3, 2, 1)));
+    JavaProcess watch = command(urls(List.of(1)), "watch");
+    JavaProcess names = command(urls(List.of(1)), "elections", "watch");
+    await("both watch", () -> !watch.output().isEmpty() && !names.output().isEmpty());
+
+    for (int old = 1; old <= 3; old++) {
+      int fresh = old + 3;
+      start(fresh, "-Delection.join=" + address(old));
+      JavaProcess replace =
+          command(urls(List.of(old)), "members", "replace", "" + old, fresh + "=" + address(fresh));
+      assertThat(replace.exitCode()).as(replace.errors()).isZero();
+      nodes.remove(old).kill();
+    }
+    freezeLeader();
+
+    long term = observer.awaitAgreement(nodes.keySet()).term();
+    await("watch tells of term " + term, () -> watch.output().contains("leads in term " + term));
+    assertThat(names.output()).doesNotContain("nobody leads");
+    runs.get("run-0").close();
+    nodes.get(observer.awaitAgreement(nodes.keySet()).nodeId()).signal("STOP");
+    await("the holder that died is missed", () -> names.output().contains("run-0: nobody leads"));
+  }
+
+  /** The leader stays frozen until the next one knows every holder. */
+  private void freezeLeader() {
+    int leader = observer.awaitAgreement(nodes.keySet()).nodeId();
+    Set<Integer> rest = new TreeSet<>(nodes.keySet());
+    rest.remove(leader);
+    ClusterClient cluster =
+        ClusterClient.of(
+            rest.stream().map(id -> URI.create("http://" + address(id))).toList(),
+            NodeAccess.ANONYMOUS);
+    nodes.get(leader).signal("STOP");
+    await(
+        "the next leader knows every holder, or one has lost its name",
+        () -> !haveAllGoneOn() || heldNames(cluster) == elections.size() + runs.size());
+    nodes.get(leader).signal("CONT");
+    observer.awaitAgreement(nodes.keySet());
+
+    assertThat(stoppedTasks).as("tasks that were stopped; %s", troubles).isEmpty();
+    assertThat(elections.values()).allMatch(Election::isLeader);
+    assertThat(runs.values())
+        .allSatisfy(run -> assertThat(hasGoneOn(run)).as(run.errors()).isTrue());
+  }
+
+  private boolean haveAllGoneOn() {
+    return stoppedTasks.isEmpty() && runs.values().stream().allMatch(FrozenLeaderIT::hasGoneOn);
+  }
+
+  private static boolean hasGoneOn(JavaProcess run) {
+    return run.isAlive() && run.output().lines().count() == 1;
+  }
+
+  private static long heldNames(ClusterClient cluster) throws NodeException, InterruptedException {
+    List<String> states = new ArrayList<>();
+    for (URI leader : cluster.findLeader().leaderUrl().stream().toList()) {
+      cluster.at(leader).elections("", election -> states.add(election.state()));
+    }
+    return states.stream().filter("HELD"::equals).count();
+  }
+}
