@@ -13,6 +13,7 @@ import io.election.engine.loop.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,6 +31,7 @@ final class BackendKeeper extends LeaseKeeper {
 
   private volatile @Nullable String trouble;
   private @Nullable CompletableFuture<Void> releasedAll;
+  private boolean hasAnswers;
 
   /**
    * @param asking runs what blocks until the server answers
@@ -80,7 +82,7 @@ final class BackendKeeper extends LeaseKeeper {
     return Level.INFO;
   }
 
-  /** Why the latest call failed; empty if it did not. For any thread. */
+  /** The current cause for which any name is not acquired, renewed or released. For any thread. */
   Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }
@@ -96,25 +98,38 @@ final class BackendKeeper extends LeaseKeeper {
   long exchange(boolean isSilent) {
     List<Call> calls;
     long wakeUp;
+    Optional<String> cause;
     synchronized (session) {
-      calls = session.next(clock.getAsLong());
+      long now = clock.getAsLong();
+      calls = session.next(now);
       wakeUp = session.wakeUpAtNanos();
+      cause = session.trouble(now);
       if (releasedAll != null && session.hasReleasedAll()) {
         releasedAll.complete(null);
       }
     }
     calls.forEach(this::make);
+    report(cause.or(backend::trouble));
+    if (hasAnswers) {
+      hasAnswers = false;
+      elections().forEach(LeasedElection::renewed);
+    }
     if (!calls.isEmpty()) {
       elections().forEach(LeasedElection::observe);
     }
     return wakeUp;
   }
 
+  private void report(Optional<String> cause) {
+    trouble = cause.orElse(null);
+    cause.ifPresentOrElse(this::hasTrouble, this::hasNoTrouble);
+  }
+
   private void make(Call call) {
     try {
       asking.execute(() -> execute(outcome(call)));
     } catch (RejectedExecutionException | OutOfMemoryError noThread) {
-      failed(call, noThread);
+      execute(() -> failed(call, noThread));
     }
   }
 
@@ -129,21 +144,16 @@ final class BackendKeeper extends LeaseKeeper {
   }
 
   private void failed(Call call, Throwable failure) {
-    String cause = String.valueOf(failure.getMessage());
-    trouble = cause;
-    hasTrouble(cause);
+    String cause = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     synchronized (session) {
-      call.failed(clock.getAsLong());
+      call.failed(clock.getAsLong(), cause);
     }
   }
 
   private void answered(Answer answer) {
-    trouble = null;
-    hasNoTrouble();
     synchronized (session) {
       answer.tell(clock.getAsLong());
     }
-    advance();
-    elections().forEach(LeasedElection::renewed);
+    hasAnswers = true;
   }
 }

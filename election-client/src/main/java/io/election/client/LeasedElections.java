@@ -63,7 +63,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     Owner owner = new Owner(client.name(), client.address(), UUID.randomUUID().toString());
     this.keeper =
         new BackendKeeper(
-            new LeaseSession(owner, ttl, maxClockDrift),
+            new LeaseSession(owner, ttl, maxClockDrift, backend.callPolicy()),
             client,
             drainTimeout,
             clock,

@@ -8,7 +8,8 @@ import java.time.Duration;
  * @param namesPerCall the most names that one call gets; 1 for a server that needs a request for
  *     each name
  * @param parallelCalls the most renewals under way at once. Acquisitions and releases may each have
- *     a quarter as many, and at least one. Two calls of one kind never share a name
+ *     a quarter as many, and at least one; releases may have all while no name is held. Two
+ *     acquisitions or two renewals never share a name
  * @param pollInterval how often a client that waits for a few names asks for them. It asks at least
  *     five times in each ttl, whatever this value is
  */

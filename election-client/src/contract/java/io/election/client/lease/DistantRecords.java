@@ -1,8 +1,11 @@
 package io.election.client.lease;
 
+import io.election.api.lease.CallPolicy;
 import io.election.api.lease.LeaseException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Records at the other end of a network. */
 public record DistantRecords(LeaseRecords records, Network network) implements LeaseRecords {
@@ -15,6 +18,21 @@ public record DistantRecords(LeaseRecords records, Network network) implements L
   @Override
   public boolean write(LeaseRecord record, String version) throws LeaseException {
     return network.ask(() -> records.write(record, version));
+  }
+
+  @Override
+  public WriteResults writeAll(List<Stored> writes) throws LeaseException {
+    return network.ask(() -> records.writeAll(writes));
+  }
+
+  @Override
+  public Optional<Stored> lastWritten(String name) {
+    return records.lastWritten(name);
+  }
+
+  @Override
+  public CallPolicy callPolicy() {
+    return records.callPolicy();
   }
 
   @Override

@@ -36,7 +36,7 @@ final class LeaseClient {
     this.network = network;
     this.rate = rate;
     this.backend = server.connect(this::clock, network);
-    this.session = new LeaseSession(owner, ttl, maxClockDrift);
+    this.session = new LeaseSession(owner, ttl, maxClockDrift, backend.callPolicy());
   }
 
   /** Goes on whatever happens to the process. */

@@ -1,6 +1,9 @@
 package io.election.client.lease;
 
+import static java.util.Objects.requireNonNull;
+
 import io.election.api.LossReason;
+import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
@@ -9,10 +12,12 @@ import io.election.api.lease.Renewal;
 import io.election.client.participation.Leases;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,22 +30,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseSession implements Leases {
 
-  /** With four fifths of the lease left when a renewal is due, two may fail before work stops. */
-  private static final int BEATS_IN_TTL = 5;
-
   private final Owner owner;
   private final Duration ttl;
   private final long leaseNanos;
-  private final long beatNanos;
+  private final CallSchedule schedule;
 
   /** What the application wants to lead, by name. */
-  private final Map<String, Desire> desires = new TreeMap<>();
+  private final Map<String, Desire> desires = new LinkedHashMap<>();
 
-  private final List<Grant> released = new ArrayList<>();
+  /** The oldest first. */
+  private final Set<PendingCall<?>> underWay = new LinkedHashSet<>();
+
   private List<Change> changes = new ArrayList<>();
-  private final Lane acquiring;
-  private final Lane renewing;
-  private final Lane releasing;
+
+  /** No lease ends before this time. */
+  private long nextLapseNanos = Long.MAX_VALUE;
+
+  private long lookedAtNanos = Long.MIN_VALUE;
+  private boolean isHinted;
+  private long hintedAtNanos = Long.MIN_VALUE;
 
   /** Something that the application is told. Of one name, the first two alternate. */
   public sealed interface Change {
@@ -71,6 +79,11 @@ public final class LeaseSession implements Leases {
 
     /** It has brought nothing, and will not. */
     void failed(long nowNanos);
+
+    /** The same, with the cause that {@link LeaseSession#trouble} then reports. */
+    default void failed(long nowNanos, String cause) {
+      failed(nowNanos);
+    }
   }
 
   /** What a call has brought. */
@@ -86,14 +99,15 @@ public final class LeaseSession implements Leases {
    * @param maxClockDrift the largest relative error between two clients' clock rates
    */
   public LeaseSession(Owner owner, Duration ttl, double maxClockDrift) {
+    this(owner, ttl, maxClockDrift, CallPolicy.DEFAULT);
+  }
+
+  /** The same, for a backend with a {@linkplain LeaseBackend#callPolicy policy} of its own. */
+  public LeaseSession(Owner owner, Duration ttl, double maxClockDrift, CallPolicy policy) {
     this.owner = owner;
     this.ttl = ttl;
     this.leaseNanos = (long) (ttl.toNanos() * (1 - maxClockDrift));
-    this.beatNanos = ttl.toNanos() / BEATS_IN_TTL;
-    // Nothing is lost by waiting, and a server that starts has enough to do.
-    this.acquiring = new Lane(ttl.toNanos());
-    this.renewing = new Lane(beatNanos / 2);
-    this.releasing = new Lane(beatNanos / 2);
+    this.schedule = new CallSchedule(policy, ttl);
   }
 
   /** How long a lease is that was just renewed. */
@@ -103,8 +117,9 @@ public final class LeaseSession implements Leases {
 
   /** Wants to lead this name until it {@linkplain #leave leaves}. */
   public void want(String name) {
-    desires.computeIfAbsent(name, wanted -> new Desire());
-    acquiring.dueNanos = Long.MIN_VALUE;
+    if (desires.computeIfAbsent(name, wanted -> new Desire()).grant == null) {
+      schedule.acquisitions.schedule(name, Long.MIN_VALUE);
+    }
   }
 
   @Override
@@ -116,21 +131,23 @@ public final class LeaseSession implements Leases {
   @Override
   public void leave(String name, long nowNanos) {
     Desire desire = desires.remove(name);
+    schedule.acquisitions.remove(name);
+    schedule.renewals.remove(name);
     if (desire != null && desire.grant != null) {
       changes.add(new Change.Lost(desire.grant, false));
       release(desire.grant);
+    } else if (desire != null && desire.lapsed != null) {
+      release(desire.lapsed);
     }
   }
 
   private void release(Grant grant) {
-    released.add(grant);
-    releasing.dueNanos = Long.MIN_VALUE;
+    schedule.releases.schedule(grant, Long.MIN_VALUE);
   }
 
   /** Something may have changed at the server. */
   public void look() {
-    acquiring.dueNanos = Long.MIN_VALUE;
-    renewing.dueNanos = Long.MIN_VALUE;
+    isHinted = true;
   }
 
   /** By which grant it leads this name at this instant (rule G2); null if it does not. */
@@ -147,7 +164,24 @@ public final class LeaseSession implements Leases {
 
   /** Whether nothing is left that has to be given back, and no call can bring another grant. */
   public boolean hasReleasedAll() {
-    return released.isEmpty() && !releasing.isUnderWay && !acquiring.isUnderWay;
+    return schedule.releases.size() == 0 && schedule.acquisitions.callsUnderWay() == 0;
+  }
+
+  /** The current cause for which names are not acquired, renewed or released, in one line. */
+  public Optional<String> trouble(long nowNanos) {
+    Optional<String> trouble = schedule.trouble();
+    return trouble.isPresent() || nowNanos < overdueAtNanos()
+        ? trouble
+        : Optional.of(
+            "the server has not answered a call for "
+                + ttl.dividedBy(2).toMillis()
+                + " ms or more");
+  }
+
+  private long overdueAtNanos() {
+    return underWay.isEmpty()
+        ? Long.MAX_VALUE
+        : underWay.iterator().next().sentAtNanos + ttl.toNanos() / 2;
   }
 
   /** What is new since this was last asked, in order. */
@@ -176,66 +210,53 @@ public final class LeaseSession implements Leases {
   /** What is to be asked now. */
   public List<Call> next(long nowNanos) {
     lapse(nowNanos);
-    List<Call> calls = new ArrayList<>();
-    if (!released.isEmpty() && releasing.begins(nowNanos)) {
-      calls.add(new Release(List.copyOf(released)));
-      released.clear();
+    lookedAtNanos = nowNanos;
+    if (isHinted) {
+      isHinted = false;
+      hintedAtNanos = nowNanos;
+      schedule.acquisitions.hurry(nowNanos);
+      schedule.renewals.hurry(nowNanos);
     }
-    List<Grant> held = held();
-    if (!held.isEmpty() && renewing.begins(nowNanos)) {
-      calls.add(new Renew(held, nowNanos));
-    }
-    List<String> open = open();
-    if (!open.isEmpty() && acquiring.begins(nowNanos)) {
-      calls.add(new Acquire(open, nowNanos));
-    }
-    return calls;
-  }
-
-  private List<Grant> held() {
-    List<Grant> held = new ArrayList<>();
-    for (Desire desire : desires.values()) {
-      if (desire.grant != null) {
-        held.add(desire.grant);
-      }
-    }
-    return held;
-  }
-
-  private List<String> open() {
-    return desires.entrySet().stream()
-        .filter(desire -> desire.getValue().grant == null)
-        .map(Map.Entry::getKey)
-        .toList();
+    List<PendingCall<?>> calls = new ArrayList<>();
+    schedule.begin(
+        nowNanos,
+        grants -> calls.add(new Release(grants, nowNanos)),
+        names -> calls.add(new Renew(names, nowNanos)),
+        names -> calls.add(new Acquire(names, nowNanos)));
+    underWay.addAll(calls);
+    return List.copyOf(calls);
   }
 
   /** When {@link #next} is to be asked again, whatever arrives until then. */
   public long wakeUpAtNanos() {
-    long next = released.isEmpty() ? Long.MAX_VALUE : releasing.next();
-    for (Desire desire : desires.values()) {
-      next =
-          Math.min(
-              next,
-              desire.grant == null
-                  ? acquiring.next()
-                  : Math.min(desire.leaseEndNanos, renewing.next()));
+    if (isHinted) {
+      return Long.MIN_VALUE;
     }
-    return next;
+    long next = Math.min(schedule.dueNanos(), nextLapseNanos);
+    return overdueAtNanos() > lookedAtNanos ? Math.min(next, overdueAtNanos()) : next;
   }
 
   /** G5: what was led by a lease that is over is lost for good, also if a renewal comes late. */
   private void lapse(long nowNanos) {
+    if (nowNanos < nextLapseNanos) {
+      return;
+    }
+    nextLapseNanos = Long.MAX_VALUE;
     for (Desire desire : desires.values()) {
       if (desire.grant != null && nowNanos >= desire.leaseEndNanos) {
         lose(desire, desire.grant, false);
+      } else if (desire.grant != null) {
+        nextLapseNanos = Math.min(nextLapseNanos, desire.leaseEndNanos);
       }
     }
   }
 
   private void lose(Desire desire, Grant grant, boolean isTaken) {
     desire.grant = null;
+    desire.lapsed = isTaken ? null : grant;
     changes.add(new Change.Lost(grant, isTaken));
-    acquiring.dueNanos = Long.MIN_VALUE;
+    schedule.renewals.remove(grant.name());
+    schedule.acquisitions.schedule(grant.name(), Long.MIN_VALUE);
   }
 
   private void acquired(List<Grant> grants, long sentAtNanos, long nowNanos) {
@@ -246,7 +267,13 @@ public final class LeaseSession implements Leases {
       if (desire != null && desire.grant == null && nowNanos < leaseEndNanos) {
         desire.grant = grant;
         desire.leaseEndNanos = leaseEndNanos;
+        nextLapseNanos = Math.min(nextLapseNanos, leaseEndNanos);
         changes.add(new Change.Acquired(grant));
+        schedule.acquisitions.remove(grant.name());
+        // A hint that came during the call may concern this grant.
+        schedule.renewals.schedule(
+            grant.name(),
+            hintedAtNanos > sentAtNanos ? nowNanos : sentAtNanos + schedule.beatNanos());
       } else {
         release(grant);
       }
@@ -271,119 +298,86 @@ public final class LeaseSession implements Leases {
             changes.add(new Change.Unwanted(grant));
           }
         });
-    lapse(nowNanos);
   }
 
   /** A name that the application wants to lead, or leads. */
   private static final class Desire {
     private @Nullable Grant grant;
     private long leaseEndNanos = Long.MIN_VALUE;
+
+    /** The latest grant if its lease ran out here; the server may still hold it (rule G7). */
+    private @Nullable Grant lapsed;
   }
 
-  /** Calls of one kind, one after the other. */
-  private final class Lane {
-    private final long longestPauseNanos;
-    private boolean isUnderWay;
-    private long dueNanos = Long.MIN_VALUE;
-    private long pauseNanos = beatNanos / 2;
+  /** A call that has begun, for some keys of its queue. */
+  private abstract class PendingCall<K> implements Call {
+    final List<K> keys;
+    final long sentAtNanos;
+    private final CallQueue<K> queue;
 
-    /**
-     * @param longestPauseNanos after each failure in a row the pause is twice as long, up to this
-     */
-    private Lane(long longestPauseNanos) {
-      this.longestPauseNanos = longestPauseNanos;
-    }
-
-    private boolean begins(long nowNanos) {
-      if (isUnderWay || nowNanos < dueNanos) {
-        return false;
-      }
-      isUnderWay = true;
-      dueNanos = nowNanos + beatNanos;
-      return true;
-    }
-
-    private long next() {
-      return isUnderWay ? Long.MAX_VALUE : dueNanos;
-    }
-
-    private void ended() {
-      isUnderWay = false;
-      pauseNanos = beatNanos / 2;
-    }
-
-    private void failed(long nowNanos) {
-      isUnderWay = false;
-      dueNanos = nowNanos + pauseNanos;
-      pauseNanos = Math.min(2 * pauseNanos, longestPauseNanos);
-    }
-  }
-
-  private final class Acquire implements Call {
-    private final Collection<String> names;
-    private final long sentAtNanos;
-
-    private Acquire(Collection<String> names, long sentAtNanos) {
-      this.names = names;
+    PendingCall(CallQueue<K> queue, List<K> keys, long sentAtNanos) {
+      this.queue = queue;
+      this.keys = List.copyOf(keys);
       this.sentAtNanos = sentAtNanos;
     }
 
-    @Override
-    public Answer make(LeaseBackend backend) throws LeaseException {
-      List<Grant> grants = backend.acquire(names, owner, ttl);
+    /** Ends the call before the session takes in its result. */
+    final Answer answer(Answer result) {
       return now -> {
-        acquiring.ended();
-        acquired(grants, sentAtNanos, now);
+        underWay.remove(this);
+        queue.succeeded(keys);
+        result.tell(now);
       };
     }
 
     @Override
-    public void failed(long nowNanos) {
-      acquiring.failed(nowNanos);
+    public final void failed(long nowNanos) {
+      failed(nowNanos, "a call of the server failed");
+    }
+
+    @Override
+    public final void failed(long nowNanos, String cause) {
+      underWay.remove(this);
+      queue.failed(keys, nowNanos, cause);
     }
   }
 
-  private final class Renew implements Call {
-    private final Collection<Grant> grants;
-    private final long sentAtNanos;
+  private final class Acquire extends PendingCall<String> {
+    private Acquire(List<String> names, long sentAtNanos) {
+      super(schedule.acquisitions, names, sentAtNanos);
+    }
 
-    private Renew(Collection<Grant> grants, long sentAtNanos) {
-      this.grants = grants;
-      this.sentAtNanos = sentAtNanos;
+    @Override
+    public Answer make(LeaseBackend backend) throws LeaseException {
+      List<Grant> grants = backend.acquire(keys, owner, ttl);
+      return answer(now -> acquired(grants, sentAtNanos, now));
+    }
+  }
+
+  private final class Renew extends PendingCall<String> {
+    private final List<Grant> grants = new ArrayList<>();
+
+    private Renew(List<String> names, long sentAtNanos) {
+      super(schedule.renewals, names, sentAtNanos);
+      names.forEach(name -> grants.add(requireNonNull(requireNonNull(desires.get(name)).grant)));
     }
 
     @Override
     public Answer make(LeaseBackend backend) throws LeaseException {
       Map<Grant, Renewal> renewals = backend.renew(grants);
-      return now -> {
-        renewing.ended();
-        renewed(renewals, sentAtNanos, now);
-      };
-    }
-
-    @Override
-    public void failed(long nowNanos) {
-      renewing.failed(nowNanos);
+      return answer(now -> renewed(renewals, sentAtNanos, now));
     }
   }
 
-  /** If it fails, they run out: by the time of another try, somebody else may wait no longer. */
-  private final class Release implements Call {
-    private final Collection<Grant> grants;
-
-    private Release(Collection<Grant> grants) {
-      this.grants = grants;
+  private final class Release extends PendingCall<Grant> {
+    private Release(List<Grant> grants, long sentAtNanos) {
+      super(schedule.releases, grants, sentAtNanos);
     }
 
     @Override
     public Answer make(LeaseBackend backend) throws LeaseException {
-      backend.release(grants);
-      return now -> releasing.ended();
-    }
-
-    @Override
-    public void failed(long nowNanos) {
-      releasing.failed(nowNanos);
+      backend.release(keys);
+      return answer(now -> keys.forEach(schedule.releases::remove));
     }
   }
 }

@@ -1,6 +1,10 @@
 package io.election.client.lease;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.election.api.Leader;
+import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
@@ -8,6 +12,7 @@ import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.api.lease.TokenFloor;
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.client.lease.LeaseRecords.WriteResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordBackend implements LeaseBackend {
 
-  private static final int MOST_TRIES = 5;
-
   /** Stands for the version of a record that was just written. No server gives it. */
   private static final String WRITTEN_HERE = "written here";
 
@@ -40,6 +43,7 @@ public final class RecordBackend implements LeaseBackend {
 
   private final LeaseRecords records;
   private final LongSupplier clock;
+  private final RefusedNames refused = new RefusedNames();
 
   /** A floor that the server may not have yet. */
   private volatile long unstoredFloor = TokenFloor.NONE;
@@ -74,26 +78,54 @@ public final class RecordBackend implements LeaseBackend {
     Map<String, Stored> found = records.read(names);
     // After the answer: the holder may have renewed it while the question was under way.
     long now = clock.getAsLong();
-    List<Grant> grants = new ArrayList<>();
-    Long floor = null;
+    Map<String, Sighting> free = new LinkedHashMap<>();
     for (String name : names) {
       Stored stored = found.get(name);
       Sighting sighting = see(name, stored, now);
       if (isFree(stored, sighting, owner, now)) {
-        // Read only for a grant, so that a replica that waits costs no further request.
-        if (floor == null) {
-          floor = storedFloor();
-        }
-        Grant grant = new Grant(name, owner, ttl, Math.max(floor, sighting.token()) + 1);
-        LeaseRecord record = new LeaseRecord(name, owner, grant.token(), ttl, "");
-        if (records.write(record, sighting.version())) {
-          // G4: its own token counts as seen, should somebody delete the record.
-          see(name, new Stored(record, WRITTEN_HERE), now);
-          grants.add(grant);
-        }
+        free.put(name, sighting);
+      } else {
+        refused.remove(name);
+      }
+    }
+    if (names.size() > 1) {
+      free.keySet().removeIf(name -> refused.rests(name, now));
+    }
+    if (free.isEmpty()) {
+      return List.of();
+    }
+    // Read only for a grant, so that a replica that waits costs no further request.
+    long floor = storedFloor();
+    List<Stored> writes = new ArrayList<>();
+    free.forEach(
+        (name, sighting) -> {
+          long token = Math.max(floor, sighting.token()) + 1;
+          writes.add(new Stored(new LeaseRecord(name, owner, token, ttl, ""), sighting.version()));
+        });
+    WriteResults results = records.writeAll(writes);
+    noteFailures(names, results.failed(), ttl);
+    List<Grant> grants = new ArrayList<>();
+    for (Stored write : writes) {
+      LeaseRecord record = write.record();
+      if (results.written().contains(record.name())) {
+        // G4: its own token counts as seen, should somebody delete the record.
+        see(record.name(), new Stored(record, WRITTEN_HERE), clock.getAsLong());
+        refused.remove(record.name());
+        grants.add(new Grant(record.name(), owner, ttl, record.token()));
       }
     }
     return grants;
+  }
+
+  /** G6: a call fails only if all of its names did. */
+  private void noteFailures(
+      Collection<String> names, Map<String, LeaseException> failed, Duration ttl)
+      throws LeaseException {
+    if (!failed.isEmpty() && failed.keySet().containsAll(names)) {
+      throw failed.values().iterator().next();
+    }
+    long now = clock.getAsLong();
+    failed.forEach((name, failure) -> refused.add(name, failure, ttl, now));
   }
 
   @Override
@@ -104,8 +136,7 @@ public final class RecordBackend implements LeaseBackend {
   private void storeFloor() throws LeaseException {
     long floor = unstoredFloor;
     if (floor != TokenFloor.NONE) {
-      change(
-          FLOOR, record -> (record == null ? LeaseRecord.unused(FLOOR) : record).raisedTo(floor));
+      change(FLOOR, record -> record.raisedTo(floor));
       unstoredFloor = TokenFloor.NONE;
     }
   }
@@ -149,50 +180,60 @@ public final class RecordBackend implements LeaseBackend {
 
   @Override
   public Map<Grant, Renewal> renew(Collection<Grant> grants) throws LeaseException {
-    Map<String, Stored> found = records.read(grants.stream().map(Grant::name).toList());
+    RecordUpdate update = changeHeld(grants, record -> record);
     Map<Grant, Renewal> renewals = new LinkedHashMap<>();
     for (Grant grant : grants) {
-      Stored stored = found.get(grant.name());
-      if (stored == null || !stored.record().isHeldBy(grant)) {
-        renewals.put(grant, Renewal.LOST);
-      } else if (records.write(stored.record(), stored.version())) {
-        renewals.put(
-            grant,
-            stored.record().isWantedBy(grant.owner()) ? Renewal.RENEWED : Renewal.WANTED_ELSEWHERE);
+      if (update.failed.containsKey(grant.name())) {
+        continue;
       }
+      refused.remove(grant.name());
+      LeaseRecord record = update.written.get(grant.name());
+      if (record == null || !record.isHeldBy(grant)) {
+        renewals.put(grant, Renewal.LOST);
+      } else {
+        renewals.put(
+            grant, record.isWantedBy(grant.owner()) ? Renewal.RENEWED : Renewal.WANTED_ELSEWHERE);
+      }
+    }
+    if (!update.failed.isEmpty()) {
+      noteFailures(
+          grants.stream().map(Grant::name).toList(), update.failed, grants.iterator().next().ttl());
     }
     return renewals;
   }
 
   @Override
   public void release(Collection<Grant> grants) throws LeaseException {
-    for (Grant grant : grants) {
-      change(
-          grant.name(),
-          record -> record != null && record.isHeldBy(grant) ? record.released() : record);
-    }
+    changeHeld(grants, LeaseRecord::released).requireSuccess();
+  }
+
+  /** Changes each record that one of these grants still holds. */
+  private RecordUpdate changeHeld(Collection<Grant> grants, UnaryOperator<LeaseRecord> change) {
+    Map<String, List<Grant>> byName =
+        grants.stream().collect(groupingBy(Grant::name, LinkedHashMap::new, toList()));
+    return RecordUpdate.run(
+        records,
+        byName.keySet(),
+        (name, record) ->
+            record != null
+                    && byName.getOrDefault(name, List.of()).stream().anyMatch(record::isHeldBy)
+                ? change.apply(record)
+                : null);
   }
 
   @Override
   public void prefer(String name, String candidate) throws LeaseException {
-    change(
-        name, record -> (record == null ? LeaseRecord.unused(name) : record).wantedBy(candidate));
+    change(name, record -> record.wantedBy(candidate));
   }
 
-  /** Somebody else may write at the same time: the change is then made to what that one wrote. */
-  private void change(String name, UnaryOperator<@Nullable LeaseRecord> change)
-      throws LeaseException {
-    for (int tries = 0; tries < MOST_TRIES; tries++) {
-      Stored stored = records.read(List.of(name)).get(name);
-      LeaseRecord before = stored == null ? null : stored.record();
-      LeaseRecord after = change.apply(before);
-      if (after == null
-          || after.equals(before)
-          || records.write(after, stored == null ? LeaseRecords.NO_VERSION : stored.version())) {
-        return;
-      }
-    }
-    throw new LeaseException("the record of " + name + " is changed by others all the time", null);
+  /** Changes one record, and creates it if it is missing. */
+  private void change(String name, UnaryOperator<LeaseRecord> change) throws LeaseException {
+    RecordUpdate.Edit edit =
+        (same, present) -> {
+          LeaseRecord next = change.apply(present == null ? LeaseRecord.unused(name) : present);
+          return next.equals(present) ? null : next;
+        };
+    RecordUpdate.run(records, List.of(name), edit).requireSuccess();
   }
 
   @Override
@@ -213,6 +254,16 @@ public final class RecordBackend implements LeaseBackend {
   @Override
   public void onChange(Runnable hint) {
     records.onChange(hint);
+  }
+
+  @Override
+  public CallPolicy callPolicy() {
+    return records.callPolicy();
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return refused.trouble(clock.getAsLong());
   }
 
   @Override

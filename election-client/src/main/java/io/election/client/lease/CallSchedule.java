@@ -1,0 +1,136 @@
+package io.election.client.lease;
+
+import io.election.api.lease.CallPolicy;
+import io.election.api.lease.Grant;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a {@link LeaseSession} acquires, renews and releases, within the limits of a {@link
+ * CallPolicy}. It affects only liveness: no decision here lengthens a lease.
+ */
+final class CallSchedule {
+  /** With four fifths of the lease left when a renewal is due, two may fail before work stops. */
+  private static final int BEATS_IN_TTL = 5;
+
+  /** The poll interval is multiplied for each of so many names, since each poll reads them all. */
+  private static final int NAMES_PER_POLL_INTERVAL = 100;
+
+  /** The names that are wanted and not held. */
+  final CallQueue<String> acquisitions;
+
+  /** The names that are held. */
+  final CallQueue<String> renewals;
+
+  /** The grants that were given up, until the server has answered (rule G7). */
+  final CallQueue<Grant> releases;
+
+  private final CallPolicy policy;
+  private final long ttlNanos;
+  private final long beatNanos;
+  private long acquireFromNanos = Long.MIN_VALUE;
+  private long queueingSinceNanos;
+  private long queueingUntilNanos = Long.MIN_VALUE;
+  private @Nullable String overload;
+
+  CallSchedule(CallPolicy policy, Duration ttl) {
+    this.policy = policy;
+    this.ttlNanos = ttl.toNanos();
+    this.beatNanos = ttlNanos / BEATS_IN_TTL;
+    // Nothing is lost by waiting, and a server that starts has enough to do.
+    this.acquisitions = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, ttlNanos);
+    this.renewals = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, beatNanos / 2);
+    this.releases = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, beatNanos);
+  }
+
+  /** The time between two renewals of a name. */
+  long beatNanos() {
+    return beatNanos;
+  }
+
+  /** Begins the calls that are due, and hands each to the consumer of its kind. */
+  void begin(
+      long nowNanos,
+      Consumer<List<Grant>> release,
+      Consumer<List<String>> renew,
+      Consumer<List<String>> acquire) {
+    while (releaseAtNanos() <= nowNanos) {
+      // Without filling up, so that a release that fails does not keep later ones in the queue.
+      release.accept(releases.begin(nowNanos, nowNanos));
+    }
+    while (renewAtNanos() <= nowNanos) {
+      renew.accept(renewals.begin(Long.MAX_VALUE, nowNanos + beatNanos));
+    }
+    watchLoad(nowNanos);
+    while (acquireAtNanos() <= nowNanos) {
+      acquire.accept(acquisitions.begin(Long.MAX_VALUE, nowNanos + pollNanos()));
+    }
+  }
+
+  /** When the next call is due, if no call ends before. */
+  long dueNanos() {
+    return Math.min(releaseAtNanos(), Math.min(renewAtNanos(), acquireAtNanos()));
+  }
+
+  private long renewAtNanos() {
+    return dueNanos(renewals, policy.parallelCalls());
+  }
+
+  private long acquireAtNanos() {
+    return Math.max(acquireFromNanos, dueNanos(acquisitions, policy.parallelCalls() / 4));
+  }
+
+  private long releaseAtNanos() {
+    return dueNanos(releases, policy.parallelCalls() / (renewals.size() == 0 ? 1 : 4));
+  }
+
+  private static long dueNanos(CallQueue<?> queue, int mostCalls) {
+    return queue.callsUnderWay() < Math.max(1, mostCalls) ? queue.dueNanos() : Long.MAX_VALUE;
+  }
+
+  /** A client that also renews polls half as often, so that it costs the server no more. */
+  private long pollNanos() {
+    long factor = 1 + acquisitions.size() / NAMES_PER_POLL_INTERVAL;
+    Duration beat = Duration.ofNanos(beatNanos);
+    Duration poll = policy.pollInterval().compareTo(beat) < 0 ? policy.pollInterval() : beat;
+    double nanos = (double) poll.toNanos() * factor * (renewals.size() == 0 ? 1 : 2);
+    return (long) Math.min(nanos, (double) beatNanos);
+  }
+
+  /** G8: the client takes no further name while it cannot keep up with those that it has. */
+  private void watchLoad(long nowNanos) {
+    boolean isQueueing = renewals.dueNanos() < nowNanos - beatNanos / 2;
+    boolean isFailing = renewals.failing() > Math.max(1, renewals.size() / 20);
+    if (isQueueing || isFailing) {
+      acquireFromNanos = nowNanos + beatNanos / 2;
+    }
+    if (nowNanos >= queueingUntilNanos) {
+      queueingSinceNanos = nowNanos;
+      overload = null;
+    }
+    if (isQueueing) {
+      queueingUntilNanos = nowNanos + ttlNanos;
+      if (overload == null && nowNanos - queueingSinceNanos >= ttlNanos) {
+        overload =
+            String.format(
+                Locale.ROOT,
+                "the server cannot renew more than about %d names in time, so this process takes"
+                    + " no further name (use a longer ttl, or more processes)",
+                renewals.size());
+      }
+    }
+  }
+
+  /** The cause of a failure that still lasts, or the reason why wanted names are not asked for. */
+  Optional<String> trouble() {
+    return renewals
+        .failure()
+        .or(acquisitions::failure)
+        .or(releases::failure)
+        .or(() -> Optional.ofNullable(acquisitions.size() == 0 ? null : overload));
+  }
+}
