@@ -14,6 +14,8 @@
 
   <properties>
     <contract.module>election-client</contract.module>
+    <hikari.version>6.3.3</hikari.version>
+    <tomcat-jdbc.version>11.0.29</tomcat-jdbc.version>
   </properties>
 
   <dependencies>
@@ -21,18 +23,16 @@
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
     </dependency>
-    <!-- The rule for servers that only store records. -->
+    <!-- The rule for servers that only store records. Only the client of a cluster reads JSON. -->
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-database-postgresql</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-databind</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Every Quarkus application has both. -->
     <dependency>
@@ -55,7 +55,29 @@
       <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The pool of Quarkus applications. -->
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.mysql</groupId>
+      <artifactId>mysql-connector-j</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The pools of Spring Boot, Tomcat and Quarkus. -->
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>${hikari.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.tomcat</groupId>
+      <artifactId>tomcat-jdbc</artifactId>
+      <version>${tomcat-jdbc.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.agroal</groupId>
       <artifactId>agroal-pool</artifactId>

@@ -1,11 +1,9 @@
 /**
- * Elects leaders by a row of a database, PostgreSQL or H2: {@link io.election.jdbc.LeaseTable}.
+ * Elects leaders by the rows of a table in PostgreSQL, MySQL, MariaDB or H2. Start with {@link
+ * io.election.jdbc.JdbcElections}:
  *
  * <pre>{@code
- * LeasedElections elections =
- *     LeasedElections.on(clock -> new RecordBackend(new LeaseTable(dataSource, ttl), clock))
- *         .ttl(ttl)
- *         .open();
+ * LeasedElections elections = JdbcElections.on(dataSource).open();
  * }</pre>
  */
 @NullMarked

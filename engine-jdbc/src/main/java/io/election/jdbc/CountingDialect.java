@@ -1,0 +1,51 @@
+package io.election.jdbc;
+
+import io.election.client.lease.LeaseRecords.Stored;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A database whose updates cannot skip locked rows, and tell only how many rows they changed. A
+ * query before the update finds the rows that are not locked. A transaction around both would keep
+ * its locks while the process is frozen, and nobody could take over.
+ */
+abstract class CountingDialect extends Dialect {
+
+  /** The names of these rows that have their version and no lock. */
+  abstract List<String> unlocked(DatabaseCall call, String table, List<Stored> writes)
+      throws SQLException;
+
+  /** Replaces the rows that still have their version, and counts them. */
+  abstract int replace(DatabaseCall call, String table, List<Stored> writes) throws SQLException;
+
+  @Override
+  final Set<String> update(DatabaseCall call, String table, List<Stored> writes)
+      throws SQLException {
+    Set<String> unlocked = Set.copyOf(unlocked(call, table, writes));
+    List<Stored> tried =
+        writes.stream().filter(write -> unlocked.contains(write.record().name())).toList();
+    int count = tried.isEmpty() ? 0 : replace(call, table, tried);
+    if (count == 0) {
+      return Set.of();
+    }
+    if (count == tried.size()) {
+      return Set.copyOf(names(tried));
+    }
+    // Somebody wrote in between. A record names the instance that holds it, so it tells whose it
+    // is.
+    Map<String, Stored> found = read(call, table, names(tried));
+    Set<String> written = new HashSet<>();
+    for (Stored write : tried) {
+      Stored now = found.get(write.record().name());
+      if (now != null
+          && Long.parseLong(now.version()) == Long.parseLong(write.version()) + 1
+          && values(new Stored(now.record(), write.version())).equals(values(write))) {
+        written.add(write.record().name());
+      }
+    }
+    return written;
+  }
+}

@@ -1,0 +1,243 @@
+package io.election.jdbc;
+
+import io.election.api.lease.Owner;
+import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.LeaseRecords.Stored;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The SQL of one kind of database. Each parameter {@code table} is a quoted and qualified name. The
+ * number of statements of a method does not depend on the number of rows.
+ */
+abstract class Dialect {
+
+  /** In the order of {@link #values}. */
+  static final String COLUMNS = "name, holder, address, instance, wanted, token, ttl_millis, beat";
+
+  /** So many of the columns, from the first on, are text. */
+  static final int TEXT_COLUMNS = 5;
+
+  /** How long an insert waits for a row that another transaction has inserted. */
+  static final int INSERT_WAIT_MILLIS = 20;
+
+  /** The database is none of those that are supported. */
+  static final class Unsupported extends SQLException {
+    private static final long serialVersionUID = 1L;
+
+    Unsupported(String database) {
+      super(
+          "the database is "
+              + database
+              + ", and engine-jdbc supports only PostgreSQL, MySQL 8.0.17 or later,"
+              + " MariaDB 10.6 or later, and H2");
+    }
+  }
+
+  static Dialect of(DatabaseCall call) throws SQLException {
+    DatabaseMetaData database = call.connection().getMetaData();
+    String product = database.getDatabaseProductName();
+    return switch (product) {
+      case "PostgreSQL" -> new PostgreSqlDialect();
+      case "MySQL", "MariaDB" -> MySqlDialect.of(database.getDatabaseProductVersion());
+      case "H2" -> H2Dialect.detect(call);
+      default -> throw new Unsupported(product);
+    };
+  }
+
+  /** The name of the database system. In lower case it is also the name of its script. */
+  abstract String product();
+
+  /** The statement that creates the table; the same as in the shipped script. */
+  abstract String definition(String table);
+
+  static String definition(String table, String nameType, String options) {
+    return "CREATE TABLE IF NOT EXISTS "
+        + table
+        + " ( name "
+        + nameType
+        + " NOT NULL PRIMARY KEY, holder VARCHAR(255), address VARCHAR(255),"
+        + " instance VARCHAR(255), token BIGINT NOT NULL, ttl_millis BIGINT NOT NULL,"
+        + " beat BIGINT NOT NULL, wanted VARCHAR(255) NOT NULL )"
+        + options;
+  }
+
+  /** Says how to make an existing table compare names as bytes. */
+  abstract String collationRemedy(String table);
+
+  /** Says why a commit may be lost in a crash, if that is known. */
+  Optional<String> durabilityWarning() {
+    return Optional.empty();
+  }
+
+  String quoted(String identifier) {
+    return '"' + identifier.replace("\"", "\"\"") + '"';
+  }
+
+  /** The schema in which a table with a bare name would be created. */
+  abstract Optional<String> currentSchema(DatabaseCall call) throws SQLException;
+
+  /** The schema in which this bare name finds a table. */
+  abstract Optional<String> schemaOf(DatabaseCall call, String name) throws SQLException;
+
+  /** The schemas that have a table of this name. */
+  List<String> schemasWith(DatabaseCall call, String name) throws SQLException {
+    return call.texts(
+        "SELECT TABLE_SCHEMA FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_NAME = ?", List.of(name));
+  }
+
+  boolean hasTables(DatabaseCall call, String schema) throws SQLException {
+    return !call.texts(
+            "SELECT MIN(TABLE_NAME) FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = ?",
+            List.of(schema))
+        .isEmpty();
+  }
+
+  /** Runs a query of the table. */
+  <T> T query(
+      DatabaseCall call,
+      String sql,
+      List<?> parameters,
+      DatabaseCall.Step<PreparedStatement, T> execution)
+      throws SQLException {
+    return call.execute(sql, parameters, execution);
+  }
+
+  /** Reads the rows with exactly these names, whatever the table takes for equal. */
+  final Map<String, Stored> read(DatabaseCall call, String table, Collection<String> names)
+      throws SQLException {
+    String all = "SELECT " + COLUMNS + " FROM " + table;
+    Set<String> wanted = Set.copyOf(names);
+    try {
+      return select(call, all, names, wanted);
+    } catch (SQLException failure) {
+      if (!SqlFailures.isOfValue(failure)) {
+        throw failure;
+      }
+      // The database cannot encode one of the names. That must not hide the others.
+      return query(call, all, List.of(), query -> records(query, wanted));
+    }
+  }
+
+  /** Adds the condition for these names to a query, and runs it. */
+  Map<String, Stored> select(
+      DatabaseCall call, String all, Collection<String> names, Set<String> wanted)
+      throws SQLException {
+    String sql = all + " WHERE name IN (" + repeated("?", names.size(), ", ") + ")";
+    return query(call, sql, List.copyOf(names), query -> records(query, wanted));
+  }
+
+  final Map<String, Stored> records(PreparedStatement query, Set<String> wanted)
+      throws SQLException {
+    Map<String, Stored> records = new HashMap<>();
+    try (ResultSet rows = query.executeQuery()) {
+      while (rows.next()) {
+        String name = rows.getString(1);
+        if (wanted.contains(name)) {
+          String holder = rows.getString(2);
+          Owner owner =
+              holder == null
+                  ? null
+                  : new Owner(text(holder), text(rows.getString(3)), text(rows.getString(4)));
+          LeaseRecord record =
+              new LeaseRecord(
+                  name,
+                  owner,
+                  rows.getLong(6),
+                  Duration.ofMillis(rows.getLong(7)),
+                  text(rows.getString(5)));
+          records.put(name, new Stored(record, Long.toString(rows.getLong(8))));
+        }
+      }
+    }
+    return records;
+  }
+
+  /**
+   * Replaces each row that still has its version, and skips locked rows.
+   *
+   * @return the names that were written, durably
+   */
+  abstract Set<String> update(DatabaseCall call, String table, List<Stored> writes)
+      throws SQLException;
+
+  /**
+   * Inserts rows in the given order. It may fail as a whole if one of them exists or is locked.
+   *
+   * @return the names that were written, durably
+   */
+  abstract Set<String> insert(DatabaseCall call, String table, List<Stored> writes)
+      throws SQLException;
+
+  /** What a column holds for an empty text. */
+  String emptyText() {
+    return "";
+  }
+
+  private String text(@Nullable String stored) {
+    return stored == null || stored.equals(emptyText()) ? "" : stored;
+  }
+
+  private String stored(String text) {
+    return text.isEmpty() ? emptyText() : text;
+  }
+
+  /** The {@link #COLUMNS} of a row; the beat is the one to replace, or the first. */
+  final List<@Nullable Object> values(Stored write) {
+    LeaseRecord record = write.record();
+    Owner holder = record.holder();
+    return Arrays.asList(
+        record.name(),
+        holder == null ? null : stored(holder.name()),
+        holder == null ? null : stored(holder.address()),
+        holder == null ? null : stored(holder.instance()),
+        stored(record.wanted()),
+        record.token(),
+        record.ttl().toMillis(),
+        write.version().equals(LeaseRecords.NO_VERSION) ? 1L : Long.parseLong(write.version()));
+  }
+
+  /** One array for each of the {@link #COLUMNS}. */
+  final List<Object[]> columns(List<Stored> writes) {
+    List<Object[]> columns = new ArrayList<>();
+    for (int row = 0; row < writes.size(); row++) {
+      List<@Nullable Object> values = values(writes.get(row));
+      for (int column = 0; column < values.size(); column++) {
+        if (row == 0) {
+          columns.add(column < TEXT_COLUMNS ? new String[writes.size()] : new Long[writes.size()]);
+        }
+        columns.get(column)[row] = values.get(column);
+      }
+    }
+    return columns;
+  }
+
+  /** Sets the row {@code t} to the values {@code w}. */
+  static String assignments(String prefix) {
+    return ("@holder = w.holder, @address = w.address, @instance = w.instance, @wanted = w.wanted,"
+            + " @token = w.token, @ttl_millis = w.ttl_millis, @beat = t.beat + 1")
+        .replace("@", prefix);
+  }
+
+  static String repeated(String text, int times, String separator) {
+    return String.join(separator, Collections.nCopies(times, text));
+  }
+
+  static List<String> names(List<Stored> writes) {
+    return writes.stream().map(write -> write.record().name()).toList();
+  }
+}

@@ -1,0 +1,173 @@
+package io.election.jdbc;
+
+import io.election.client.lease.LeaseRecords.Stored;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** H2, embedded or as a server, in any of its compatibility modes. */
+final class H2Dialect extends CountingDialect {
+
+  private static final String ROWS =
+      "UNNEST("
+          + "CAST(? AS VARCHAR ARRAY), ".repeat(TEXT_COLUMNS)
+          + repeated("CAST(? AS BIGINT ARRAY)", 3, ", ")
+          + ") w("
+          + COLUMNS
+          + ")";
+
+  private static final String NO_ADMIN = "90040";
+
+  private final boolean isInFile;
+  private final boolean isEmptyTextNull;
+  private final boolean canSkipLocked;
+  private final boolean canSync;
+
+  private H2Dialect(
+      boolean isInFile, boolean isEmptyTextNull, boolean canSkipLocked, boolean canSync) {
+    this.isInFile = isInFile;
+    this.isEmptyTextNull = isEmptyTextNull;
+    this.canSkipLocked = canSkipLocked;
+    this.canSync = canSync;
+  }
+
+  static H2Dialect detect(DatabaseCall call) throws SQLException {
+    DatabaseMetaData database = call.connection().getMetaData();
+    boolean isInFile = !call.texts("SELECT DATABASE_PATH()", List.of()).isEmpty();
+    return new H2Dialect(
+        isInFile,
+        call.texts("SELECT ''", List.of()).isEmpty(),
+        100 * database.getDatabaseMajorVersion() + database.getDatabaseMinorVersion() >= 202,
+        isInFile && maySync(call));
+  }
+
+  private static boolean maySync(DatabaseCall call) throws SQLException {
+    try {
+      call.executeSlow("CHECKPOINT");
+      return true;
+    } catch (SQLException failure) {
+      if (NO_ADMIN.equals(failure.getSQLState())) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  @Override
+  String product() {
+    return "H2";
+  }
+
+  @Override
+  String definition(String table) {
+    return definition(table, "VARCHAR_CASESENSITIVE(255)", "");
+  }
+
+  @Override
+  String collationRemedy(String table) {
+    return "use a database without a COLLATION, and run ALTER TABLE "
+        + table
+        + " ALTER COLUMN name SET DATA TYPE VARCHAR_CASESENSITIVE(255)";
+  }
+
+  @Override
+  Optional<String> durabilityWarning() {
+    return isInFile && !canSync
+        ? Optional.of(
+            "the user may not run CHECKPOINT SYNC, so a crash of H2 can repeat a token;"
+                + " give the user admin rights")
+        : Optional.empty();
+  }
+
+  /** Oracle's mode stores an empty text as null, which the column {@code wanted} refuses. */
+  @Override
+  String emptyText() {
+    return isEmptyTextNull ? " " : "";
+  }
+
+  @Override
+  Optional<String> currentSchema(DatabaseCall call) throws SQLException {
+    return call.texts("SELECT CURRENT_SCHEMA", List.of()).stream().findFirst();
+  }
+
+  @Override
+  Optional<String> schemaOf(DatabaseCall call, String name) throws SQLException {
+    if (schemasWith(call, name).isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      // Only a query follows the search path.
+      return call.execute(
+          "SELECT * FROM " + quoted(name) + " WHERE 1 = 0", List.of(), H2Dialect::schemaOfResult);
+    } catch (SQLException failure) {
+      if (SqlFailures.isMissingTable(failure)) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  private static Optional<String> schemaOfResult(PreparedStatement query) throws SQLException {
+    try (ResultSet none = query.executeQuery()) {
+      return Optional.of(none.getMetaData().getSchemaName(1));
+    }
+  }
+
+  @Override
+  List<String> unlocked(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    List<String> names = names(writes);
+    if (!canSkipLocked) {
+      return names;
+    }
+    return call.texts(
+        "SELECT name FROM "
+            + table
+            + " WHERE name IN ("
+            + repeated("?", names.size(), ", ")
+            + ") FOR UPDATE SKIP LOCKED",
+        names);
+  }
+
+  @Override
+  int replace(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    int count =
+        call.update(
+            "MERGE INTO "
+                + table
+                + " t USING "
+                + ROWS
+                + " ON t.name = w.name AND t.beat = w.beat WHEN MATCHED THEN UPDATE SET "
+                + assignments(""),
+            columns(writes));
+    sync(call);
+    return count;
+  }
+
+  @Override
+  Set<String> insert(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    int usualMillis = Integer.parseInt(call.texts("SELECT LOCK_TIMEOUT()", List.of()).get(0));
+    try {
+      call.update("SET LOCK_TIMEOUT " + INSERT_WAIT_MILLIS, List.of());
+      call.update(
+          "INSERT INTO " + table + " (" + COLUMNS + ") SELECT * FROM " + ROWS, columns(writes));
+    } finally {
+      call.restore("SET LOCK_TIMEOUT " + usualMillis);
+    }
+    sync(call);
+    return Set.copyOf(names(writes));
+  }
+
+  /**
+   * H2 writes a commit to its file up to half a second later. A renewal has to be durable, too: if
+   * its beat were lost, others would count the ttl from an earlier one.
+   */
+  private void sync(DatabaseCall call) throws SQLException {
+    if (canSync) {
+      call.executeSlow("CHECKPOINT SYNC");
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.election.jdbc;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how long an empty schema is left empty. Flyway refuses a schema that has a table and no
+ * history, or with {@code baselineOnMigrate} skips the first migration. Our table changes nothing
+ * for a schema that has other tables, and nothing for Liquibase or Hibernate.
+ */
+final class MigrationWait {
+
+  /** The application may never migrate this schema, or only once it leads. */
+  static final Duration LONGEST = Duration.ofSeconds(30);
+
+  private final BooleanSupplier mayMigrate;
+  private final LongSupplier clock;
+  private @Nullable Long sinceNanos;
+
+  /**
+   * Makes one that has not begun.
+   *
+   * @param mayMigrate whether the application may still run Flyway
+   */
+  MigrationWait(BooleanSupplier mayMigrate, LongSupplier clock) {
+    this.mayMigrate = mayMigrate;
+    this.clock = clock;
+  }
+
+  /** For an application that does not tell when it has started. */
+  static MigrationWait byClassPath() {
+    boolean hasFlyway = hasFlyway();
+    return new MigrationWait(() -> hasFlyway, System::nanoTime);
+  }
+
+  static boolean hasFlyway() {
+    return DriverInternals.find("org.flywaydb.core.Flyway").isPresent();
+  }
+
+  /** Whether to leave the schema empty for now. The first call begins the wait. */
+  synchronized boolean goesOn() {
+    long now = clock.getAsLong();
+    if (sinceNanos == null) {
+      sinceNanos = now;
+    }
+    return mayMigrate.getAsBoolean() && now - sinceNanos < LONGEST.toNanos();
+  }
+
+  /** The table exists. If the schema is emptied later, the wait begins anew. */
+  synchronized void end() {
+    sinceNanos = null;
+  }
+}

@@ -1,0 +1,139 @@
+package io.election.jdbc;
+
+import io.election.client.lease.LeaseRecords.Stored;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** MySQL and MariaDB, with the driver of either. Their schemas are called databases. */
+final class MySqlDialect extends CountingDialect {
+
+  /** MariaDB may put a version in front of its own for the sake of old clients. */
+  private static final Pattern VERSION = Pattern.compile("(?:5\\.5\\.5-)?(\\d+)\\.(\\d+)\\.(\\d+)");
+
+  private static final String ROW = "?, ?, ?, ?, ?, ?, ?, ?";
+
+  private final String product;
+
+  /** Compares bytes, and unlike {@code utf8mb4_bin} also trailing blanks. */
+  private final String collation;
+
+  private MySqlDialect(String product, String collation) {
+    this.product = product;
+    this.collation = collation;
+  }
+
+  /** Refuses a version that lacks {@code SKIP LOCKED} or the collation. */
+  static MySqlDialect of(String version) throws Unsupported {
+    boolean isMariaDb = version.contains("MariaDB");
+    MySqlDialect dialect =
+        isMariaDb
+            ? new MySqlDialect("MariaDB", "utf8mb4_nopad_bin")
+            : new MySqlDialect("MySQL", "utf8mb4_0900_bin");
+    Matcher numbers = VERSION.matcher(version);
+    if (numbers.lookingAt()) {
+      int[] found = new int[3];
+      Arrays.setAll(found, index -> Integer.parseInt(numbers.group(index + 1)));
+      if (Arrays.compare(found, isMariaDb ? new int[] {10, 6, 0} : new int[] {8, 0, 17}) < 0) {
+        throw new Unsupported(dialect.product + " " + found[0] + "." + found[1] + "." + found[2]);
+      }
+    }
+    return dialect;
+  }
+
+  @Override
+  String product() {
+    return product;
+  }
+
+  @Override
+  String definition(String table) {
+    return definition(
+        table, "VARCHAR(255)", " ENGINE = InnoDB CHARACTER SET utf8mb4 COLLATE " + collation);
+  }
+
+  @Override
+  String collationRemedy(String table) {
+    return "run ALTER TABLE " + table + " CONVERT TO CHARACTER SET utf8mb4 COLLATE " + collation;
+  }
+
+  @Override
+  String quoted(String identifier) {
+    return '`' + identifier.replace("`", "``") + '`';
+  }
+
+  @Override
+  Optional<String> currentSchema(DatabaseCall call) throws SQLException {
+    return call.texts("SELECT DATABASE()", List.of()).stream().findFirst();
+  }
+
+  @Override
+  Optional<String> schemaOf(DatabaseCall call, String name) throws SQLException {
+    return currentSchema(call).filter(schemasWith(call, name)::contains);
+  }
+
+  /**
+   * Joins the values {@code w} with the rows {@code t}. The empty first query gives the values the
+   * collation of the table. The hints forbid a scan, which would lock the rows of other names.
+   */
+  private static String joined(String table, int rows) {
+    return "(SELECT "
+        + COLUMNS
+        + " FROM "
+        + table
+        + " WHERE FALSE"
+        + (" UNION ALL SELECT " + ROW).repeat(rows)
+        + ") w STRAIGHT_JOIN "
+        + table
+        + " t FORCE INDEX (PRIMARY) ON t.name = w.name";
+  }
+
+  private List<@Nullable Object> parameters(List<Stored> writes) {
+    List<@Nullable Object> parameters = new ArrayList<>();
+    writes.forEach(write -> parameters.addAll(values(write)));
+    return parameters;
+  }
+
+  @Override
+  List<String> unlocked(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    return call.texts(
+        "SELECT t.name FROM "
+            + joined(table, writes.size())
+            + " AND t.beat = w.beat FOR UPDATE SKIP LOCKED",
+        parameters(writes));
+  }
+
+  @Override
+  int replace(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    return call.update(
+        "UPDATE "
+            + joined(table, writes.size())
+            + " SET "
+            + assignments("t.")
+            + " WHERE t.beat = w.beat",
+        parameters(writes));
+  }
+
+  @Override
+  Set<String> insert(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    // This fails at once on a row that is not committed yet, for which the insert would wait.
+    call.texts(
+        "SELECT t.name FROM " + joined(table, writes.size()) + " FOR UPDATE NOWAIT",
+        parameters(writes));
+    call.update(
+        "INSERT INTO "
+            + table
+            + " ("
+            + COLUMNS
+            + ") VALUES "
+            + repeated("(" + ROW + ")", writes.size(), ", "),
+        parameters(writes));
+    return Set.copyOf(names(writes));
+  }
+}

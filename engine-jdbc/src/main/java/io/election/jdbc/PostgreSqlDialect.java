@@ -1,0 +1,173 @@
+package io.election.jdbc;
+
+import io.election.client.lease.LeaseRecords.Stored;
+import java.sql.Array;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** PostgreSQL: each read and each write is one statement, with arrays as its parameters. */
+final class PostgreSqlDialect extends Dialect {
+
+  private static final String ROWS =
+      "unnest(?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::int8[], ?::int8[],"
+          + " ?::int8[]) AS w("
+          + COLUMNS
+          + ")";
+
+  /** A condition that is true, and makes this one transaction survive a crash of the server. */
+  private static final String DURABLY =
+      "(SELECT CASE current_setting('synchronous_commit') WHEN 'off'"
+          + " THEN set_config('synchronous_commit', 'local', true) ELSE '' END) IS NOT NULL";
+
+  /** Unlike the information schema, this also shows tables on which the user has no rights. */
+  private static final String TABLES =
+      " FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace"
+          + " WHERE c.relkind IN ('r', 'p', 'v', 'f') AND c.relpersistence <> 't' AND ";
+
+  private final Optional<Class<?>> pgStatement = DriverInternals.find("org.postgresql.PGStatement");
+
+  @Override
+  String product() {
+    return "PostgreSQL";
+  }
+
+  @Override
+  String definition(String table) {
+    return definition(table, "VARCHAR(255) COLLATE \"C\"", "");
+  }
+
+  @Override
+  String collationRemedy(String table) {
+    return "use a database in UTF8, and run ALTER TABLE "
+        + table
+        + " ALTER name TYPE VARCHAR(255) COLLATE \"C\"";
+  }
+
+  @Override
+  Optional<String> currentSchema(DatabaseCall call) throws SQLException {
+    return texts(call, "SELECT current_schema()").stream().findFirst();
+  }
+
+  @Override
+  Optional<String> schemaOf(DatabaseCall call, String name) throws SQLException {
+    String condition = "c.relname = ?::name AND pg_catalog.pg_table_is_visible(c.oid)";
+    return texts(call, "SELECT n.nspname" + TABLES + condition, name).stream().findFirst();
+  }
+
+  @Override
+  List<String> schemasWith(DatabaseCall call, String name) throws SQLException {
+    return texts(call, "SELECT n.nspname" + TABLES + "c.relname = ?::name", name);
+  }
+
+  @Override
+  boolean hasTables(DatabaseCall call, String schema) throws SQLException {
+    // Flyway, too, takes a schema for empty that has only what an extension brought.
+    String condition =
+        "n.nspname = ?::name AND NOT EXISTS (SELECT FROM pg_catalog.pg_depend d"
+            + " WHERE d.objid = c.oid AND d.deptype = 'e') LIMIT 1";
+    return !texts(call, "SELECT c.relname" + TABLES + condition, schema).isEmpty();
+  }
+
+  private List<String> texts(DatabaseCall call, String sql, String... parameters)
+      throws SQLException {
+    return query(call, sql, List.of(parameters), DatabaseCall::firstColumn);
+  }
+
+  @Override
+  <T> T query(
+      DatabaseCall call,
+      String sql,
+      List<?> parameters,
+      DatabaseCall.Step<PreparedStatement, T> execution)
+      throws SQLException {
+    return call.execute(
+        sql,
+        parameters,
+        statement -> {
+          pgStatement.ifPresent(type -> DriverInternals.keepUnnamed(statement, type));
+          return execution.apply(statement);
+        });
+  }
+
+  @Override
+  Map<String, Stored> select(
+      DatabaseCall call, String all, Collection<String> names, Set<String> wanted)
+      throws SQLException {
+    Array array = call.connection().createArrayOf("text", names.toArray(String[]::new));
+    return query(
+        call, all + " WHERE name = ANY (?::text[])", List.of(array), rows -> records(rows, wanted));
+  }
+
+  @Override
+  Set<String> update(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    return write(
+        call,
+        "WITH unlocked AS (SELECT w.* FROM "
+            + ROWS
+            + " JOIN "
+            + table
+            + " t ON t.name = w.name AND t.beat = w.beat FOR NO KEY UPDATE OF t SKIP LOCKED)"
+            + " UPDATE "
+            + table
+            + " t SET "
+            + assignments("")
+            + " FROM unlocked w WHERE t.name = w.name AND t.beat = w.beat AND "
+            + DURABLY
+            + " RETURNING t.name",
+        writes);
+  }
+
+  @Override
+  Set<String> insert(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    return write(
+        call,
+        "INSERT INTO "
+            + table
+            + " ("
+            + COLUMNS
+            + ") SELECT w.* FROM "
+            + ROWS
+            + " WHERE (SELECT set_config('lock_timeout', '"
+            + INSERT_WAIT_MILLIS
+            + "', true)) IS NOT NULL AND "
+            + DURABLY
+            + " ON CONFLICT DO NOTHING RETURNING name",
+        writes);
+  }
+
+  private Set<String> write(DatabaseCall call, String sql, List<Stored> writes)
+      throws SQLException {
+    List<Array> arrays = new ArrayList<>();
+    for (Object[] column : columns(writes)) {
+      String type = arrays.size() < TEXT_COLUMNS ? "text" : "int8";
+      arrays.add(call.connection().createArrayOf(type, column));
+    }
+    return query(
+        call,
+        sql,
+        arrays,
+        statement -> {
+          List<String> written = DatabaseCall.firstColumn(statement);
+          requireReplicated(statement);
+          return Set.copyOf(written);
+        });
+  }
+
+  /** If somebody cancels the wait for a standby, the commit succeeds with only a warning. */
+  private static void requireReplicated(PreparedStatement statement) throws SQLException {
+    for (SQLWarning warning = statement.getWarnings();
+        warning != null;
+        warning = warning.getNextWarning()) {
+      if (DriverInternals.mayBeOfReplication(warning)) {
+        throw new SQLException(warning.getMessage(), warning.getSQLState(), warning);
+      }
+    }
+  }
+}

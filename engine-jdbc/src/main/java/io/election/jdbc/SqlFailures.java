@@ -1,0 +1,152 @@
+package io.election.jdbc;
+
+import io.election.api.lease.LeaseException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tells failures apart, and words each as one line with the server's words and the remedy. */
+final class SqlFailures {
+
+  private static final String NO_ANSWER = "the database does not answer: ";
+  private static final String LOCKED =
+      " is locked by another transaction; commit it or roll it back";
+
+  /** A message is logged once if it stays the same, so what changes with each call is removed. */
+  private static final Pattern CHANGING =
+      Pattern.compile("\\(conn=\\d+\\) |; SQL statement:$| \\[\\d+-\\d+]$| after \\d+ms.*");
+
+  // MySQL and MariaDB have no SQLSTATE of their own for these errors.
+  private static final Set<Integer> MYSQL_ENCODING = Set.of(1267, 1270, 1271, 1366, 3854, 3988);
+  private static final Set<Integer> MYSQL_LOCKED = Set.of(1205, 3572);
+  private static final Set<Integer> MYSQL_READ_ONLY = Set.of(1290, 1836);
+  private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
+
+  private SqlFailures() {}
+
+  static boolean isMissingTable(SQLException failure) {
+    return has(failure, "42P01", "42S02", "42S03", "42S04", "3F000", "90079");
+  }
+
+  /** A value does not fit its column, or the character set of the database. */
+  static boolean isOfValue(SQLException failure) {
+    return has(failure, "22") || MYSQL_ENCODING.contains(failure.getErrorCode());
+  }
+
+  private static boolean isLocked(SQLException failure) {
+    return has(failure, "55P03", "HYT00", "90131") || MYSQL_LOCKED.contains(failure.getErrorCode());
+  }
+
+  private static boolean isDuplicate(SQLException failure) {
+    return has(failure, "23505") || failure.getErrorCode() == 1062;
+  }
+
+  /** Whether a single row may be the cause: by its lock, a constraint, a conflict or a trigger. */
+  static boolean mayBeOfOneRow(SQLException failure) {
+    return isOfValue(failure)
+        || isLocked(failure)
+        || has(failure, "23", "40", "44", "45", "P0", "90044");
+  }
+
+  private static boolean has(SQLException failure, String... statePrefixes) {
+    String state = Objects.requireNonNullElse(failure.getSQLState(), "");
+    return Stream.of(statePrefixes).anyMatch(state::startsWith);
+  }
+
+  static LeaseException of(SQLException failure) {
+    if (has(failure, "08", "57P", "90067", "90098", "90121")) {
+      return new LeaseException(NO_ANSWER + words(failure), failure);
+    }
+    return new LeaseException("the database refuses: " + words(failure) + remedy(failure), failure);
+  }
+
+  static boolean isReadOnly(SQLException failure) {
+    return has(failure, "25006", "90097", "S1009")
+        || MYSQL_READ_ONLY.contains(failure.getErrorCode());
+  }
+
+  private static String remedy(SQLException failure) {
+    if (isReadOnly(failure)) {
+      return "; give the election a data source that writes to the primary";
+    }
+    if (has(failure, "42501", "90096") || MYSQL_DENIED.contains(failure.getErrorCode())) {
+      return "; grant SELECT, INSERT and UPDATE on the table of leases";
+    }
+    if (has(failure, "42703", "42S22")) {
+      return "; the table is not one of leases: name another one in election.jdbc.table";
+    }
+    return "";
+  }
+
+  /** The row of this name still has the version that was read, and could not be written. */
+  static LeaseException ofRow(String name, SQLException failure) {
+    if (isLocked(failure)) {
+      return locked(name, failure);
+    }
+    if (isDuplicate(failure)) {
+      return lookalike(name);
+    }
+    return new LeaseException(
+        "the database refuses the row of " + name + ": " + words(failure), failure);
+  }
+
+  /** No row has this name, and yet the table takes it for a duplicate. */
+  static LeaseException lookalike(String name) {
+    return new LeaseException(
+        "the table takes "
+            + name
+            + " for the name of another election; change its collation as the warning at the start"
+            + " says",
+        null);
+  }
+
+  static LeaseException locked(String name, @Nullable SQLException failure) {
+    return new LeaseException("the row of " + name + LOCKED, failure);
+  }
+
+  /** Whether {@link #locked} made it. */
+  static boolean isLock(LeaseException failure) {
+    return String.valueOf(failure.getMessage()).endsWith(LOCKED);
+  }
+
+  static LeaseException overdueStatement(Duration limit) {
+    return new LeaseException(
+        NO_ANSWER
+            + "a statement was cancelled after "
+            + limit.toMillis()
+            + " ms; look for a lock on the table, an absent synchronous standby or a broken network",
+        null);
+  }
+
+  static LeaseException overdueConnection(Duration limit, @Nullable SQLException refusal) {
+    return new LeaseException(
+        "the data source gave no connection within "
+            + limit.toMillis()
+            + " ms"
+            + (refusal == null
+                ? "; if the database is up, the pool is exhausted: enlarge it, or give the"
+                    + " election a data source of its own"
+                : ": " + words(innermost(refusal))),
+        refusal);
+  }
+
+  /** The data source gave no connection, or threw something that is no {@link SQLException}. */
+  static LeaseException ofDataSource(Throwable wrapper) {
+    Throwable failure = Objects.requireNonNullElse(wrapper.getCause(), wrapper);
+    return new LeaseException(NO_ANSWER + words(innermost(failure)), failure);
+  }
+
+  /** A pool wraps the driver's exception in its own. */
+  private static Throwable innermost(Throwable failure) {
+    return failure.getCause() instanceof SQLException cause ? innermost(cause) : failure;
+  }
+
+  static String words(Throwable failure) {
+    String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    return CHANGING.matcher(message.lines().findFirst().orElse("")).replaceAll("");
+  }
+}

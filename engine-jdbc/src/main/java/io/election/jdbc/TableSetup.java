@@ -1,0 +1,286 @@
+package io.election.jdbc;
+
+import io.election.api.lease.LeaseException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the table, and creates it if it is missing. Once found, it is always named with its schema:
+ * a pooled connection may have another current schema each time, and two tables mean two leaders.
+ */
+final class TableSetup {
+
+  private static final Logger LOG = System.getLogger("io.election");
+  private static final Pattern PLAIN = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*");
+
+  /** Names that differ only in case, an accent, a trailing blank or a character of four bytes. */
+  private static final List<String> LOOKALIKES = List.of("a", "A", "á", "a ", "😀", "😁");
+
+  private final DatabaseThreads threads;
+  private final JdbcOptions options;
+  private final MigrationWait migrations;
+
+  /** Where a missing table is created: the current schema of the first connection that had one. */
+  private final AtomicReference<@Nullable String> firstSchema = new AtomicReference<>();
+
+  /** Never changes once it is set. */
+  private final AtomicReference<@Nullable Table> pinned = new AtomicReference<>();
+
+  private volatile boolean exists;
+
+  /**
+   * A table, which may not exist yet.
+   *
+   * @param schema and name as the database stores them
+   */
+  record Table(Dialect dialect, String database, String schema, String name) {
+
+    /** For statements. */
+    String sql() {
+      return dialect.quoted(schema) + "." + dialect.quoted(name);
+    }
+
+    /** For people. */
+    String shown() {
+      return "the table " + schema + "." + name;
+    }
+
+    String description() {
+      // In MySQL the schema is the database.
+      return dialect instanceof MySqlDialect
+          ? shown() + " of " + dialect.product()
+          : shown() + " of the " + dialect.product() + " database " + database;
+    }
+  }
+
+  /** The table cannot be used; the message says why. */
+  private static final class Unusable extends SQLException {
+    private static final long serialVersionUID = 1L;
+
+    private Unusable(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  TableSetup(DatabaseThreads threads, JdbcOptions options, MigrationWait migrations) {
+    this.threads = threads;
+    this.options = options;
+    this.migrations = migrations;
+  }
+
+  /**
+   * Looks for the table in the background, before the application changes a connection's schema.
+   */
+  void begin() {
+    threads.attempt(this::find);
+  }
+
+  /** Returns the table, which existed when it was last used. */
+  Table table() throws LeaseException {
+    Table table = pinned.get();
+    if (table != null && exists) {
+      return table;
+    }
+    try {
+      return threads.call(this::findOrCreate);
+    } catch (Unusable | Dialect.Unsupported failure) {
+      throw new LeaseException(String.valueOf(failure.getMessage()), failure);
+    } catch (SQLException failure) {
+      throw SqlFailures.of(failure);
+    }
+  }
+
+  /** Words the failure of a statement. If the table is gone, the next call looks for it again. */
+  LeaseException failure(Table table, SQLException failure) {
+    if (!SqlFailures.isMissingTable(failure)) {
+      return SqlFailures.of(failure);
+    }
+    exists = false;
+    return new LeaseException(
+        table.shown()
+            + " was dropped, and with it the last tokens: "
+            + SqlFailures.words(failure)
+            + "; set election.token-floor above them",
+        failure);
+  }
+
+  String description() {
+    Table table = pinned.get();
+    if (table == null) {
+      String schema = options.schemaName().map(name -> name + ".").orElse("");
+      return "the table " + schema + options.tableName() + " of the database";
+    }
+    return table.description()
+        + table.dialect().durabilityWarning().map(text -> "; " + text).orElse("");
+  }
+
+  private Table findOrCreate(DatabaseCall call) throws SQLException {
+    Table table = find(call);
+    if (exists) {
+      return table;
+    }
+    requireMayCreate(call, table);
+    try {
+      call.executeSlow(table.dialect().definition(table.sql()));
+    } catch (SQLException refused) {
+      // Another replica may have created it at the same moment.
+      if (!isThere(call, table)) {
+        String remedy =
+            SqlFailures.isReadOnly(refused)
+                ? "give the election a data source that writes to the primary"
+                : "let the user create tables in that schema, or " + script(table);
+        throw new Unusable(
+            table.shown() + " cannot be made: " + SqlFailures.words(refused) + "; " + remedy,
+            refused);
+      }
+    }
+    return pin(call, table);
+  }
+
+  private void requireMayCreate(DatabaseCall call, Table table) throws SQLException {
+    Optional<Boolean> creates = options.createsTable();
+    if (!creates.orElse(true)) {
+      throw new Unusable(
+          table.shown()
+              + " does not exist, and election.jdbc.create-table is false; "
+              + script(table),
+          null);
+    }
+    if (creates.isEmpty()
+        && migrations.goesOn()
+        && !table.dialect().hasTables(call, table.schema())) {
+      throw new Unusable(
+          table.shown()
+              + " is not created yet: the schema is empty, and Flyway has up to "
+              + MigrationWait.LONGEST.toSeconds()
+              + " s to migrate it first; if it does not, set election.jdbc.create-table to true",
+          null);
+    }
+  }
+
+  private static String script(Table table) {
+    return "run io/election/jdbc/schema/"
+        + table.dialect().product().toLowerCase(Locale.ROOT)
+        + ".sql from the jar of engine-jdbc";
+  }
+
+  /** Returns where the table is or belongs, and pins it if it exists. */
+  private Table find(DatabaseCall call) throws SQLException {
+    Table table = pinned.get();
+    if (table == null) {
+      table = locate(call);
+    }
+    return isThere(call, table) ? pin(call, table) : table;
+  }
+
+  private Table locate(DatabaseCall call) throws SQLException {
+    Dialect dialect = Dialect.of(call);
+    DatabaseMetaData database = call.connection().getMetaData();
+    String name = stored(options.tableName(), database);
+    Optional<String> given = options.schemaName();
+    String schema =
+        given.isPresent() ? stored(given.get(), database) : schemaByDefault(call, dialect, name);
+    return new Table(dialect, String.valueOf(call.connection().getCatalog()), schema, name);
+  }
+
+  /** The bare name comes first, because replicas of version 0.1.0 use that. */
+  private String schemaByDefault(DatabaseCall call, Dialect dialect, String name)
+      throws SQLException {
+    Optional<String> found = dialect.schemaOf(call, name);
+    if (found.isPresent()) {
+      return found.get();
+    }
+    firstSchema.compareAndSet(null, dialect.currentSchema(call).orElse(null));
+    String schema = firstSchema.get();
+    if (schema == null) {
+      throw new Unusable(
+          "the connection has no current schema for the table "
+              + name
+              + "; create the schema, or name one in election.jdbc.schema",
+          null);
+    }
+    return schema;
+  }
+
+  private static String stored(String written, DatabaseMetaData database) throws SQLException {
+    if (written.length() > 2 && written.startsWith("\"") && written.endsWith("\"")) {
+      return written.substring(1, written.length() - 1);
+    }
+    if (!PLAIN.matcher(written).matches()) {
+      return written;
+    }
+    if (database.storesUpperCaseIdentifiers()) {
+      return written.toUpperCase(Locale.ROOT);
+    }
+    return database.storesLowerCaseIdentifiers() ? written.toLowerCase(Locale.ROOT) : written;
+  }
+
+  private static boolean isThere(DatabaseCall call, Table table) throws SQLException {
+    return table.dialect().schemasWith(call, table.name()).contains(table.schema());
+  }
+
+  /** Of several calls that find a table at once, the first decides and reports. */
+  private Table pin(DatabaseCall call, Table found) throws SQLException {
+    if (pinned.get() == null) {
+      List<String> warnings = warnings(call, found);
+      if (pinned.compareAndSet(null, found)) {
+        LOG.log(Level.INFO, () -> "the leases are in " + found.description());
+        warnings.forEach(warning -> LOG.log(Level.WARNING, () -> warning));
+      }
+    }
+    migrations.end();
+    exists = true;
+    Table table = pinned.get();
+    return table == null ? found : table;
+  }
+
+  private List<String> warnings(DatabaseCall call, Table table) throws SQLException {
+    Dialect dialect = table.dialect();
+    List<String> warnings = new ArrayList<>();
+    List<String> others = new ArrayList<>(dialect.schemasWith(call, table.name()));
+    others.remove(table.schema());
+    if (options.schemaName().isEmpty() && !others.isEmpty()) {
+      warnings.add(
+          "this replica uses "
+              + table.shown()
+              + ", but there is also one in "
+              + String.join(", ", others.stream().sorted().limit(5).toList())
+              + "; replicas with different tables lead at the same time: set election.jdbc.schema");
+    }
+    if (!comparesBytes(call, table)) {
+      warnings.add(
+          table.shown()
+              + " does not compare all names as bytes, so some names get no leader; "
+              + dialect.collationRemedy(table.sql()));
+    }
+    dialect.durabilityWarning().ifPresent(warnings::add);
+    return warnings;
+  }
+
+  /** The empty first query gives the values the type and the collation of the column. */
+  private static boolean comparesBytes(DatabaseCall call, Table table) throws SQLException {
+    StringBuilder sql = new StringBuilder("SELECT COUNT(DISTINCT name) FROM (SELECT name FROM ");
+    sql.append(table.sql()).append(" WHERE 1 = 0");
+    LOOKALIKES.forEach(name -> sql.append(" UNION ALL SELECT '").append(name).append('\''));
+    try {
+      return table
+          .dialect()
+          .query(call, sql + ") w", List.of(), DatabaseCall::firstColumn)
+          .equals(List.of(Integer.toString(LOOKALIKES.size())));
+    } catch (SQLException failure) {
+      if (SqlFailures.isOfValue(failure)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+}
