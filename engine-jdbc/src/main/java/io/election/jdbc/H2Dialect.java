@@ -27,8 +27,7 @@ final class H2Dialect extends CountingDialect {
   private final boolean canSkipLocked;
   private final boolean canSync;
 
-  private H2Dialect(
-      boolean isInFile, boolean isEmptyTextNull, boolean canSkipLocked, boolean canSync) {
+  H2Dialect(boolean isInFile, boolean isEmptyTextNull, boolean canSkipLocked, boolean canSync) {
     this.isInFile = isInFile;
     this.isEmptyTextNull = isEmptyTextNull;
     this.canSkipLocked = canSkipLocked;

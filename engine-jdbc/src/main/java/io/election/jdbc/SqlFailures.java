@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class SqlFailures {
 
   private static final String NO_ANSWER = "the database does not answer: ";
+  private static final String EXHAUSTED =
+      "; if the pool is exhausted, enlarge it, or give the election a data source of its own";
   private static final String LOCKED =
       " is locked by another transaction; commit it or roll it back";
 
@@ -57,15 +59,20 @@ final class SqlFailures {
     return Stream.of(statePrefixes).anyMatch(state::startsWith);
   }
 
+  private static boolean isOfConnection(SQLException failure) {
+    return has(failure, "08", "57P", "90067", "90098", "90121");
+  }
+
   static LeaseException of(SQLException failure) {
-    if (has(failure, "08", "57P", "90067", "90098", "90121")) {
+    if (isOfConnection(failure)) {
       return new LeaseException(NO_ANSWER + words(failure), failure);
     }
     return new LeaseException("the database refuses: " + words(failure) + remedy(failure), failure);
   }
 
   static boolean isReadOnly(SQLException failure) {
-    return has(failure, "25006", "90097", "S1009")
+    return has(failure, "25006", "90097")
+        || words(failure).startsWith("Connection is read-only")
         || MYSQL_READ_ONLY.contains(failure.getErrorCode());
   }
 
@@ -127,17 +134,23 @@ final class SqlFailures {
         "the data source gave no connection within "
             + limit.toMillis()
             + " ms"
-            + (refusal == null
-                ? "; if the database is up, the pool is exhausted: enlarge it, or give the"
-                    + " election a data source of its own"
-                : ": " + words(innermost(refusal))),
+            + (refusal == null ? EXHAUSTED : ": " + words(innermost(refusal))),
         refusal);
   }
 
   /** The data source gave no connection, or threw something that is no {@link SQLException}. */
   static LeaseException ofDataSource(Throwable wrapper) {
     Throwable failure = Objects.requireNonNullElse(wrapper.getCause(), wrapper);
-    return new LeaseException(NO_ANSWER + words(innermost(failure)), failure);
+    Throwable cause = innermost(failure);
+    if (!(cause instanceof SQLException refusal)) {
+      return new LeaseException("the data source failed: " + words(cause), failure);
+    }
+    if (isOfConnection(refusal)) {
+      return new LeaseException(NO_ANSWER + words(refusal), failure);
+    }
+    String remedy = refusal.getSQLState() == null ? EXHAUSTED : "";
+    return new LeaseException(
+        "the data source gave no connection: " + words(refusal) + remedy, failure);
   }
 
   /** A pool wraps the driver's exception in its own. */

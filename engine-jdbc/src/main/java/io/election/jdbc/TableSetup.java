@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
@@ -126,7 +127,8 @@ final class TableSetup {
   private Table findOrCreate(DatabaseCall call) throws SQLException {
     Table table = find(call);
     if (exists) {
-      return table;
+      // Another call may have found it in the meantime.
+      return Objects.requireNonNull(pinned.get());
     }
     requireMayCreate(call, table);
     try {
@@ -239,8 +241,7 @@ final class TableSetup {
     }
     migrations.end();
     exists = true;
-    Table table = pinned.get();
-    return table == null ? found : table;
+    return Objects.requireNonNull(pinned.get());
   }
 
   private List<String> warnings(DatabaseCall call, Table table) throws SQLException {

@@ -2,6 +2,7 @@ package io.election.client.servers;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +54,16 @@ public final class PostgreSql implements AutoCloseable {
 
   public static PostgreSql start(Path programs) throws IOException {
     PostgreSql server = new PostgreSql(programs);
-    server.runAsUser("initdb", "-D", server.data(), "-U", "election", "--auth=trust", "--no-sync");
+    server.runAsUser(
+        "initdb",
+        "-D",
+        server.data(),
+        "-U",
+        "election",
+        "--auth=trust",
+        "--no-sync",
+        "--encoding=UTF8",
+        "--locale=C");
     server.start();
     return server;
   }
@@ -85,6 +95,11 @@ public final class PostgreSql implements AutoCloseable {
   /** The result of one statement. */
   public String ask(String statement) {
     return runAsUser("psql", "-XAt", "-d", address(), "-c", statement).strip();
+  }
+
+  /** The lines that it has logged so far. */
+  public List<String> log() throws IOException {
+    return Files.readAllLines(directory.resolve("log"), StandardCharsets.ISO_8859_1);
   }
 
   private String address() {

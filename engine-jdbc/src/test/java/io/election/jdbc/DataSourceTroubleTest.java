@@ -1,0 +1,121 @@
+package io.election.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Data sources that give no connection, or one to the wrong kind of database. */
+class DataSourceTroubleTest extends DatabaseTestBase {
+
+  private final String url = "jdbc:h2:mem:" + Servers.newName() + ";DB_CLOSE_DELAY=-1";
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(
+        Proxy.newProxyInstance(LeaseTable.class.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private static <T> T answering(Class<T> type, Map<String, Object> answers) {
+    return proxy(type, (proxy, method, arguments) -> answers.get(method.getName()));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void exhaustedPoolIsReportedAndLeavesNoThread(Pool kind) throws Exception {
+    DataSource database = pool(kind, url, 1, true);
+    try (Connection busy = database.getConnection()) {
+      LeaseTable table = table(database, HASTY);
+
+      assertThat(failure(() -> table.read(BILLING)))
+          .startsWith("the data source gave no connection within 500 ms")
+          .contains("the pool is exhausted");
+
+      table.close();
+      eventually(() -> ourThreads().isEmpty());
+      assertThat(busy.isClosed()).isFalse();
+    }
+    assertLeads(table(database, PATIENT));
+  }
+
+  @Test
+  void refusedLoginIsToldInTheServersWords() throws Exception {
+    Servers.execute(url, "CREATE USER job PASSWORD 'right'");
+    LeaseTable table = table(url + ";USER=job;PASSWORD=wrong");
+
+    assertThat(failure(() -> table.read(BILLING)))
+        .isEqualTo("the data source gave no connection: Wrong user name or password");
+  }
+
+  @Test
+  void threadsAreBoundedWhileTheDataSourceHangs() throws Exception {
+    CountDownLatch never = new CountDownLatch(1);
+    Spy spy =
+        new Spy(
+            proxy(
+                DataSource.class,
+                (proxy, method, arguments) -> {
+                  never.await();
+                  return null;
+                }));
+    LeaseTable table = table(spy.source(), Duration.ZERO);
+
+    for (int call = 0; call <= DatabaseThreads.MOST_CALLS; call++) {
+      assertThat(failure(() -> table.read(BILLING))).contains("no connection");
+    }
+
+    assertThat(spy.threads()).hasSizeBetween(1, DatabaseThreads.MOST_CALLS);
+  }
+
+  @Test
+  void reasonThatAPoolGivesLateIsToldWithTheNextDeadline() throws Exception {
+    Semaphore timeouts = new Semaphore(0, true);
+    DataSource database =
+        proxy(
+            DataSource.class,
+            (proxy, method, arguments) -> {
+              timeouts.acquire();
+              throw new SQLException(
+                  "request timed out", "28P01", new SQLException("wrong password", "28P01"));
+            });
+    LeaseTable table = table(database, Duration.ZERO);
+    failure(() -> table.read(BILLING));
+
+    timeouts.release();
+
+    eventually(() -> failure(() -> table.read(BILLING)).endsWith(" ms: wrong password"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Apache Derby, 10.16.1, Apache Derby",
+    "MySQL, 5.7.44-log, MySQL 5.7.44",
+    "MySQL, 5.5.5-10.5.2-MariaDB, MariaDB 10.5.2"
+  })
+  void otherDatabaseIsRefusedByName(String product, String version, String named) throws Exception {
+    DatabaseMetaData about =
+        answering(
+            DatabaseMetaData.class,
+            Map.of("getDatabaseProductName", product, "getDatabaseProductVersion", version));
+    Connection connection =
+        answering(
+            Connection.class,
+            Map.of("getMetaData", about, "getAutoCommit", true, "getNetworkTimeout", 0));
+    LeaseTable table =
+        table(answering(DataSource.class, Map.of("getConnection", connection)), PATIENT);
+
+    assertThat(failure(() -> table.read(BILLING)))
+        .startsWith("the database is " + named + ", and engine-jdbc supports only PostgreSQL");
+  }
+}

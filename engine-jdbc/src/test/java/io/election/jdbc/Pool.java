@@ -1,0 +1,57 @@
+package io.election.jdbc;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.AgroalConnectionPoolConfiguration.ConnectionValidator;
+import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/** The connection pools that applications use. */
+enum Pool {
+  HIKARI,
+  AGROAL,
+  TOMCAT;
+
+  /** A data source, and how to close it. */
+  record Opened(DataSource source, Runnable closing) {}
+
+  Opened open(String url, int size, boolean autoCommit) throws SQLException {
+    return switch (this) {
+      case HIKARI -> {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(url);
+        pool.setMaximumPoolSize(size);
+        pool.setMinimumIdle(0);
+        pool.setAutoCommit(autoCommit);
+        yield new Opened(pool, pool::close);
+      }
+      case AGROAL -> {
+        AgroalDataSource pool =
+            AgroalDataSource.from(
+                new AgroalDataSourceConfigurationSupplier()
+                    .connectionPoolConfiguration(
+                        all ->
+                            all.maxSize(size)
+                                // The server may have started again.
+                                .validateOnBorrow(true)
+                                .connectionValidator(ConnectionValidator.defaultValidator())
+                                .connectionFactoryConfiguration(
+                                    one -> one.jdbcUrl(url).autoCommit(autoCommit))));
+        yield new Opened(pool, pool::close);
+      }
+      case TOMCAT -> {
+        var pool = new org.apache.tomcat.jdbc.pool.DataSource();
+        pool.setUrl(url);
+        pool.setDriverClassName(DriverManager.getDriver(url).getClass().getName());
+        pool.setInitialSize(0);
+        pool.setMinIdle(0);
+        pool.setMaxIdle(size);
+        pool.setMaxActive(size);
+        pool.setDefaultAutoCommit(autoCommit);
+        yield new Opened(pool, pool::close);
+      }
+    };
+  }
+}
