@@ -94,9 +94,9 @@
     <Class name="io.election.api.transport.MemberCertificate"/>
     <Bug pattern="LDAP_INJECTION"/>
   </Match>
-  <!-- What is put into the statement is as many question marks as there are names. -->
+  <!-- Statements are made of constants and quoted identifiers. All values are parameters. -->
   <Match>
-    <Class name="io.election.jdbc.LeaseTable"/>
+    <Class name="io.election.jdbc.DatabaseCall"/>
     <Bug pattern="SQL_INJECTION_JDBC"/>
   </Match>
 </FindBugsFilter>
