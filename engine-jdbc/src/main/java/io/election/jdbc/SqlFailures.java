@@ -27,6 +27,7 @@ final class SqlFailures {
   private static final Set<Integer> MYSQL_LOCKED = Set.of(1205, 3572);
   private static final Set<Integer> MYSQL_READ_ONLY = Set.of(1290, 1836);
   private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
+  private static final int MYSQL_CHECK_VIOLATED = 3819;
 
   private SqlFailures() {}
 
@@ -51,6 +52,7 @@ final class SqlFailures {
   static boolean mayBeOfOneRow(SQLException failure) {
     return isOfValue(failure)
         || isLocked(failure)
+        || failure.getErrorCode() == MYSQL_CHECK_VIOLATED
         || has(failure, "23", "40", "44", "45", "P0", "90044");
   }
 

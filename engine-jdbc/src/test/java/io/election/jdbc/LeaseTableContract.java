@@ -42,6 +42,11 @@ abstract class LeaseTableContract extends DatabaseTestBase {
   /** The command with which an application turns to a tenant's schema. */
   abstract String useSchema(String name);
 
+  /** The same database, without a proxy that shares sessions. */
+  String directUrl() throws Exception {
+    return url;
+  }
+
   @BeforeEach
   void createDatabase() throws Exception {
     url = newDatabase();
@@ -261,6 +266,7 @@ abstract class LeaseTableContract extends DatabaseTestBase {
     Servers.execute(url, "CREATE SCHEMA " + tenant);
     DataSource database = pool(Pool.TOMCAT, url, 1, true);
     LeaseTable table = table(database, PATIENT);
+    String direct = directUrl();
     table.read(BILLING);
     try (Connection connection = database.getConnection()) {
       Servers.execute(connection, useSchema(tenant), script(scriptName()));
@@ -268,10 +274,10 @@ abstract class LeaseTableContract extends DatabaseTestBase {
 
     assertLeads(table);
 
-    assertThat(column(url, "SELECT name FROM election_lease")).containsExactly("billing");
+    assertThat(column(direct, "SELECT name FROM election_lease")).containsExactly("billing");
     assertThat(column(url, "SELECT name FROM " + tenant + ".election_lease")).isEmpty();
     logged.clear();
-    assertThat(table(url).read(BILLING)).hasSize(1);
+    assertThat(table(direct).read(BILLING)).hasSize(1);
     eventually(() -> logged.stream().anyMatch(line -> line.contains("there is also one in")));
   }
 

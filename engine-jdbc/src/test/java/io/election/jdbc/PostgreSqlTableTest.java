@@ -44,11 +44,9 @@ class PostgreSqlTableTest extends ServerTableContract {
     return "SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
   }
 
-  /** The same server and database, without anything in between. */
-  private String direct(String user) throws Exception {
-    return Servers.postgreSql()
-        .url(column(url, "SELECT current_database()").get(0))
-        .replace("user=election", "user=" + user);
+  @Override
+  String directUrl() throws Exception {
+    return Servers.postgreSql().url(column(url, "SELECT current_database()").get(0));
   }
 
   private void requireAbsentStandby() throws Exception {
@@ -98,7 +96,7 @@ class PostgreSqlTableTest extends ServerTableContract {
   @Test
   void pollAndRenewalAreOneStatementEachAsTheServerLogsThem() throws Exception {
     PostgreSql server = Servers.postgreSql();
-    String logging = direct("election") + "&options=-c%20log_statement=all";
+    String logging = directUrl() + "&options=-c%20log_statement=all";
     LeaseTable table = table(pool(Pool.TOMCAT, logging, 1, true), PATIENT);
     assertLeads(table);
     // The search at the start may have come late.
@@ -129,7 +127,7 @@ class PostgreSqlTableTest extends ServerTableContract {
 
   @Test
   void commitIsDurableWhereTheSessionHasTurnedThatOff() throws Exception {
-    String hasty = direct("election") + "&options=-c%20synchronous_commit=off";
+    String hasty = directUrl() + "&options=-c%20synchronous_commit=off";
     DataSource database = pool(Pool.TOMCAT, hasty, 1, true);
     LeaseTable table = table(database, PATIENT);
     table.read(BILLING);
@@ -148,7 +146,7 @@ class PostgreSqlTableTest extends ServerTableContract {
   void userWhoMayNotCreateOrWriteIsToldWhatToDo() throws Exception {
     String user = Servers.newName();
     Servers.execute(url, "CREATE USER " + user, "REVOKE CREATE ON SCHEMA public FROM PUBLIC");
-    LeaseTable table = table(direct(user));
+    LeaseTable table = table(directUrl().replace("user=election", "user=" + user));
     assertThat(failure(() -> renew(table)))
         .contains("public.election_lease cannot be made", "permission denied for schema public")
         .contains(scriptName());
@@ -163,7 +161,7 @@ class PostgreSqlTableTest extends ServerTableContract {
 
   @Test
   void readOnlyDatabaseIsNamedAsTheCause() throws Exception {
-    LeaseTable table = table(direct("election") + "&options=-c%20default_transaction_read_only=on");
+    LeaseTable table = table(directUrl() + "&options=-c%20default_transaction_read_only=on");
     assertThat(failure(() -> renew(table))).contains("read-only", "writes to the primary");
 
     Servers.execute(url, script(scriptName()));
@@ -200,7 +198,7 @@ class PostgreSqlTableTest extends ServerTableContract {
   void connectionThatDiesSilentlyIsReplaced(Pool kind) throws Exception {
     int port = Servers.postgreSql().port();
     Wires wires = closedLater(new Wires(List.of(port)));
-    String wired = direct("election").replace(":" + port, ":" + wires.ports().get(0));
+    String wired = directUrl().replace(":" + port, ":" + wires.ports().get(0));
     Spy spy = new Spy(pool(kind, wired + "&sslmode=disable", 1, true));
     LeaseTable table = table(spy.source(), HASTY);
     eventually(() -> renew(table));
