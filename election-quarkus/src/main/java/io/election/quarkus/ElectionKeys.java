@@ -247,6 +247,21 @@ public interface ElectionKeys {
      * quarkus.datasource.NAME.jdbc.url}; by default the one without a name.
      */
     ConfigValue datasource();
+
+    /**
+     * The schema of the table of leases; in MySQL and MariaDB, its database. By default the schema
+     * in which the bare name finds the table at the start, and else the current one.
+     */
+    ConfigValue schema();
+
+    /** The name of the table of leases, without its schema; by default {@code election_lease}. */
+    ConfigValue table();
+
+    /**
+     * Whether a missing table of leases is created: {@code true} at once, {@code false} never. By
+     * default it is created, but in an empty schema only after Flyway has had its turn.
+     */
+    ConfigValue createTable();
   }
 
   /** The keys {@code election.etcd.*}. */
