@@ -1,6 +1,7 @@
 package io.election.quarkus;
 
 import io.election.api.Engine;
+import io.election.api.named.ElectionName;
 import io.election.api.transport.SharedSecret;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigMappings;
@@ -79,7 +80,14 @@ public final class KeyValues {
    * decides it: several applications may share its server.
    */
   static String applicationName(Config config) {
-    return config.getOptionalValue("quarkus.application.name", String.class).orElse("application");
+    String name =
+        config.getOptionalValue("quarkus.application.name", String.class).orElse("application");
+    try {
+      return ElectionName.check(name);
+    } catch (IllegalArgumentException reserved) {
+      // No election may be called "events", for example, but an application may.
+      return name + "/replicas";
+    }
   }
 
   private static void refuseUnknownKeys(SmallRyeConfig config) {
