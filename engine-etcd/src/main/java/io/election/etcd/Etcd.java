@@ -1,29 +1,55 @@
 package io.election.etcd;
 
+import com.google.protobuf.Message;
 import io.election.api.lease.LeaseException;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** What is asked of etcd. Each call blocks for an eighth of the ttl at most. */
+/** Sends requests to etcd: transactions, and requests that grant, renew or list a lease. */
 interface Etcd extends AutoCloseable {
 
-  TxnResponse transact(TxnRequest transaction) throws LeaseException;
-
   /**
-   * Makes a lease, which ends unless it is kept alive.
+   * Sends all requests at once, so that they take one round trip. Blocks for a quarter of the ttl
+   * at most. etcd may apply them in any order, more than once, and after this call has ended.
    *
-   * @param seconds etcd makes it longer if its own election timeout is long
+   * @return one reply for each request, in the same order
+   * @throws LeaseException if etcd has replied to none
    */
-  LeaseGrantResponse grant(long seconds) throws LeaseException;
+  List<Reply> ask(List<? extends Message> requests) throws LeaseException;
 
-  /** Renews a lease. If it is over, the answer has a ttl of 0. */
-  LeaseKeepAliveResponse keepAlive(long lease) throws LeaseException;
+  /** Sends one request. */
+  default <A extends Message> A ask(Message request, Class<A> type) throws LeaseException {
+    return ask(List.of(request)).get(0).get(type);
+  }
 
   /** See {@link io.election.api.lease.LeaseBackend#onChange}. */
   void onChange(Runnable hint);
 
+  /** The version of the member that answered last; empty until one has told it. Never blocks. */
+  Optional<EtcdVersion> version();
+
   @Override
   void close();
+
+  /**
+   * The answer to one request, or its failure.
+   *
+   * @param isRefused whether etcd has refused the request for its keys or its size, so that a part
+   *     of it may succeed
+   */
+  record Reply(@Nullable Message answer, @Nullable LeaseException failure, boolean isRefused) {
+
+    static Reply of(Message answer) {
+      return new Reply(answer, null, false);
+    }
+
+    <A extends Message> A get(Class<A> type) throws LeaseException {
+      if (failure != null) {
+        throw failure;
+      }
+      return type.cast(Objects.requireNonNull(answer));
+    }
+  }
 }

@@ -1,8 +1,11 @@
 package io.election.etcd;
 
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,8 @@ public record EtcdCluster(
 
   private static final String EXPECTED =
       "write http://host:port or https://host:port of each member";
+  private static final Pattern WITH_UNDERSCORE = Pattern.compile("([\\w.-]+):(\\d{1,5})");
+  private static final int HIGHEST_PORT = 65_535;
 
   /**
    * An etcd where nobody has to log in.
@@ -42,10 +47,27 @@ public record EtcdCluster(
       throw new IllegalArgumentException(EXPECTED, unreadable);
     }
     boolean isKnown = "http".equals(member.getScheme()) || "https".equals(member.getScheme());
-    if (!isKnown || member.getHost() == null || member.getPort() < 0) {
+    int port = member.getHost() == null ? withUnderscore(member).getPort() : member.getPort();
+    if (!isKnown || port < 1 || port > HIGHEST_PORT) {
       throw new IllegalArgumentException(EXPECTED);
     }
+    if (member.getHost() == null && member.getScheme().equals("https")) {
+      throw new IllegalArgumentException(
+          "Java accepts no certificate for a host name with an underscore; write another name or"
+              + " the IP address of that member");
+    }
     return member;
+  }
+
+  /** The host and port of a member in whose address {@link URI} finds no host. */
+  static InetSocketAddress withUnderscore(URI member) {
+    Matcher parts = WITH_UNDERSCORE.matcher(String.valueOf(member.getAuthority()));
+    if (!parts.matches()
+        || !parts.group(1).contains("_")
+        || Integer.parseInt(parts.group(2)) > HIGHEST_PORT) {
+      throw new IllegalArgumentException(EXPECTED);
+    }
+    return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
   }
 
   /** The same, with a login. */

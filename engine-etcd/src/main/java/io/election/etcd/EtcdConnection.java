@@ -2,79 +2,261 @@ package io.election.etcd;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import com.google.protobuf.Message;
 import io.election.api.lease.LeaseException;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.Deadline;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
-import java.net.URI;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import javax.net.ssl.SSLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one member of etcd, and after any failure the next one. Each time the connection is a new
- * one: gRPC waits longer and longer before it mends one that failed.
+ * Asks one member of etcd, and the next one when that fails. A connection that has failed is
+ * replaced, since gRPC waits longer and longer before it mends one. A connection that is still
+ * being prepared is kept for a later call.
  */
 final class EtcdConnection implements Etcd {
 
+  private static final Logger LOG = System.getLogger("io.election");
+  private static final Duration SHORTEST_STEP_TIMEOUT = Duration.ofSeconds(3);
+
+  /** More requests than these need time for their number alone. */
+  private static final int FEW_REQUESTS = 4;
+
   private final EtcdCluster cluster;
+  private final Supplier<@Nullable SSLContext> tls;
   private final Duration patience;
 
-  // Guarded by this.
-  private int next;
-  private @Nullable EtcdMember member;
-  private @Nullable Runnable hint;
+  /** While etcd answers quickly, a silent member is given up in half the time. */
+  private volatile boolean isQuick;
 
-  /** What is asked, and until when an answer is waited for. */
-  private interface Question<A> {
-    A ask(Channel channel, Deadline deadline);
+  private volatile @Nullable EtcdVersion version;
+
+  // Guarded by this.
+  private final Map<Integer, EtcdMember> members = new HashMap<>();
+  private final int[] attempts;
+  private final Set<EtcdVersion> warnedOf = new HashSet<>();
+  private int current;
+  private @Nullable EtcdThreads threads;
+  private @Nullable Runnable hint;
+  private boolean isClosed;
+
+  EtcdConnection(EtcdCluster cluster, Duration patience) {
+    this(cluster, cluster::tls, patience);
   }
 
   /**
-   * @param patience the longest that a call takes
+   * Connects at the first request.
+   *
+   * @param tls is asked for each new connection; gives null for the certificates that Java trusts
+   * @param patience the longest that a call waits for etcd
    */
-  EtcdConnection(EtcdCluster cluster, Duration patience) {
+  EtcdConnection(EtcdCluster cluster, Supplier<@Nullable SSLContext> tls, Duration patience) {
     this.cluster = cluster;
+    this.tls = tls;
     this.patience = patience;
+    this.attempts = new int[cluster.members().size()];
   }
 
   @Override
-  public TxnResponse transact(TxnRequest transaction) throws LeaseException {
-    return ask(
-        (channel, deadline) ->
-            KVGrpc.newBlockingStub(channel).withDeadline(deadline).txn(transaction));
+  public List<Reply> ask(List<? extends Message> requests) throws LeaseException {
+    if (requests.isEmpty()) {
+      return List.of();
+    }
+    try {
+      loadClasses();
+      long limit = patience.toNanos() / (isQuick && requests.size() <= FEW_REQUESTS ? 2 : 1);
+      Deadline deadline = Deadline.after(limit, NANOSECONDS);
+      try {
+        return new Round(requests, deadline).run();
+      } finally {
+        isQuick = limit - deadline.timeRemaining(NANOSECONDS) < patience.toNanos() / 4;
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new LeaseException("the wait for etcd was interrupted", interrupted);
+    }
   }
 
-  @Override
-  public LeaseGrantResponse grant(long seconds) throws LeaseException {
-    LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(seconds).build();
-    return ask(
-        (channel, deadline) ->
-            LeaseGrpc.newBlockingStub(channel).withDeadline(deadline).leaseGrant(request));
+  /** The time that the first connection needs for this does not count as etcd's. */
+  private void loadClasses() throws LeaseException, InterruptedException {
+    EtcdMember first;
+    synchronized (this) {
+      if (threads != null) {
+        return;
+      }
+      first = member();
+    }
+    try {
+      first.opened().get(patience.toNanos(), NANOSECONDS);
+    } catch (ExecutionException | TimeoutException notOpen) {
+      // The round reports it.
+    }
   }
 
-  /** etcd has only a stream for that. One question and its answer make a stream, too. */
-  @Override
-  public LeaseKeepAliveResponse keepAlive(long lease) throws LeaseException {
-    LeaseKeepAliveRequest request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-    return ask(
-        (channel, deadline) ->
-            ClientCalls.blockingUnaryCall(
-                channel,
-                LeaseGrpc.getLeaseKeepAliveMethod(),
-                CallOptions.DEFAULT.withDeadline(deadline),
-                request));
+  /** Requests that are sent together, and again to the next member as long as time is left. */
+  private final class Round {
+    private final List<? extends Message> requests;
+    private final Deadline deadline;
+    private final @Nullable Reply[] replies;
+    private EtcdFailure failure = EtcdFailure.of(new TimeoutException());
+
+    Round(List<? extends Message> requests, Deadline deadline) {
+      this.requests = requests;
+      this.deadline = deadline;
+      this.replies = new Reply[requests.size()];
+    }
+
+    List<Reply> run() throws LeaseException, InterruptedException {
+      // The first member is asked twice: it may only have forgotten the login.
+      for (int tries = 0; tries <= attempts.length && !deadline.isExpired(); tries++) {
+        if (askMember(member())) {
+          break;
+        }
+      }
+      if (Arrays.stream(replies).allMatch(reply -> reply == null)) {
+        throw failure.exception();
+      }
+      Reply none = failure.reply();
+      List<Reply> all = new ArrayList<>();
+      for (Reply reply : replies) {
+        all.add(reply == null ? none : reply);
+      }
+      return all;
+    }
+
+    /** Returns whether all requests have a reply now. */
+    private boolean askMember(EtcdMember member) throws InterruptedException {
+      boolean wasReady = member.isReady();
+      try {
+        await(member.ready());
+      } catch (TimeoutException stillConnecting) {
+        pass(member);
+        return false;
+      } catch (ExecutionException failed) {
+        failure = failureOf(failed).after(failure);
+        drop(member);
+        return false;
+      }
+      Map<Integer, Future<? extends Message>> sent = new LinkedHashMap<>();
+      for (int index = 0; index < replies.length; index++) {
+        if (replies[index] == null) {
+          sent.put(index, member.send(requests.get(index), deadline));
+        }
+      }
+      boolean isComplete = true;
+      boolean hasMajority = false;
+      for (Map.Entry<Integer, Future<? extends Message>> call : sent.entrySet()) {
+        try {
+          Message answer = await(call.getValue());
+          replies[call.getKey()] = Reply.of(answer);
+          hasMajority |= answer instanceof TxnResponse;
+        } catch (ExecutionException | TimeoutException failed) {
+          EtcdFailure one = failureOf(failed);
+          if (one.isFinal()) {
+            replies[call.getKey()] = one.reply();
+          } else {
+            failure = one.after(failure);
+            isComplete = false;
+          }
+        }
+      }
+      // A member that has run some transactions and lacked the time for others is only busy.
+      if (isComplete || (hasMajority && deadline.isExpired())) {
+        keep(member);
+      } else if (!wasReady && deadline.isExpired()) {
+        // The preparation has used up the time. The next call gives this member all of it.
+        pass(member);
+      } else {
+        drop(member);
+      }
+      return isComplete;
+    }
+
+    private <T> T await(Future<T> future)
+        throws InterruptedException, ExecutionException, TimeoutException {
+      return future.get(deadline.timeRemaining(NANOSECONDS), NANOSECONDS);
+    }
+  }
+
+  private static EtcdFailure failureOf(Exception failed) {
+    Throwable cause = failed.getCause();
+    return EtcdFailure.of(cause == null ? failed : cause);
+  }
+
+  /** A member that is ready, or else the one whose turn it is. */
+  private synchronized EtcdMember member() throws LeaseException {
+    if (isClosed) {
+      throw new LeaseException("the connection to etcd is closed", null);
+    }
+    for (Map.Entry<Integer, EtcdMember> member : members.entrySet()) {
+      if (member.getValue().isReady()) {
+        current = member.getKey();
+        return member.getValue();
+      }
+    }
+    EtcdMember member = members.get(current);
+    if (member == null) {
+      if (threads == null) {
+        threads = EtcdThreads.forMembers(attempts.length);
+      }
+      Duration twice = patience.multipliedBy(2);
+      member =
+          new EtcdMember(
+              cluster,
+              cluster.members().get(current),
+              tls,
+              threads,
+              twice.compareTo(SHORTEST_STEP_TIMEOUT) > 0 ? twice : SHORTEST_STEP_TIMEOUT,
+              attempts[current]++);
+      members.put(current, member);
+    }
+    return member;
+  }
+
+  /** Gives the turn to the next member. */
+  private synchronized void pass(EtcdMember member) {
+    if (member.equals(members.get(current))) {
+      current = (current + 1) % attempts.length;
+    }
+  }
+
+  private synchronized void drop(EtcdMember failed) {
+    pass(failed);
+    members.values().remove(failed);
+    failed.close();
+  }
+
+  /** Makes a member that has answered the only one. */
+  private synchronized void keep(EtcdMember member) {
+    if (!members.containsValue(member)) {
+      return;
+    }
+    members.values().stream().filter(other -> !other.equals(member)).forEach(EtcdMember::close);
+    members.values().retainAll(List.of(member));
+    if (hint != null) {
+      member.watch(hint);
+    }
+    EtcdVersion told = member.version().orElse(null);
+    version = told;
+    if (told != null && warnedOf.add(told)) {
+      told.warning().ifPresent(warning -> LOG.log(Level.WARNING, warning));
+    }
   }
 
   @Override
@@ -82,59 +264,32 @@ final class EtcdConnection implements Etcd {
     hint = changed;
   }
 
-  private <A> A ask(Question<A> question) throws LeaseException {
-    // At first that takes a while, since classes are loaded.
-    member();
-    Deadline deadline = Deadline.after(patience.toNanos(), NANOSECONDS);
-    for (int tries = 0; ; tries++) {
-      EtcdMember asked = member();
-      try {
-        A answer = question.ask(asked.channel(deadline), deadline);
-        asked.watch();
-        return answer;
-      } catch (StatusRuntimeException failure) {
-        leave(asked);
-        // The first one is asked twice: it may only have forgotten who this is.
-        if (tries == cluster.members().size() || deadline.isExpired()) {
-          throw new LeaseException(cause(failure), failure);
-        }
-      }
-    }
-  }
-
-  private synchronized EtcdMember member() {
-    if (member == null) {
-      List<URI> members = cluster.members();
-      member = new EtcdMember(cluster, members.get(next % members.size()), hint);
-    }
-    return member;
-  }
-
-  private synchronized void leave(EtcdMember failed) {
-    if (failed == member) {
-      next++;
-      member = null;
-    }
-    failed.close();
-  }
-
-  /** The same whichever member it is, so that it is told once. */
-  private static String cause(StatusRuntimeException failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof SSLException) {
-        return "etcd cannot be reached by TLS: " + cause.getMessage();
-      }
-    }
-    return switch (failure.getStatus().getCode()) {
-      case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> "etcd does not answer";
-      default -> "etcd refuses: " + failure.getStatus().getDescription();
-    };
+  @Override
+  public Optional<EtcdVersion> version() {
+    return Optional.ofNullable(version);
   }
 
   @Override
-  public synchronized void close() {
-    if (member != null) {
-      leave(member);
+  public void close() {
+    List<EtcdMember> open;
+    EtcdThreads running;
+    synchronized (this) {
+      isClosed = true;
+      open = List.copyOf(members.values());
+      members.clear();
+      running = threads;
+      threads = null;
+    }
+    open.forEach(EtcdMember::close);
+    try {
+      for (EtcdMember member : open) {
+        member.awaitClosed();
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    if (running != null) {
+      running.close();
     }
   }
 }

@@ -4,8 +4,6 @@ import com.google.protobuf.ByteString;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.TokenFloor;
 import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.Compare.CompareResult;
-import io.etcd.jetcd.api.Compare.CompareTarget;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RequestOp;
 import java.util.List;
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 record EtcdFloor(long value, long revision) {
 
   private static final ByteString KEY = ByteString.copyFromUtf8("/election/token-floor");
-  private static final long NO_LEASE = 0;
 
   static RequestOp look() {
     return EtcdKeys.range(KEY);
@@ -40,18 +37,13 @@ record EtcdFloor(long value, long revision) {
   }
 
   Compare isUnchanged() {
-    return Compare.newBuilder()
-        .setKey(KEY)
-        .setTarget(CompareTarget.MOD)
-        .setResult(CompareResult.EQUAL)
-        .setModRevision(revision)
-        .build();
+    return EtcdKeys.writtenIn(KEY, revision);
   }
 
   /** Writes a higher floor, unless another one was written since this one was read. */
   RequestOp raise(long floor) {
     return EtcdKeys.step(
         List.of(isUnchanged()),
-        EtcdKeys.put(KEY, ByteString.copyFromUtf8(Long.toString(floor)), NO_LEASE));
+        EtcdKeys.put(KEY, ByteString.copyFromUtf8(Long.toString(floor)), EtcdKeys.NO_LEASE));
   }
 }

@@ -2,7 +2,6 @@ package io.election.etcd;
 
 import com.google.protobuf.ByteString;
 import io.election.api.Leader;
-import io.election.api.lease.Grant;
 import io.election.api.lease.Owner;
 import io.election.api.lease.TokenFloor;
 import io.etcd.jetcd.api.Compare;
@@ -19,6 +18,7 @@ import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
 import io.etcd.jetcd.api.WatchRequest;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The two keys of one election, and the steps that change them. A step is done if its condition is
@@ -31,6 +31,7 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
 
   static final ByteString LEADERS = ByteString.copyFromUtf8("/election/leader/");
   static final ByteString WANTED = ByteString.copyFromUtf8("/election/wanted/");
+  static final long NO_LEASE = 0;
 
   static EtcdKeys of(String name) {
     ByteString bytes = ByteString.copyFromUtf8(name);
@@ -67,6 +68,11 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
     return key.getValue().equals(value(owner, floor(key)));
   }
 
+  /** Whether this key of a preference names the owner. */
+  static boolean names(KeyValue wanted, Owner owner) {
+    return wanted.getValue().toStringUtf8().equals(owner.name());
+  }
+
   /** The token of a leader: its floor, plus the revision in which its key was made (rule F2). */
   static long token(KeyValue key) {
     return floor(key) + key.getCreateRevision();
@@ -96,10 +102,17 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
     return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
   }
 
-  /** Leads if nobody does, and the floor is still this one. */
-  RequestOp take(Owner owner, EtcdFloor floor, long lease) {
+  /**
+   * Leads if nobody does, and if the floor and the preference are still as they were read.
+   *
+   * @param preference the key of who is wanted; null if there was none
+   */
+  RequestOp take(Owner owner, EtcdFloor floor, @Nullable KeyValue preference, long lease) {
     return step(
-        List.of(madeIn(0), floor.isUnchanged()),
+        List.of(
+            madeIn(0),
+            floor.isUnchanged(),
+            writtenIn(wanted, preference == null ? 0 : preference.getModRevision())),
         put(leader, value(owner, floor.value()), lease),
         delete(wanted));
   }
@@ -109,11 +122,10 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
     return step(List.of(madeIn(revision)), delete(leader));
   }
 
-  /** Leads by another lease from now on, if the leader's key was made in this revision. */
-  RequestOp move(Grant grant, long revision, long lease) {
+  /** Attaches the leader's key to another lease, unless it was written since it was read. */
+  RequestOp move(KeyValue read, long lease) {
     return step(
-        List.of(madeIn(revision)),
-        put(leader, value(grant.owner(), grant.token() - revision), lease));
+        List.of(writtenIn(leader, read.getModRevision())), put(leader, read.getValue(), lease));
   }
 
   /** Keeps the election for somebody, until the lease is over. */
@@ -130,6 +142,16 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
         .setTarget(CompareTarget.CREATE)
         .setResult(CompareResult.EQUAL)
         .setCreateRevision(revision)
+        .build();
+  }
+
+  /** Whether a key was last written in this revision; 0 stands for a key that does not exist. */
+  static Compare writtenIn(ByteString key, long revision) {
+    return Compare.newBuilder()
+        .setKey(key)
+        .setTarget(CompareTarget.MOD)
+        .setResult(CompareResult.EQUAL)
+        .setModRevision(revision)
         .build();
   }
 

@@ -35,7 +35,12 @@ class EtcdLeaseBackendFactory implements LeaseBackendFactory {
 
   @Override
   public LeaseBackend open(LongSupplier clock, Duration ttl) {
-    return new EtcdLeases(cluster(), ttl);
+    EtcdCluster cluster = cluster();
+    Optional<String> tls = written(TLS);
+    // A configuration that cannot be used fails the start.
+    tls.ifPresent(this::context);
+    // Each connection asks the registry again, which may have reloaded a renewed certificate.
+    return new EtcdLeases(cluster, () -> tls.map(this::context).orElse(null), clock, ttl);
   }
 
   private EtcdCluster cluster() {
@@ -58,11 +63,7 @@ class EtcdLeaseBackendFactory implements LeaseBackendFactory {
       throw new IllegalArgumentException(
           USER + " and " + PASSWORD + " belong together; set both, or none");
     }
-    if (user.isPresent()) {
-      cluster = cluster.withPassword(user.get(), password.orElseThrow());
-    }
-    Optional<String> tls = written(TLS);
-    return tls.isPresent() ? cluster.withTls(context(tls.get())) : cluster;
+    return user.isPresent() ? cluster.withPassword(user.get(), password.orElseThrow()) : cluster;
   }
 
   private Optional<String> written(String key) {

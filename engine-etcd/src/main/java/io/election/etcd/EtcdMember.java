@@ -1,19 +1,36 @@
 package io.election.etcd;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.google.protobuf.Message;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
@@ -21,35 +38,90 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to one member of etcd. It logs in and watches by itself. */
+/**
+ * A connection to one member of etcd. It connects, logs in and asks for the version in the
+ * background, since these steps together may take longer than one call may wait.
+ */
 final class EtcdMember {
 
-  private final EtcdCluster cluster;
-  private final ManagedChannel channel;
-  private final @Nullable Runnable hint;
+  /** The list of the keys on a lease grows with the number of names. */
+  private static final int LONGEST_ANSWER_BYTES = 64 << 20;
+
+  private final Duration stepTimeout;
+  private final CompletableFuture<ManagedChannel> channel;
+  private final CompletableFuture<Channel> ready;
   private final AtomicBoolean isWatching = new AtomicBoolean();
-  private volatile @Nullable Channel entered;
+  private volatile @Nullable EtcdVersion version;
 
   /**
-   * @param hint wants to hear of changes; null if nobody does
+   * Begins to connect.
+   *
+   * @param tls gives the present certificates; null for those that Java trusts
+   * @param stepTimeout the limit for each request that prepares the connection
+   * @param attempt counts the connections to this member
    */
-  EtcdMember(EtcdCluster cluster, URI address, @Nullable Runnable hint) {
-    this.cluster = cluster;
-    this.hint = hint;
+  EtcdMember(
+      EtcdCluster cluster,
+      URI address,
+      Supplier<@Nullable SSLContext> tls,
+      EtcdThreads threads,
+      Duration stepTimeout,
+      int attempt) {
+    this.stepTimeout = stepTimeout;
+    this.channel =
+        CompletableFuture.supplyAsync(
+            () -> open(address, tls, threads, attempt), threads.blocking());
+    this.ready = channel.thenCompose(open -> logIn(open, cluster)).thenCompose(this::askVersion);
+  }
+
+  private static ManagedChannel open(
+      URI address, Supplier<@Nullable SSLContext> tls, EtcdThreads threads, int attempt) {
     NettyChannelBuilder builder =
-        NettyChannelBuilder.forAddress(address.getHost(), address.getPort());
-    SSLContext tls = cluster.tls();
+        builder(address, attempt)
+            .eventLoopGroup(threads.network())
+            .channelType(NioSocketChannel.class)
+            .directExecutor()
+            .offloadExecutor(threads.blocking())
+            .maxInboundMessageSize(LONGEST_ANSWER_BYTES);
     if (address.getScheme().equals("http")) {
-      builder.usePlaintext();
-    } else if (tls != null) {
-      builder.sslContext(http2(tls));
+      return builder.usePlaintext().build();
     }
-    this.channel = builder.build();
+    try {
+      SSLContext certificates = tls.get();
+      return (certificates == null ? builder : builder.sslContext(http2(certificates))).build();
+    } catch (RuntimeException unusable) {
+      throw new CompletionException(new SSLException(unusable.getMessage(), unusable));
+    }
+  }
+
+  /** gRPC refuses to look up a host name with an underscore, which Docker Compose gives out. */
+  private static NettyChannelBuilder builder(URI address, int attempt) {
+    if (address.getHost() != null) {
+      return NettyChannelBuilder.forAddress(address.getHost(), address.getPort());
+    }
+    InetSocketAddress named = EtcdCluster.withUnderscore(address);
+    try {
+      InetAddress[] all = InetAddress.getAllByName(named.getHostString());
+      byte[] next = all[Math.floorMod(attempt, all.length)].getAddress();
+      return NettyChannelBuilder.forAddress(
+          new InetSocketAddress(InetAddress.getByAddress(next), named.getPort()));
+    } catch (UnknownHostException unknown) {
+      throw Status.UNAVAILABLE.withCause(unknown).asRuntimeException();
+    }
   }
 
   private static JdkSslContext http2(SSLContext tls) {
@@ -68,46 +140,118 @@ final class EtcdMember {
         false);
   }
 
-  /** The way to it, after a login if there is to be one. */
-  synchronized Channel channel(Deadline deadline) {
-    Channel present = entered;
-    if (present == null) {
-      present = cluster.user() == null ? channel : logIn(deadline);
-      entered = present;
+  private CompletableFuture<Channel> logIn(Channel open, EtcdCluster cluster) {
+    if (cluster.user() == null) {
+      return CompletableFuture.completedFuture(open);
     }
-    return present;
+    AuthenticateRequest login =
+        AuthenticateRequest.newBuilder()
+            .setName(cluster.user())
+            .setPassword(cluster.password())
+            .build();
+    return call(open, AuthGrpc.getAuthenticateMethod(), login, stepDeadline())
+        .thenApply(
+            answer -> {
+              Metadata headers = new Metadata();
+              headers.put(
+                  Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), answer.getToken());
+              return ClientInterceptors.intercept(
+                  open, MetadataUtils.newAttachHeadersInterceptor(headers));
+            });
   }
 
-  private Channel logIn(Deadline deadline) {
-    String token =
-        AuthGrpc.newBlockingStub(channel)
-            .withDeadline(deadline)
-            .authenticate(
-                AuthenticateRequest.newBuilder()
-                    .setName(cluster.user())
-                    .setPassword(cluster.password())
-                    .build())
-            .getToken();
-    Metadata headers = new Metadata();
-    headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
-    return ClientInterceptors.intercept(
-        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+  /** A member that refuses to tell its version is used all the same. */
+  private CompletableFuture<Channel> askVersion(Channel entered) {
+    StatusRequest request = StatusRequest.getDefaultInstance();
+    return call(entered, MaintenanceGrpc.getStatusMethod(), request, stepDeadline())
+        .handle(
+            (status, failure) -> {
+              if (failure == null) {
+                version = EtcdVersion.parse(status.getVersion()).orElse(null);
+              } else if (EtcdFailure.of(failure).isSilence()) {
+                throw new CompletionException(failure);
+              }
+              return entered;
+            });
+  }
+
+  private Deadline stepDeadline() {
+    return Deadline.after(stepTimeout.toNanos(), NANOSECONDS);
+  }
+
+  /** Completes when gRPC's classes are loaded, before anything is sent. */
+  CompletableFuture<?> opened() {
+    return channel;
+  }
+
+  /** Completes when requests can be sent. */
+  CompletableFuture<?> ready() {
+    return ready;
+  }
+
+  boolean isReady() {
+    return ready.isDone() && !ready.isCompletedExceptionally();
+  }
+
+  Optional<EtcdVersion> version() {
+    return Optional.ofNullable(version);
+  }
+
+  /** Sends a request. The member must be ready. */
+  CompletableFuture<? extends Message> send(Message request, Deadline deadline) {
+    Channel entered = ready.join();
+    if (request instanceof LeaseGrantRequest grant) {
+      return call(entered, LeaseGrpc.getLeaseGrantMethod(), grant, deadline);
+    } else if (request instanceof LeaseKeepAliveRequest keepAlive) {
+      // etcd has only a stream for that. One request and its answer make a stream, too.
+      return call(entered, LeaseGrpc.getLeaseKeepAliveMethod(), keepAlive, deadline);
+    } else if (request instanceof LeaseTimeToLiveRequest list) {
+      return call(entered, LeaseGrpc.getLeaseTimeToLiveMethod(), list, deadline);
+    }
+    return call(entered, KVGrpc.getTxnMethod(), (TxnRequest) request, deadline);
+  }
+
+  private static <Q, A> CompletableFuture<A> call(
+      Channel channel, MethodDescriptor<Q, A> method, Q request, Deadline deadline) {
+    CompletableFuture<A> answer = new CompletableFuture<>();
+    ClientCalls.asyncUnaryCall(
+        channel.newCall(method, CallOptions.DEFAULT.withDeadline(deadline)),
+        request,
+        new Answered<>(answer));
+    return answer;
+  }
+
+  private record Answered<A>(CompletableFuture<A> answer) implements StreamObserver<A> {
+
+    @Override
+    public void onNext(A value) {
+      answer.complete(value);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      answer.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onCompleted() {
+      if (!answer.isDone()) {
+        onError(Status.UNAVAILABLE.asRuntimeException());
+      }
+    }
   }
 
   /**
    * Hears of keys that are gone and of those who are wanted, from now on. If that ends, it is begun
-   * again when this is called next.
+   * again when this is called next. The member must be ready.
    */
-  void watch() {
-    Channel present = entered;
-    Runnable listener = hint;
-    if (listener == null || present == null || !isWatching.compareAndSet(false, true)) {
-      return;
+  void watch(Runnable hint) {
+    if (isWatching.compareAndSet(false, true)) {
+      StreamObserver<WatchRequest> watch =
+          WatchGrpc.newStub(ready.join()).watch(new Watcher(hint, isWatching));
+      watch.onNext(EtcdKeys.watch(EtcdKeys.LEADERS, FilterType.NOPUT));
+      watch.onNext(EtcdKeys.watch(EtcdKeys.WANTED, FilterType.NODELETE));
     }
-    StreamObserver<WatchRequest> watch =
-        WatchGrpc.newStub(present).watch(new Watcher(listener, isWatching));
-    watch.onNext(EtcdKeys.watch(EtcdKeys.LEADERS, FilterType.NOPUT));
-    watch.onNext(EtcdKeys.watch(EtcdKeys.WANTED, FilterType.NODELETE));
   }
 
   private record Watcher(Runnable hint, AtomicBoolean isWatching)
@@ -131,7 +275,16 @@ final class EtcdMember {
     }
   }
 
+  /** Ends the connection and all its calls, also if it is still being opened. */
+  @SuppressWarnings("FutureReturnValueIgnored") // It fails only if there is no channel to close.
   void close() {
-    channel.shutdownNow();
+    channel.thenAccept(ManagedChannel::shutdownNow);
+  }
+
+  /** Waits a moment for the end of a closed connection, which needs the network's thread. */
+  void awaitClosed() throws InterruptedException {
+    if (channel.isDone() && !channel.isCompletedExceptionally()) {
+      channel.join().awaitTermination(1, SECONDS);
+    }
   }
 }

@@ -1,28 +1,22 @@
 package io.election.etcd;
 
+import com.google.protobuf.Message;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.Network;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
+import java.util.List;
+import java.util.Optional;
 
 /** An etcd at the other end of a network. */
 record DistantEtcd(Etcd etcd, Network network) implements Etcd {
 
   @Override
-  public TxnResponse transact(TxnRequest transaction) throws LeaseException {
-    return network.ask(() -> etcd.transact(transaction));
+  public List<Reply> ask(List<? extends Message> requests) throws LeaseException {
+    return requests.isEmpty() ? List.of() : network.ask(() -> etcd.ask(requests));
   }
 
   @Override
-  public LeaseGrantResponse grant(long seconds) throws LeaseException {
-    return network.ask(() -> etcd.grant(seconds));
-  }
-
-  @Override
-  public LeaseKeepAliveResponse keepAlive(long lease) throws LeaseException {
-    return network.ask(() -> etcd.keepAlive(lease));
+  public Optional<EtcdVersion> version() {
+    return etcd.version();
   }
 
   @Override

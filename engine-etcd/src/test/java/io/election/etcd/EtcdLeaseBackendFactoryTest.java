@@ -19,29 +19,38 @@ class EtcdLeaseBackendFactoryTest {
 
   private static final String ENDPOINTS = "election.etcd.endpoints";
 
-  /** A registry without any configuration. */
-  private static final TlsConfigurationRegistry NO_CERTIFICATES =
-      new TlsConfigurationRegistry() {
-        @Override
-        public Optional<TlsConfiguration> get(String name) {
-          return Optional.empty();
-        }
+  private record Registry(Map<String, TlsConfiguration> named) implements TlsConfigurationRegistry {
+    @Override
+    public Optional<TlsConfiguration> get(String name) {
+      return Optional.ofNullable(named.get(name));
+    }
 
-        @Override
-        public Optional<TlsConfiguration> getDefault() {
-          return Optional.empty();
-        }
+    @Override
+    public Optional<TlsConfiguration> getDefault() {
+      return Optional.empty();
+    }
 
-        @Override
-        public void register(String name, TlsConfiguration configuration) {
-          throw new UnsupportedOperationException();
-        }
-      };
+    @Override
+    public void register(String name, TlsConfiguration configuration) {
+      throw new UnsupportedOperationException();
+    }
+  }
 
   private static LeaseBackend open(Map<String, String> settings) {
+    return open(settings, Map.of());
+  }
+
+  static LeaseBackend open(Map<String, String> settings, Map<String, TlsConfiguration> tls) {
     return new EtcdLeaseBackendFactory(
-            new SmallRyeConfigBuilder().withDefaultValues(settings).build(), NO_CERTIFICATES)
-        .open(System::nanoTime, Duration.ofSeconds(5));
+            new SmallRyeConfigBuilder().withDefaultValues(settings).build(), new Registry(tls))
+        .open(System::nanoTime, Duration.ofMinutes(1));
+  }
+
+  @Test
+  void hostNameMayHaveAnUnderscoreUnlessItNeedsACertificate() {
+    assertThat(EtcdCluster.at("http://my_etcd:2379").members()).hasSize(1);
+    assertThatThrownBy(() -> open(Map.of(ENDPOINTS, "https://my_etcd:2379")))
+        .hasMessageContaining("Java accepts no certificate for a host name with an underscore");
   }
 
   @Test
@@ -59,7 +68,16 @@ class EtcdLeaseBackendFactoryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"10.0.0.1:2379", "n1", "http://n1", "ftp://n1:21", "http://n1:2379;http://n2:2379"})
+  @CsvSource({
+    "10.0.0.1:2379",
+    "n1",
+    "http://n1",
+    "ftp://n1:21",
+    "http://n_1",
+    "http://n_1:99999",
+    "http://n1:99999",
+    "http://n1:2379;http://n2:2379"
+  })
   void addressesAreThoseOfMembers(String written) {
     assertThatThrownBy(() -> open(Map.of(ENDPOINTS, written)))
         .hasMessage(

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.protobuf.ByteString;
 import io.election.api.lease.Grant;
+import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
@@ -13,14 +15,16 @@ import io.election.client.servers.LocalHost;
 import io.election.client.servers.Wires;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthRoleAddRequest;
+import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
-import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
+import io.etcd.jetcd.api.Permission;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.quarkus.tls.BaseTlsConfiguration;
+import io.quarkus.tls.TlsConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -28,8 +32,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -45,7 +55,6 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdLeasesTest {
 
   private static final Duration TTL = Duration.ofMinutes(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final Owner ada = new Owner("ada", "", "1");
   private final Owner bob = new Owner("bob", "", "2");
@@ -64,46 +73,9 @@ class EtcdLeasesTest {
     }
   }
 
-  /** An etcd that is asked for leases by somebody who keeps count. */
-  private static class CountingEtcd implements Etcd {
-
-    private final Etcd etcd;
-    final List<Long> keptAlive = new ArrayList<>();
-
-    CountingEtcd(EtcdCluster cluster) {
-      this.etcd = new EtcdConnection(cluster, PATIENCE);
-    }
-
-    @Override
-    public TxnResponse transact(TxnRequest transaction) throws LeaseException {
-      return etcd.transact(transaction);
-    }
-
-    @Override
-    public LeaseGrantResponse grant(long seconds) throws LeaseException {
-      return etcd.grant(seconds);
-    }
-
-    @Override
-    public LeaseKeepAliveResponse keepAlive(long lease) throws LeaseException {
-      keptAlive.add(lease);
-      return etcd.keepAlive(lease);
-    }
-
-    @Override
-    public void onChange(Runnable hint) {
-      etcd.onChange(hint);
-    }
-
-    @Override
-    public void close() {
-      etcd.close();
-    }
-  }
-
   @Test
   void allNamesOfAProcessHaveOneLeaseSoon() throws Exception {
-    CountingEtcd etcd = new CountingEtcd(EtcdCluster.at(servers.addresses()));
+    FaultyEtcd etcd = new FaultyEtcd(servers);
     try (EtcdLeases leases = new EtcdLeases(etcd, TTL)) {
       List<String> shards = IntStream.range(0, 120).mapToObj(shard -> "shards/" + shard).toList();
       List<Grant> grants = new ArrayList<>(leases.acquire(shards, ada, TTL));
@@ -111,26 +83,27 @@ class EtcdLeasesTest {
       assertThat(grants).hasSize(121);
       leases.renew(grants);
       leases.renew(grants);
-      etcd.keptAlive.clear();
+      etcd.rounds.clear();
 
       Map<Grant, Renewal> renewals = leases.renew(grants);
 
       assertThat(renewals).hasSize(121).containsValue(Renewal.RENEWED);
       assertThat(new TreeSet<>(renewals.values())).containsExactly(Renewal.RENEWED);
-      assertThat(etcd.keptAlive).hasSize(1);
+      assertThat(etcd.keptAlive()).hasSize(1);
     }
   }
 
   @Test
   void leaseThatAFormerLeaderOfEtcdKeepsAliveIsNotRenewed() throws Exception {
-    CountingEtcd replaced =
-        new CountingEtcd(EtcdCluster.at(servers.addresses())) {
-          @Override
-          public LeaseKeepAliveResponse keepAlive(long lease) throws LeaseException {
-            LeaseKeepAliveResponse.Builder answer = super.keepAlive(lease).toBuilder();
-            answer.getHeaderBuilder().setRaftTerm(answer.getHeader().getRaftTerm() - 1);
-            return answer.build();
+    FaultyEtcd replaced = new FaultyEtcd(servers);
+    replaced.onReply =
+        (request, reply) -> {
+          if (!(reply.answer() instanceof LeaseKeepAliveResponse kept)) {
+            return reply;
           }
+          LeaseKeepAliveResponse.Builder answer = kept.toBuilder();
+          answer.getHeaderBuilder().setRaftTerm(kept.getHeader().getRaftTerm() - 1);
+          return Etcd.Reply.of(answer.build());
         };
     try (EtcdLeases leases = new EtcdLeases(replaced, TTL)) {
       List<Grant> grants = leases.acquire(List.of("billing"), ada, TTL);
@@ -182,20 +155,139 @@ class EtcdLeasesTest {
     }
   }
 
-  private void protect(String user, String password) {
+  /** Requires a login. The user may use all our keys but those of the name {@code secret}. */
+  private void protect(String user, String password) throws InterruptedException {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", servers.ports().get(0)).usePlaintext().build();
     try {
       AuthGrpc.AuthBlockingStub etcd = AuthGrpc.newBlockingStub(channel);
+      etcd.roleAdd(AuthRoleAddRequest.newBuilder().setName(user).build());
+      Map.of("/election/", "/election/leader/secret", "/election/leader/secreu", "/election0")
+          .forEach(
+              (from, to) ->
+                  etcd.roleGrantPermission(
+                      AuthRoleGrantPermissionRequest.newBuilder()
+                          .setName(user)
+                          .setPerm(
+                              Permission.newBuilder()
+                                  .setPermType(Permission.Type.READWRITE)
+                                  .setKey(ByteString.copyFromUtf8(from))
+                                  .setRangeEnd(ByteString.copyFromUtf8(to)))
+                          .build()));
       for (String name : List.of("root", user)) {
         etcd.userAdd(AuthUserAddRequest.newBuilder().setName(name).setPassword(password).build());
         etcd.userGrantRole(
-            AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole("root").build());
+            AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name).build());
       }
       etcd.authEnable(AuthEnableRequest.getDefaultInstance());
     } finally {
-      channel.shutdownNow();
+      channel.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
     }
+  }
+
+  private static EtcdCluster withLogin(String addresses) {
+    return EtcdCluster.at(addresses).withPassword("election", "secret");
+  }
+
+  @Test
+  void nameThatEtcdRefusesFailsAlone() throws Exception {
+    protect("election", "secret");
+    AtomicLong clock = new AtomicLong();
+    FaultyEtcd etcd = new FaultyEtcd(withLogin(servers.addresses()));
+    try (EtcdLeases leases = new EtcdLeases(etcd, clock::get, TTL)) {
+      List<String> names = List.of("billing", "secret", "shipping");
+      List<Grant> grants = leases.acquire(names, ada, TTL);
+      assertThat(grants).extracting(Grant::name).containsExactly("billing", "shipping");
+      assertThat(leases.trouble())
+          .contains("election secret: etcd refuses: etcdserver: permission denied");
+
+      etcd.rounds.clear();
+      assertThat(leases.acquire(names, bob, TTL)).isEmpty();
+      assertThat(etcd.rounds).as("the refused name goes alone from now on").hasSize(1);
+
+      List<Grant> all = new ArrayList<>(grants);
+      all.add(new Grant("secret", ada, TTL, 1));
+      assertThat(leases.renew(all)).containsOnlyKeys(grants).doesNotContainValue(Renewal.LOST);
+      assertThatThrownBy(() -> leases.release(all)).hasMessageEndingWith("permission denied");
+      assertThat(leases.observe("billing")).isEmpty();
+
+      clock.addAndGet(3 * TTL.toNanos());
+      assertThat(leases.trouble()).as("nobody asks for the name any more").isEmpty();
+    }
+  }
+
+  /** The login and the first request together take longer than any one call may. */
+  @Test
+  void distantEtcdWithALoginIsReached() throws Exception {
+    protect("election", "secret");
+    try (DelayingProxy proxy = new DelayingProxy(servers.ports().get(0), Duration.ofMillis(440));
+        EtcdLeases leases = new EtcdLeases(withLogin(proxy.address()), Duration.ofSeconds(5))) {
+      LocalHost.await(() -> answers(leases));
+    }
+  }
+
+  @Test
+  void silentMemberIsPassedOver() throws Exception {
+    try (Wires silent = new Wires(servers.ports());
+        EtcdLeases leases =
+            new EtcdLeases(
+                EtcdCluster.at(EtcdServers.addresses(silent.ports()) + "," + servers.addresses()),
+                Duration.ofSeconds(2))) {
+      silent.cut();
+      LocalHost.await(() -> answers(leases));
+    }
+  }
+
+  @Test
+  void roundTripsDoNotGrowWithNames() throws Exception {
+    assertThat(roundTrips(2_000)).isEqualTo(roundTrips(1));
+  }
+
+  private int roundTrips(int count) throws LeaseException {
+    FaultyEtcd etcd = new FaultyEtcd(servers);
+    try (EtcdLeases leases = new EtcdLeases(etcd, TTL)) {
+      List<String> names = IntStream.range(0, count).mapToObj(shard -> "shards/" + shard).toList();
+      List<Grant> grants = leases.acquire(names, ada, TTL);
+      assertThat(leases.renew(grants)).hasSize(count).doesNotContainValue(Renewal.LOST);
+      leases.release(grants);
+      return etcd.rounds.size();
+    }
+  }
+
+  @Test
+  void descriptionAndLogNameAnUnsafeVersion() throws Exception {
+    List<String> logged = new CopyOnWriteArrayList<>();
+    Logger log = Logger.getLogger("io.election");
+    log.setFilter(line -> logged.add(line.getMessage()));
+    try (EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
+      assertThat(leases.description()).startsWith("etcd; ");
+      assertThat(leases.observe("billing")).isEmpty();
+      assertThat(leases.observe("billing")).isEmpty();
+
+      EtcdVersion version = EtcdVersion.parse(servers.version()).orElseThrow();
+      assertThat(leases.description()).startsWith(version.warning().orElse("etcd " + version));
+      assertThat(logged).isEqualTo(version.warning().stream().toList());
+    } finally {
+      log.setFilter(null);
+    }
+  }
+
+  @Test
+  void closeEndsAllThreadsAndNothingConnectsAgain() throws Exception {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL);
+    leases.onChange(() -> {});
+    assertThat(leases.acquire(List.of("billing"), ada, TTL)).hasSize(1);
+
+    leases.close();
+
+    assertThatThrownBy(() -> leases.observe("billing"))
+        .hasMessage("the connection to etcd is closed");
+    LocalHost.await(
+        () ->
+            Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !before.contains(thread))
+                .noneMatch(thread -> thread.getName().matches("(election|grpc|global).*")));
   }
 
   @Test
@@ -216,7 +308,7 @@ class EtcdLeasesTest {
   }
 
   /** On a busy machine, to connect takes longer than a call may. */
-  private static boolean answers(EtcdLeases leases) {
+  private static boolean answers(LeaseBackend leases) {
     try {
       leases.observe("billing");
       return true;
@@ -236,6 +328,35 @@ class EtcdLeasesTest {
         assertThatThrownBy(() -> stranger.observe("billing"))
             .hasMessageStartingWith("etcd cannot be reached by TLS: ");
       }
+    }
+  }
+
+  @Test
+  void certificatesThatTheRegistryHasReloadedAreUsed(@TempDir Path directory) throws Exception {
+    SSLContext renewed = certificate(directory.resolve("etcd.p12"));
+    AtomicReference<SSLContext> loaded = new AtomicReference<>(SSLContext.getDefault());
+    TlsConfiguration reloading =
+        new BaseTlsConfiguration() {
+          @Override
+          public SSLContext createSSLContext() {
+            return loaded.get();
+          }
+        };
+    try (Wires wires = new Wires(servers.ports(), renewed.getServerSocketFactory());
+        LeaseBackend leases =
+            EtcdLeaseBackendFactoryTest.open(
+                Map.of(
+                    "election.etcd.endpoints",
+                    "https://127.0.0.1:" + wires.ports().get(0),
+                    "election.etcd.tls-configuration",
+                    "etcd"),
+                Map.of("etcd", reloading))) {
+      assertThatThrownBy(() -> leases.observe("billing"))
+          .hasMessageStartingWith("etcd cannot be reached by TLS: ");
+
+      loaded.set(renewed);
+
+      LocalHost.await(() -> answers(leases));
     }
   }
 

@@ -114,6 +114,17 @@ public final class EtcdServers implements AutoCloseable {
     return member[0];
   }
 
+  /** The version of the first member, such as {@code 3.4.23}. */
+  public String version() {
+    String[] page = {""};
+    LocalHost.await(
+        () -> {
+          page[0] = LocalHost.page(ports.get(0), "/version");
+          return !page[0].isEmpty();
+        });
+    return page[0].replaceFirst("(?s).*\"etcdserver\":\"([^\"]*)\".*", "$1");
+  }
+
   /** How many messages of clients all members have received. */
   public long requests() {
     return IntStream.range(0, ports.size())

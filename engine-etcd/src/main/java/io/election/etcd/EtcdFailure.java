@@ -1,0 +1,74 @@
+package io.election.etcd;
+
+import io.election.api.lease.LeaseException;
+import io.grpc.Status;
+import java.net.UnknownHostException;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+
+/** The failure of one request, and what follows from it. */
+record EtcdFailure(Status status, Throwable thrown) {
+
+  private static final String NO_ANSWER = "etcd does not answer";
+
+  static EtcdFailure of(Throwable thrown) {
+    return new EtcdFailure(
+        thrown instanceof TimeoutException
+            ? Status.DEADLINE_EXCEEDED
+            : Status.fromThrowable(thrown),
+        thrown);
+  }
+
+  /** Whether the member was not reached, or cannot serve at present. */
+  boolean isSilence() {
+    return switch (status.getCode()) {
+      case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> true;
+      default -> false;
+    };
+  }
+
+  /** Whether etcd objects to one of the keys or to their number. */
+  boolean isRefusal() {
+    return status.getCode() == Status.Code.PERMISSION_DENIED
+        || String.valueOf(status.getDescription()).contains("too many operations");
+  }
+
+  /** Whether another member or a new login would give the same answer. */
+  boolean isFinal() {
+    return isRefusal()
+        || status.getCode() == Status.Code.NOT_FOUND
+        || status.getCode() == Status.Code.RESOURCE_EXHAUSTED;
+  }
+
+  /** This failure, unless the earlier one says more about the cause. */
+  EtcdFailure after(EtcdFailure earlier) {
+    return cause().equals(NO_ANSWER) ? earlier : this;
+  }
+
+  LeaseException exception() {
+    return new LeaseException(cause(), thrown);
+  }
+
+  Etcd.Reply reply() {
+    return new Etcd.Reply(null, exception(), isRefusal());
+  }
+
+  /** The same whichever member it is, so that it is told once. */
+  private String cause() {
+    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SSLException) {
+        return "etcd cannot be reached by TLS: " + cause.getMessage();
+      } else if (cause instanceof UnknownHostException) {
+        return "the host name of a member of etcd is unknown";
+      } else if (cause instanceof LinkageError) {
+        return "the versions of gRPC, Netty and Protobuf on the class path do not match: " + cause;
+      }
+    }
+    if (isSilence()) {
+      return NO_ANSWER;
+    }
+    return status.getDescription() == null
+        ? "the client of etcd fails: " + thrown
+        : "etcd refuses: " + status.getDescription();
+  }
+}
