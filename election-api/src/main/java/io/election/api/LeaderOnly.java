@@ -31,7 +31,9 @@ public @interface LeaderOnly {
 
   /**
    * The named election that has to be led, such as {@code billing}; by default that of the cluster
-   * itself.
+   * itself. Expressions such as <code>report-${region}</code> and <code>${region:eu}</code> are
+   * expanded from the configuration when the application starts; <code>$${</code> stands for a
+   * literal <code>${</code>.
    */
   @Nonbinding
   String value() default "";

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,7 +154,7 @@ class LeaderOnlyInterceptor {
 
   private NotLeaderException notLeader(InvocationContext context) {
     Method method = context.getMethod();
-    String name = context.getInterceptorBinding(LeaderOnly.class).value();
+    String name = expanded(context.getInterceptorBinding(LeaderOnly.class).value());
     Optional<Leader> leader = election(context).leader();
     return new NotLeaderException(
         String.format(
@@ -167,6 +168,15 @@ class LeaderOnlyInterceptor {
                 .map(known -> inWords(known, name.isEmpty() ? "node " : ""))
                 .orElse("and knows nobody who does")),
         leader.orElse(null));
+  }
+
+  private static String expanded(String written) {
+    try {
+      return NameExpression.expand(written, ConfigProvider.getConfig());
+    } catch (IllegalArgumentException ofOwnBean) {
+      // The application has made the bean of this name itself, or the start would have failed.
+      return written;
+    }
   }
 
   private static String inWords(Leader leader, String kind) {

@@ -6,6 +6,7 @@ import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
 import io.election.api.MembersControl;
 import io.election.api.named.ElectionName;
+import io.election.quarkus.NameExpression;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.InjectionPointInfo;
@@ -136,9 +137,9 @@ final class NamedElectionUses {
     return value == null ? "" : value.asString();
   }
 
-  /** The elections that are named somewhere. */
-  Set<String> names() {
-    return places.keySet();
+  /** The elections that are named somewhere, as they are written, and where each stands first. */
+  Map<String, String> places() {
+    return places;
   }
 
   /** What asks for the election between the members, each in a few words. */
@@ -159,13 +160,15 @@ final class NamedElectionUses {
     return names;
   }
 
-  /** Names that no election can have, each in one line. */
+  /** Names that no election can have, each in one line. The start checks expressions. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     places.forEach(
         (name, place) -> {
           try {
-            ElectionName.check(name);
+            if (!NameExpression.isIn(name)) {
+              ElectionName.check(name);
+            }
           } catch (IllegalArgumentException noName) {
             problems.add(place + " names the election '" + name + "': " + noName.getMessage());
           }

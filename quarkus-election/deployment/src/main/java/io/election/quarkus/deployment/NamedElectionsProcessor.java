@@ -5,6 +5,7 @@ import io.election.api.Elections;
 import io.election.quarkus.runtime.ClientLifecycle;
 import io.election.quarkus.runtime.ElectionRecorder;
 import io.election.quarkus.runtime.ElectionUses;
+import io.election.quarkus.runtime.NameExpressionCheck;
 import io.election.quarkus.runtime.NamedElectionCreator;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
@@ -31,7 +32,7 @@ class NamedElectionsProcessor {
   @BuildStep
   AdditionalBeanBuildItem client() {
     return AdditionalBeanBuildItem.builder()
-        .addBeanClass(ClientLifecycle.class)
+        .addBeanClasses(ClientLifecycle.class, NameExpressionCheck.class)
         .setDefaultScope(DotName.createSimple(Singleton.class))
         .setUnremovable()
         .build();
@@ -51,7 +52,7 @@ class NamedElectionsProcessor {
         .forEach(
             problem ->
                 errors.produce(new ValidationErrorBuildItem(new IllegalStateException(problem))));
-    uses.names().forEach(name -> beans.produce(election(name)));
+    uses.places().keySet().forEach(name -> beans.produce(election(name)));
     beans.produce(
         SyntheticBeanBuildItem.configure(ElectionUses.class)
             .scope(Singleton.class)
@@ -66,7 +67,8 @@ class NamedElectionsProcessor {
                             .filter(Objects::nonNull)
                             .filter(target -> target.kind() == AnnotationTarget.Kind.METHOD)
                             .map(AnnotationTarget::asMethod),
-                        new LeaderOnlyGuard(index.getIndex()))))
+                        new LeaderOnlyGuard(index.getIndex())),
+                    uses.places()))
             .done());
   }
 

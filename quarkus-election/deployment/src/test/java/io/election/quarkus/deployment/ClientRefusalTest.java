@@ -36,6 +36,9 @@ class ClientRefusalTest {
 
     @LeaderOnly
     void sweep() {}
+
+    @LeaderOnly("report-${region}")
+    void report() {}
   }
 
   @ParameterizedTest
@@ -49,6 +52,7 @@ class ClientRefusalTest {
           -Delection.client.user=ada | election.client.user and election.client.password belong together
           -Delection.engine=mongo | election.engine='mongo' is not an engine on the class path; there are raft
           -Delection.client.certificate=me.pem | election.client.certificate='me.pem' cannot be used: name a file that this application may read
+          -Dregion= | Sweeper.report() names the election 'report-${region}': region is not set; set it
           """)
   void saysWhy(String setting, String line) throws Exception {
     Process process = start(setting);
@@ -66,7 +70,7 @@ class ClientRefusalTest {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // Short runs: what a second compiler makes of them comes too late.
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", setting));
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dregion=eu", setting));
     command.addAll(List.of("-Dquarkus.http.port=0", "-jar"));
     command.add(built.getBuiltArtifactPath().toAbsolutePath().toString());
     return new ProcessBuilder(command).directory(directory).redirectErrorStream(true).start();

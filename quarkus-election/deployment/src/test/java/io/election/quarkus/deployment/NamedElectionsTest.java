@@ -30,6 +30,7 @@ class NamedElectionsTest {
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(classes -> classes.addClasses(Invoices.class, Listener.class))
+          .overrideRuntimeConfigKey("region", "us")
           // Meant for production: nobody asks them here.
           .overrideConfigKey("election.client.urls", "http://n1.example:7101")
           .overrideConfigKey("quarkus.http.test-port", "0");
@@ -39,6 +40,14 @@ class NamedElectionsTest {
   @Inject
   @Named("billing")
   Election billing;
+
+  @Inject
+  @Named("report-${region}-${zone:a}")
+  Election report;
+
+  @Inject
+  @Named("invoices-${region}")
+  Election invoicesOfRegion;
 
   @Inject Elections elections;
   @Inject Invoices invoices;
@@ -50,7 +59,7 @@ class NamedElectionsTest {
     final BlockingQueue<String> turns = new LinkedBlockingQueue<>();
 
     @Scheduled(every = "1s")
-    @LeaderOnly("invoices")
+    @LeaderOnly("invoices-${region}")
     void issue() {
       turns.add("issued");
     }
@@ -67,6 +76,11 @@ class NamedElectionsTest {
     final BlockingQueue<LeadershipAcquired> billing = new LinkedBlockingQueue<>();
     final BlockingQueue<LeadershipAcquired> billingAsync = new LinkedBlockingQueue<>();
     final BlockingQueue<LeadershipAcquired> observed = new LinkedBlockingQueue<>();
+    final BlockingQueue<LeadershipAcquired> report = new LinkedBlockingQueue<>();
+
+    void report(@Observes @Named("report-${region}-a") LeadershipAcquired event) {
+      report.add(event);
+    }
 
     void own(@Observes LeadershipAcquired event) {
       own.add(event);
@@ -97,6 +111,15 @@ class NamedElectionsTest {
   @Test
   void jobRunsWhereItsNameIsLed() throws Exception {
     assertThat(invoices.next()).isEqualTo("issued");
+    assertThat(invoicesOfRegion).isSameAs(elections.election("invoices-us"));
+  }
+
+  @Test
+  void nameIsExpandedFromTheConfiguration() throws Exception {
+    long token = report.awaitLeadership(HANG_GUARD).orElseThrow().term();
+
+    assertThat(report).isSameAs(elections.election("report-us-a"));
+    assertThat(next(listener.report).term()).isEqualTo(token);
   }
 
   @Test

@@ -15,6 +15,14 @@ public class ElectionRecorder {
     return new RuntimeValue<>(new ElectionUses(ofOwnElection, ofScheduledMethods));
   }
 
+  /** See {@link ElectionUses}. */
+  public RuntimeValue<ElectionUses> uses(
+      List<String> ofOwnElection,
+      Map<String, String> ofScheduledMethods,
+      Map<String, String> places) {
+    return new RuntimeValue<>(new ElectionUses(ofOwnElection, ofScheduledMethods, places));
+  }
+
   /** See {@link OwnSkipPredicates}. */
   public RuntimeValue<OwnSkipPredicates> ownSkipPredicates(Map<String, List<String>> byMethod) {
     return new RuntimeValue<>(new OwnSkipPredicates(byMethod));

@@ -8,5 +8,15 @@ import java.util.Map;
  *
  * @param ofOwnElection what needs the election of the cluster itself, each in a few words
  * @param ofScheduledMethods which named election has to be led, by {@code class#method}
+ * @param places where each name stands first, by the name as it is written
  */
-public record ElectionUses(List<String> ofOwnElection, Map<String, String> ofScheduledMethods) {}
+public record ElectionUses(
+    List<String> ofOwnElection,
+    Map<String, String> ofScheduledMethods,
+    Map<String, String> places) {
+
+  /** Describes an application whose names need no check at its start. */
+  public ElectionUses(List<String> ofOwnElection, Map<String, String> ofScheduledMethods) {
+    this(ofOwnElection, ofScheduledMethods, Map.of());
+  }
+}

@@ -2,11 +2,16 @@ package io.election.quarkus.runtime;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.quarkus.NameExpression;
 import io.quarkus.arc.BeanCreator;
 import io.quarkus.arc.SyntheticCreationalContext;
 import java.util.Objects;
+import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Makes the bean of an election that the application names somewhere. */
+/**
+ * Makes the bean of an election that the application names somewhere. The bean has the name as it
+ * is written, and its election has the {@linkplain NameExpression expanded} one.
+ */
 public class NamedElectionCreator implements BeanCreator<Election> {
 
   /** The parameter that is its name. */
@@ -14,7 +19,8 @@ public class NamedElectionCreator implements BeanCreator<Election> {
 
   @Override
   public Election create(SyntheticCreationalContext<Election> context) {
-    String name = (String) Objects.requireNonNull(context.getParams().get(NAME));
+    String written = (String) Objects.requireNonNull(context.getParams().get(NAME));
+    String name = NameExpression.expand(written, ConfigProvider.getConfig());
     return context.getInjectedReference(Elections.class).election(name);
   }
 }

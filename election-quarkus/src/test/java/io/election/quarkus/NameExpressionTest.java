@@ -1,0 +1,51 @@
+package io.election.quarkus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.Map;
+import org.eclipse.microprofile.config.Config;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NameExpressionTest {
+
+  private final Config config =
+      new SmallRyeConfigBuilder()
+          .addDefaultInterceptors()
+          .withDefaultValues(Map.of("region", "us", "empty", "", "site", "${region}-1"))
+          .build();
+
+  @ParameterizedTest
+  @CsvSource({
+    "report-${region}, report-us",
+    "report-${region:eu}, report-us",
+    "report-${zone:eu}, report-eu",
+    "report-${empty:eu}, report-eu",
+    "report${zone:}, report",
+    "${zone:${region}}/${site}, us/us-1",
+    "report-$${region}, report-${region}",
+    "a$b-${region}, a$b-us",
+    "cost$$, cost$$",
+    "{region}, {region}"
+  })
+  void nameIsExpanded(String written, String name) {
+    assertThat(NameExpression.expand(written, config)).isEqualTo(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "report-${zone} | zone is not set; set it",
+        "report-${empty} | empty is not set; set it",
+        "${zone:} | it expands to '', but the name of an election has 1 to 255 bytes",
+        "jobs/${zone:events} | it expands to 'jobs/events', but"
+      })
+  void nameThatCannotBeExpandedIsRefused(String written, String message) {
+    assertThatThrownBy(() -> NameExpression.expand(written, config))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith(message);
+  }
+}

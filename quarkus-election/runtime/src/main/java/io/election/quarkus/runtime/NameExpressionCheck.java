@@ -1,0 +1,36 @@
+package io.election.quarkus.runtime;
+
+import io.election.api.named.ElectionName;
+import io.election.quarkus.NameExpression;
+import io.election.quarkus.StartRefused;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.interceptor.Interceptor;
+import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
+
+/** Fails the start if a name cannot be expanded, before the application stands for any election. */
+public class NameExpressionCheck {
+
+  private static final Logger LOG = Logger.getLogger("io.election");
+
+  void check(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
+      ElectionUses uses,
+      Config config) {
+    uses.places().forEach((written, place) -> check(written, place, config));
+  }
+
+  private static void check(String written, String place, Config config) {
+    try {
+      String name = NameExpression.expand(written, config);
+      if (!name.equals(written)) {
+        LOG.infof("%s names the election %s, from '%s'", place, ElectionName.shown(name), written);
+      }
+    } catch (IllegalArgumentException unusable) {
+      throw new StartRefused(
+          unusable, "%s names the election '%s': %s", place, written, unusable.getMessage());
+    }
+  }
+}
