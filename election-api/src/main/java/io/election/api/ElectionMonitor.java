@@ -23,7 +23,7 @@ public interface ElectionMonitor {
   /** The last 100 events of this node, oldest first, from memory. */
   List<ElectionEvent> history();
 
-  /** What decides who leads. It never changes. */
+  /** What decides who leads. Its name never changes; its description may. */
   default Engine engine() {
     return Engine.RAFT;
   }

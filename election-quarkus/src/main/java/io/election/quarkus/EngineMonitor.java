@@ -27,7 +27,7 @@ final class EngineMonitor implements ElectionMonitor {
 
   private static final int MOST_EVENTS = 100;
 
-  private final Engine engine;
+  private final Supplier<Engine> engine;
   private final Supplier<Optional<String>> trouble;
   private final String clusterId;
   private final int nodeId;
@@ -45,11 +45,12 @@ final class EngineMonitor implements ElectionMonitor {
   private final Deque<ElectionEvent> events = new ArrayDeque<>();
 
   /**
+   * @param engine its description may change once the server has answered
    * @param trouble why its server fails
    * @param nodeId what {@code node.id} says, or 0
    */
   EngineMonitor(
-      Engine engine,
+      Supplier<Engine> engine,
       Supplier<Optional<String>> trouble,
       String clusterId,
       int nodeId,
@@ -92,7 +93,7 @@ final class EngineMonitor implements ElectionMonitor {
         leadership.map(Leadership::remaining).orElse(Duration.ZERO),
         !leads && leader.isPresent(),
         false,
-        engine.name(),
+        engine.get().name(),
         trouble.get().map(cause -> new Impediment(Impediment.Kind.ENGINE, cause)).orElse(null),
         Configuration.NONE,
         List.of(),
@@ -113,6 +114,6 @@ final class EngineMonitor implements ElectionMonitor {
 
   @Override
   public Engine engine() {
-    return engine;
+    return engine.get();
   }
 }

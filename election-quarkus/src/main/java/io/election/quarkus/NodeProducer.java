@@ -94,14 +94,14 @@ class NodeProducer {
         && elections.isResolvable()
         && elections.get() instanceof BackendElections server) {
       return new EngineMonitor(
-          new Engine(engine.get(), server.description()),
+          () -> new Engine(engine.get(), server.description()),
           server::trouble,
           name,
           id,
           server.observedElection(name));
     }
     return new EngineMonitor(
-        new Engine(engine.get(), "a bean of the application decides in its place"),
+        () -> new Engine(engine.get(), "a bean of the application decides in its place"),
         Optional::empty,
         name,
         id,

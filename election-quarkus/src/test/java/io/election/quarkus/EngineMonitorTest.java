@@ -6,15 +6,27 @@ import io.election.api.Engine;
 import io.election.api.Impediment;
 import io.election.test.FakeElection;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class EngineMonitorTest {
+  @Test
+  void descriptionIsTheCurrentOne() {
+    AtomicReference<Engine> engine = new AtomicReference<>(new Engine("etcd", "etcd"));
+    EngineMonitor monitor =
+        new EngineMonitor(engine::get, Optional::empty, "orders", 0, new FakeElection());
+
+    engine.set(new Engine("etcd", "etcd 3.5.13"));
+
+    assertThat(monitor.engine().description()).isEqualTo("etcd 3.5.13");
+  }
+
   @Test
   void tokenStaysWhileNobodyLeadsAndTroubleIsShown() {
     FakeElection election = new FakeElection();
     EngineMonitor monitor =
         new EngineMonitor(
-            new Engine("etcd", ""), () -> Optional.of("etcd is away"), "orders", 0, election);
+            () -> new Engine("etcd", ""), () -> Optional.of("etcd is away"), "orders", 0, election);
     election.grant();
     long token = monitor.status().term();
 
