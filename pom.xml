@@ -28,6 +28,7 @@
     <module>engine-jdbc</module>
     <module>engine-etcd</module>
     <module>engine-kubernetes</module>
+    <module>engine-kubernetes/quarkus</module>
     <module>storage-tck</module>
     <module>storage-file</module>
     <module>storage-h2</module>

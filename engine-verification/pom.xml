@@ -39,17 +39,6 @@
       <groupId>io.election</groupId>
       <artifactId>engine-kubernetes</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <!-- Outside Quarkus they complain at each start. -->
-        <exclusion>
-          <groupId>org.jboss.logmanager</groupId>
-          <artifactId>jboss-logmanager</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.jboss.slf4j</groupId>
-          <artifactId>slf4j-jboss-logmanager</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.agroal</groupId>

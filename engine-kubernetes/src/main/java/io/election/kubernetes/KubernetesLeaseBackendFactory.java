@@ -4,6 +4,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendFactory;
 import io.election.client.lease.RecordBackend;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -12,9 +13,9 @@ import java.util.function.LongSupplier;
 @Singleton
 class KubernetesLeaseBackendFactory implements LeaseBackendFactory {
 
-  private final KubernetesClient client;
+  private final Instance<KubernetesClient> client;
 
-  KubernetesLeaseBackendFactory(KubernetesClient client) {
+  KubernetesLeaseBackendFactory(Instance<KubernetesClient> client) {
     this.client = client;
   }
 
@@ -25,6 +26,11 @@ class KubernetesLeaseBackendFactory implements LeaseBackendFactory {
 
   @Override
   public LeaseBackend open(LongSupplier clock, Duration ttl) {
-    return new RecordBackend(new LeaseObjects(client.getConfiguration(), ttl), clock);
+    if (client.isUnsatisfied()) {
+      throw new IllegalArgumentException(
+          "election.engine=kubernetes needs a KubernetesClient; add the extension"
+              + " io.quarkus:quarkus-kubernetes-client");
+    }
+    return new RecordBackend(new LeaseObjects(client.get().getConfiguration(), ttl), clock);
   }
 }

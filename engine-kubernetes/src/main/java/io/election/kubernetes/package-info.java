@@ -1,12 +1,6 @@
 /**
- * Elects leaders by Lease objects of Kubernetes: {@link io.election.kubernetes.LeaseObjects}.
- *
- * <pre>{@code
- * Config cluster = Config.autoConfigure(null);
- * Duration ttl = Duration.ofSeconds(5);
- * LeasedElections elections =
- *     LeasedElections.on(clock -> new RecordBackend(new LeaseObjects(cluster, ttl), clock)).open();
- * }</pre>
+ * Elects leaders by Lease objects of Kubernetes. Start with {@link
+ * io.election.kubernetes.KubernetesElections}.
  */
 @NullMarked
 package io.election.kubernetes;
