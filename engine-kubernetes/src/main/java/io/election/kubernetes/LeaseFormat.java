@@ -2,23 +2,23 @@ package io.election.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
-import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
-import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How a record looks as a Lease object. Its own fields say who leads, so that other tools show it;
@@ -35,15 +35,19 @@ final class LeaseFormat {
   /** Holds a token that does not fit into the 32 bits of {@code leaseTransitions} (rule F2). */
   private static final String TOKEN = "election/token";
 
-  /** What an object may be called. */
+  /** The names that are stored unchanged. Kubernetes allows more, but stored names must stay. */
   private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
   private static final int LONGEST_BEGINNING = 40;
   private static final int BYTES_OF_HASH = 8;
 
+  /** Kubernetes accepts exactly six decimals. */
+  private static final DateTimeFormatter MICRO_TIME =
+      new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
+
   private LeaseFormat() {}
 
-  /** The election's own name, or one made of it if no object may be called so. */
+  /** The election's own name, or one made of it if it is not a DNS label. */
   static String objectName(String election) {
     if (OBJECT_NAME.matcher(election).matches()) {
       return election;
@@ -63,65 +67,78 @@ final class LeaseFormat {
     }
   }
 
-  static Lease lease(LeaseRecord record, String version) {
+  /** A Lease that does not exist yet. */
+  static ObjectNode blank(String election) {
+    ObjectNode lease = JsonNodeFactory.instance.objectNode();
+    lease.put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease");
+    lease.putObject("metadata").put("name", objectName(election));
+    return lease;
+  }
+
+  /**
+   * Puts the record into the Lease and leaves the rest as it is, since an update replaces the whole
+   * object. Its {@code uid} and {@code resourceVersion} are the conditions of that update.
+   */
+  static void change(ObjectNode lease, LeaseRecord record, Instant now) {
     Owner holder = record.holder();
-    LeaseSpec spec = new LeaseSpec();
-    // A replica of 0.1.0 cannot count on from the highest int, so it never grants a lower token.
-    spec.setLeaseTransitions((int) Math.min(record.token(), Integer.MAX_VALUE));
-    // For people and other tools; nobody here decides by it.
-    spec.setRenewTime(ZonedDateTime.now(ZoneOffset.UTC));
+    ObjectNode metadata = lease.withObjectProperty("metadata");
+    // The server keeps them if an update has none.
+    metadata.remove("managedFields");
+    ObjectNode annotations = metadata.withObjectProperty("annotations");
+    annotations.put(ELECTION, record.name());
+    annotations.put(ADDRESS, holder == null ? "" : holder.address());
+    annotations.put(INSTANCE, holder == null ? "" : holder.instance());
+    annotations.put(WANTED, record.wanted());
+    annotations.remove(TOKEN);
+    if (record.token() > Integer.MAX_VALUE) {
+      annotations.put(TOKEN, Long.toString(record.token()));
+    }
+
+    ObjectNode spec = lease.withObjectProperty("spec");
+    if (holder == null || !holder.name().equals(text(spec, "holderIdentity"))) {
+      // Another tool has set it for the former holder.
+      spec.remove("acquireTime");
+    }
+    spec.remove(List.of("holderIdentity", "leaseDurationSeconds"));
+    if (holder != null) {
+      spec.put("holderIdentity", holder.name());
+    }
     if (!record.ttl().isZero()) {
-      spec.setLeaseDurationSeconds(
+      spec.put(
+          "leaseDurationSeconds",
           Math.toIntExact(record.ttl().plusSeconds(1).minusNanos(1).toSeconds()));
     }
-    if (holder != null) {
-      spec.setHolderIdentity(holder.name());
-    }
-    return new LeaseBuilder()
-        .withNewMetadata()
-        .withName(objectName(record.name()))
-        .withResourceVersion(version.isEmpty() ? null : version)
-        .withAnnotations(
-            Map.of(
-                ELECTION,
-                record.name(),
-                ADDRESS,
-                holder == null ? "" : holder.address(),
-                INSTANCE,
-                holder == null ? "" : holder.instance(),
-                WANTED,
-                record.wanted()))
-        .addToAnnotations(
-            record.token() > Integer.MAX_VALUE
-                ? Map.of(TOKEN, Long.toString(record.token()))
-                : Map.of())
-        .endMetadata()
-        .withSpec(spec)
-        .build();
+    // A replica of 0.1.0 cannot count on from the highest int, so it never grants a lower token.
+    spec.put("leaseTransitions", (int) Math.min(record.token(), Integer.MAX_VALUE));
+    // Nobody decides by this time. But an update that changes nothing gets no new version, and
+    // the other replicas would not see the renewal (rule G3).
+    boolean isSameTime = MICRO_TIME.format(now).equals(text(spec, "renewTime"));
+    spec.put("renewTime", MICRO_TIME.format(isSameTime ? now.plus(1, ChronoUnit.MICROS) : now));
+  }
+
+  /** Empty if this is not a stored object. */
+  static String version(JsonNode lease) {
+    return text(lease.path("metadata"), "resourceVersion");
   }
 
   /** Somebody else may have made it, so anything may be missing. */
-  static LeaseRecord record(String name, Lease lease) throws LeaseException {
-    LeaseSpec spec = Objects.requireNonNullElseGet(lease.getSpec(), LeaseSpec::new);
-    Map<String, String> annotations =
-        Objects.requireNonNullElse(lease.getMetadata().getAnnotations(), Map.of());
-    String holder = spec.getHolderIdentity();
+  static LeaseRecord record(String name, JsonNode lease) throws LeaseException {
+    JsonNode spec = lease.path("spec");
+    JsonNode annotations = lease.path("metadata").path("annotations");
+    String holder = text(spec, "holderIdentity");
     return new LeaseRecord(
         name,
-        holder == null || holder.isEmpty()
+        holder.isEmpty()
             ? null
-            : new Owner(
-                holder,
-                annotations.getOrDefault(ADDRESS, ""),
-                annotations.getOrDefault(INSTANCE, "")),
-        Math.max(number(spec.getLeaseTransitions()), token(name, annotations)),
-        Duration.ofSeconds(number(spec.getLeaseDurationSeconds())),
-        annotations.getOrDefault(WANTED, ""));
+            : new Owner(holder, text(annotations, ADDRESS), text(annotations, INSTANCE)),
+        Math.max(spec.path("leaseTransitions").asLong(), token(name, annotations)),
+        Duration.ofSeconds(spec.path("leaseDurationSeconds").asLong()),
+        text(annotations, WANTED));
   }
 
-  private static long token(String name, Map<String, String> annotations) throws LeaseException {
+  private static long token(String name, JsonNode annotations) throws LeaseException {
     try {
-      return Long.parseLong(annotations.getOrDefault(TOKEN, "0"));
+      return Long.parseLong(annotations.path(TOKEN).asText("0"));
     } catch (NumberFormatException noNumber) {
       throw new LeaseException(
           "the annotation "
@@ -133,7 +150,7 @@ final class LeaseFormat {
     }
   }
 
-  private static int number(@Nullable Integer written) {
-    return written == null ? 0 : written;
+  private static String text(JsonNode object, String field) {
+    return object.path(field).asText("");
   }
 }

@@ -1,132 +1,184 @@
 package io.election.kubernetes;
 
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.lease.CallPolicy;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
-import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import java.net.HttpURLConnection;
-import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A Lease object for each election, in one namespace. The client is one of its own: that of the
- * application may be busy, and waits longer for an answer.
+ * A Lease object for each election, in one namespace. It has connections of its own: those of the
+ * application may be busy, and wait longer for an answer. {@link KubernetesElections} is the
+ * shortest way to use it.
  */
 public final class LeaseObjects implements LeaseRecords {
 
-  private final KubernetesClient client;
-  private final String namespace;
+  /** Kubernetes has no request that writes two objects. */
+  private static final CallPolicy POLICY =
+      new CallPolicy(1, LeaseRequests.PARALLEL_CALLS, CallPolicy.DEFAULT.pollInterval());
+
+  /** A name beyond these costs a further read for each write. */
+  static final int MOST_CACHED = 4096;
+
+  private final LeaseRequests requests;
+
+  // Two caches, because the answer to a read may arrive after that to a later write.
+  private final Map<String, Snapshot> lastRead = cache();
+  private final Map<String, Snapshot> lastWritten = cache();
+
+  /** A Lease as the server sent it, and the record in it. */
+  private record Snapshot(Stored stored, ApiReply reply) {}
 
   /**
+   * Prepares the connections. The server need not answer yet.
+   *
    * @param cluster how to reach and log in at Kubernetes, and the namespace; {@code default} if it
    *     names none
-   * @param ttl the shortest that is asked for; a server that does not answer is given up in time
+   * @param ttl the shortest that is asked for; a request fails after two fifths of it
+   * @throws IllegalArgumentException if the configuration cannot be used
    */
   public LeaseObjects(Config cluster, Duration ttl) {
-    int patienceMillis = (int) ttl.dividedBy(8).toMillis();
-    this.client =
-        new KubernetesClientBuilder()
-            .withConfig(
-                new ConfigBuilder(cluster)
-                    .withConnectionTimeout(patienceMillis)
-                    .withRequestTimeout(patienceMillis)
-                    // Who asks decides when to ask again.
-                    .withRequestRetryBackoffLimit(0)
-                    .build())
-            .build();
-    this.namespace = cluster.getNamespace() == null ? "default" : cluster.getNamespace();
+    this(new LeaseRequests(cluster, ttl, JdkConnections.orThoseOfApplication(), System::nanoTime));
   }
 
-  private Resource<Lease> object(String election) {
-    return client.leases().inNamespace(namespace).withName(LeaseFormat.objectName(election));
+  LeaseObjects(LeaseRequests requests) {
+    this.requests = requests;
   }
 
-  /** Without a version in the question, Kubernetes answers with the latest that there is. */
+  private static Map<String, Snapshot> cache() {
+    return Collections.synchronizedMap(
+        new LinkedHashMap<>(16, 0.75f, true) {
+          @Override
+          protected boolean removeEldestEntry(Map.Entry<String, Snapshot> eldest) {
+            return size() > MOST_CACHED;
+          }
+        });
+  }
+
   @Override
   public Map<String, Stored> read(Collection<String> names) throws LeaseException {
     Map<String, Stored> found = new HashMap<>();
     for (String name : names) {
-      try {
-        Lease lease = object(name).get();
-        if (lease != null) {
-          found.put(
-              name,
-              new Stored(
-                  LeaseFormat.record(name, lease), lease.getMetadata().getResourceVersion()));
-        }
-      } catch (KubernetesClientException failure) {
-        throw failed(failure);
+      Snapshot snapshot = get(name);
+      if (snapshot != null) {
+        found.put(name, snapshot.stored());
       }
     }
     return found;
   }
 
+  /** Without a version in the question, Kubernetes answers with the latest that there is. */
+  private @Nullable Snapshot get(String name) throws LeaseException {
+    ApiReply reply = requests.get(LeaseFormat.objectName(name));
+    if (reply.status() == HTTP_NOT_FOUND) {
+      lastRead.remove(name);
+      return null;
+    }
+    Snapshot snapshot = snapshot(name, reply);
+    lastRead.put(name, snapshot);
+    return snapshot;
+  }
+
   @Override
   public boolean write(LeaseRecord record, String version) throws LeaseException {
-    Lease lease = LeaseFormat.lease(record, version);
-    Resource<Lease> object = client.resource(lease).inNamespace(namespace);
-    try {
-      if (version.equals(NO_VERSION)) {
-        object.create();
-      } else {
-        object.update();
-      }
-      return true;
-    } catch (KubernetesClientException failure) {
-      boolean isDeleted =
-          failure.getCode() == HttpURLConnection.HTTP_NOT_FOUND && !version.equals(NO_VERSION);
-      if (failure.getCode() == HttpURLConnection.HTTP_CONFLICT || isDeleted) {
-        return false;
-      }
-      throw failed(failure);
+    String name = record.name();
+    boolean isNew = version.equals(NO_VERSION);
+    ObjectNode lease = isNew ? LeaseFormat.blank(name) : leaseInVersion(name, version);
+    if (lease == null) {
+      return false;
+    }
+    LeaseFormat.change(lease, record, Instant.now());
+    ApiReply reply =
+        isNew
+            ? requests.create(lease.toString())
+            : requests.update(LeaseFormat.objectName(name), lease.toString());
+    if (reply.status() == HTTP_CONFLICT || (reply.status() == HTTP_NOT_FOUND && !isNew)) {
+      lastWritten.remove(name);
+      return false;
+    }
+    Snapshot written = snapshot(name, reply);
+    checkStored(record, version, written.stored());
+    lastWritten.put(name, written);
+    return true;
+  }
+
+  /** Null if the Lease has another version now. */
+  private @Nullable ObjectNode leaseInVersion(String name, String version) throws LeaseException {
+    Snapshot snapshot = inVersion(lastWritten.get(name), version);
+    if (snapshot == null) {
+      snapshot = inVersion(lastRead.get(name), version);
+    }
+    if (snapshot == null) {
+      snapshot = inVersion(get(name), version);
+    }
+    return snapshot == null ? null : snapshot.reply().json();
+  }
+
+  private static @Nullable Snapshot inVersion(@Nullable Snapshot snapshot, String version) {
+    return snapshot != null && snapshot.stored().version().equals(version) ? snapshot : null;
+  }
+
+  /** G3: the other replicas wait only if they see a new version with this holder and ttl. */
+  private static void checkStored(LeaseRecord sent, String replacedVersion, Stored stored)
+      throws LeaseException {
+    LeaseRecord record = stored.record();
+    if (stored.version().equals(replacedVersion)
+        || !Objects.equals(record.holder(), sent.holder())
+        || record.token() != sent.token()
+        || record.ttl().compareTo(sent.ttl()) < 0) {
+      throw new LeaseException(
+          "Kubernetes did not store a Lease as it was sent; exempt our Lease objects from mutating"
+              + " admission",
+          null);
     }
   }
 
-  private LeaseException failed(KubernetesClientException failure) {
-    return new LeaseException(cause(failure), failure);
+  private Snapshot snapshot(String name, ApiReply reply) throws LeaseException {
+    if (!reply.isSuccess()) {
+      throw new LeaseException(reply.refusal(requests.namespace()), null);
+    }
+    ObjectNode lease = reply.json();
+    String version = LeaseFormat.version(lease);
+    if (version.isEmpty()) {
+      throw new LeaseException(
+          "the answer of Kubernetes is not a Lease; check the address of the API server", null);
+    }
+    return new Snapshot(new Stored(LeaseFormat.record(name, lease), version), reply);
   }
 
-  private String cause(KubernetesClientException failure) {
-    int status = failure.getCode();
-    if (status == HttpURLConnection.HTTP_NOT_FOUND) {
-      return "Kubernetes has no namespace "
-          + namespace
-          + "; name one with quarkus.kubernetes-client.namespace";
-    }
-    if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
-      return "Kubernetes does not accept the login; the token of the service account is missing, wrong or expired";
-    }
-    if (status >= 400 && status < 500 && status != 429) {
-      return "Kubernetes refuses to read or write Lease objects, with status "
-          + status
-          + "; the service account needs get, create and update on leases";
-    }
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof CertificateException) {
-        return "the certificate of Kubernetes is not trusted; name its authority with quarkus.kubernetes-client.ca-cert-file";
-      }
-    }
-    return "Kubernetes does not answer";
+  @Override
+  public Optional<Stored> lastWritten(String name) {
+    return Optional.ofNullable(lastWritten.get(name)).map(Snapshot::stored);
+  }
+
+  @Override
+  public CallPolicy callPolicy() {
+    return POLICY;
   }
 
   @Override
   public String description() {
     return "Lease objects of Kubernetes in the namespace "
-        + namespace
+        + requests.namespace()
         + "; if one is deleted, tokens can begin anew";
   }
 
   @Override
   public void close() {
-    client.close();
+    requests.close();
   }
 }

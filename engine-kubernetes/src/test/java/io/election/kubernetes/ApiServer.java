@@ -1,5 +1,8 @@
 package io.election.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.election.api.lease.LeaseBackend;
@@ -7,37 +10,60 @@ import io.election.client.lease.DistantRecords;
 import io.election.client.lease.LeaseServer;
 import io.election.client.lease.Network;
 import io.election.client.lease.RecordBackend;
-import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The part of Kubernetes that keeps Lease objects. It can be stopped and started, and lose answers.
+ * The part of Kubernetes that keeps Lease objects. It can be stopped and started, be slow, refuse
+ * requests and lose answers.
  */
 final class ApiServer implements LeaseServer {
 
   private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/shop/leases";
+  private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final KubernetesSerialization json = new KubernetesSerialization();
-  private final Map<String, Lease> leases = new HashMap<>();
+  static {
+    // Otherwise each answer waits 40 ms for the acknowledgement of its headers.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+  }
+
+  private final Map<String, ObjectNode> leases = new HashMap<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
   private long versions;
   private HttpServer server;
+
+  /** The method of each request so far. */
+  final Queue<String> requests = new ConcurrentLinkedQueue<>();
 
   /** Instead of an answer, the connection ends. */
   volatile boolean losesAnswers;
 
   /** Instead of an answer; 0 if it is to answer. */
   volatile int refusal;
+
+  volatile String message = "";
+  volatile String retryAfter = "";
+
+  /** Runs when a request arrives, and may delay it. */
+  volatile Runnable onRequest = () -> {};
+
+  /** Changes a Lease before it is stored. */
+  volatile Consumer<ObjectNode> admission = lease -> {};
+
+  private record Answer(int status, ObjectNode body) {}
 
   ApiServer() {
     this.server = listen(0);
@@ -46,8 +72,9 @@ final class ApiServer implements LeaseServer {
   private HttpServer listen(int port) {
     try {
       HttpServer listening =
-          HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+          HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 256);
       listening.createContext(LEASES, this::handle);
+      listening.setExecutor(threads);
       listening.start();
       return listening;
     } catch (IOException inUse) {
@@ -55,36 +82,75 @@ final class ApiServer implements LeaseServer {
     }
   }
 
-  private synchronized void handle(HttpExchange exchange) throws IOException {
+  private void handle(HttpExchange exchange) throws IOException {
+    String method = exchange.getRequestMethod();
     String name = exchange.getRequestURI().getPath().substring(LEASES.length()).replace("/", "");
-    int status = refusal == 0 ? 200 : refusal;
-    Lease answer = leases.get(name);
-    if (refusal == 0 && !exchange.getRequestMethod().equals("GET")) {
-      Lease written = json.unmarshal(exchange.getRequestBody(), Lease.class);
-      answer = leases.get(written.getMetadata().getName());
-      String version = answer == null ? null : answer.getMetadata().getResourceVersion();
-      boolean isNew = exchange.getRequestMethod().equals("POST");
-      if (isNew ? answer == null : written.getMetadata().getResourceVersion().equals(version)) {
-        written.getMetadata().setResourceVersion(String.valueOf(++versions));
-        leases.put(written.getMetadata().getName(), written);
-        answer = written;
-      } else {
-        status = 409;
-      }
-    } else if (answer == null && refusal == 0) {
-      status = 404;
+    JsonNode sent = JSON.readTree(exchange.getRequestBody());
+    requests.add(method);
+    onRequest.run();
+    Answer answer;
+    if (refusal != 0) {
+      answer = failure(refusal);
+    } else {
+      answer = method.equals("GET") ? get(name) : write(method, (ObjectNode) sent);
     }
     if (!losesAnswers) {
-      byte[] body =
-          (status == 200
-                  ? json.asJson(answer)
-                  : "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"code\":%d}".formatted(status))
-              .getBytes(StandardCharsets.UTF_8);
+      byte[] body = JSON.writeValueAsBytes(answer.body());
       exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.sendResponseHeaders(status, body.length);
+      if (!retryAfter.isEmpty()) {
+        exchange.getResponseHeaders().set("Retry-After", retryAfter);
+      }
+      exchange.sendResponseHeaders(answer.status(), body.length);
       exchange.getResponseBody().write(body);
     }
     exchange.close();
+  }
+
+  private Answer failure(int status) {
+    return new Answer(
+        status,
+        JSON.createObjectNode().put("kind", "Status").put("code", status).put("message", message));
+  }
+
+  private synchronized Answer get(String name) {
+    return leases.containsKey(name) ? new Answer(200, leases.get(name)) : failure(404);
+  }
+
+  /** As on the real server, an update without a uid creates a Lease that does not exist. */
+  private synchronized Answer write(String method, ObjectNode sent) {
+    ObjectNode metadata = sent.withObjectProperty("metadata");
+    String name = metadata.get("name").asText();
+    ObjectNode before = leases.get(name);
+    boolean isConflict =
+        before == null
+            ? metadata.has("uid")
+            : method.equals("POST")
+                || !LeaseFormat.version(before).equals(LeaseFormat.version(sent));
+    if (isConflict) {
+      return failure(409);
+    }
+    admission.accept(sent);
+    metadata.put("uid", before == null ? "uid-" + versions : before.at("/metadata/uid").asText());
+    if (!sent.equals(before)) {
+      metadata.put("resourceVersion", String.valueOf(++versions));
+    }
+    leases.put(name, sent);
+    return new Answer(200, sent);
+  }
+
+  synchronized ObjectNode lease(String name) {
+    return leases.get(name).deepCopy();
+  }
+
+  /** As {@code kubectl apply} of a Lease that does not exist, or of a changed {@link #lease}. */
+  void apply(String lease) throws IOException {
+    if (write("PUT", (ObjectNode) JSON.readTree(lease)).status() != 200) {
+      throw new IOException("conflict");
+    }
+  }
+
+  synchronized void delete(String name) {
+    leases.remove(name);
   }
 
   Config access() {
@@ -110,5 +176,6 @@ final class ApiServer implements LeaseServer {
   @Override
   public void close() {
     server.stop(0);
+    threads.shutdownNow();
   }
 }

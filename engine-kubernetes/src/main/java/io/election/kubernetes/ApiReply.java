@@ -1,0 +1,103 @@
+package io.election.kubernetes;
+
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.regex.Pattern;
+
+/**
+ * An answer of the API server.
+ *
+ * @param retryAfter the header of that name; empty if there is none
+ */
+record ApiReply(int status, String retryAfter, String body) {
+
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final int LONGEST_MESSAGE = 500;
+
+  /** The API server asks for 32 seconds at most. A proxy must not stop the elections for hours. */
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern SECONDS = Pattern.compile("\\d{1,18}");
+  private static final Pattern LINE_BREAKS = Pattern.compile("[\\s\\p{Cntrl}]+");
+  private static final Pattern OBJECT =
+      Pattern.compile("(?:leases|Lease)(?:\\.coordination\\.k8s\\.io)? \"[^\"]*\"");
+
+  boolean isSuccess() {
+    return status / 100 == 2;
+  }
+
+  /** A new copy of the body; empty if the body is not a JSON object. */
+  ObjectNode json() {
+    try {
+      return JSON.readTree(body) instanceof ObjectNode object ? object : JSON.createObjectNode();
+    } catch (JsonProcessingException notJson) {
+      return JSON.createObjectNode();
+    }
+  }
+
+  /** For how long the server wants no further request; zero or less if it does not say so. */
+  Duration pause(Instant now) {
+    if (retryAfter.isEmpty() || (status != TOO_MANY_REQUESTS && status < HTTP_INTERNAL_ERROR)) {
+      return Duration.ZERO;
+    }
+    try {
+      Duration pause =
+          SECONDS.matcher(retryAfter).matches()
+              ? Duration.ofSeconds(Long.parseLong(retryAfter))
+              : Duration.between(
+                  now, DateTimeFormatter.RFC_1123_DATE_TIME.parse(retryAfter, Instant::from));
+      return pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
+    } catch (DateTimeParseException unreadable) {
+      return Duration.ZERO;
+    }
+  }
+
+  /** One line that says why the request failed, with the server's own message. */
+  String refusal(String namespace) {
+    String message = message();
+    String quoted = message.isEmpty() ? "" : ": " + message;
+    if (status == HTTP_UNAUTHORIZED) {
+      return "Kubernetes does not accept the login; the token of the service account is missing,"
+          + " wrong or expired";
+    }
+    if (status == HTTP_NOT_FOUND && message.startsWith("namespaces ")) {
+      return "Kubernetes has no namespace "
+          + namespace
+          + quoted
+          + "; name one with quarkus.kubernetes-client.namespace, or in the client's Config";
+    }
+    if (status == TOO_MANY_REQUESTS) {
+      return "Kubernetes asks for fewer requests, with status " + status + quoted;
+    }
+    if (status >= HTTP_INTERNAL_ERROR) {
+      return "Kubernetes fails with status " + status + quoted;
+    }
+    // Quotas and admission answer with 403, too.
+    boolean lacksPermission =
+        status == HTTP_FORBIDDEN
+            && (message.isEmpty() || message.contains(" resource \"leases\" in API group "));
+    return "Kubernetes refuses to read or write Lease objects, with status "
+        + status
+        + quoted
+        + (lacksPermission ? "; the service account needs get, create and update on leases" : "");
+  }
+
+  /** Without the name of the Lease, so that one cause is logged once and not for each name. */
+  private String message() {
+    String message = json().path("message").asText("");
+    String line = LINE_BREAKS.matcher(message).replaceAll(" ").strip();
+    String general = OBJECT.matcher(line).replaceAll("the Lease");
+    return general.substring(0, Math.min(general.length(), LONGEST_MESSAGE));
+  }
+}

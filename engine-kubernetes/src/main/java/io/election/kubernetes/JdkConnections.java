@@ -1,0 +1,236 @@
+package io.election.kubernetes;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.http.StandardHttpClient;
+import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
+import io.fabric8.kubernetes.client.http.StandardHttpRequest;
+import io.fabric8.kubernetes.client.http.StandardWebSocketBuilder;
+import io.fabric8.kubernetes.client.http.TlsVersion;
+import io.fabric8.kubernetes.client.http.WebSocket;
+import io.fabric8.kubernetes.client.http.WebSocketResponse;
+import io.fabric8.kubernetes.client.utils.HttpClientUtils;
+import java.io.IOException;
+import java.net.ProxySelector;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
+
+/**
+ * Connects fabric8's logins and certificates to the HTTP client of the JDK. It replaces fabric8's
+ * own adapter, which has two faults for a lease. That one gets each answer through the common
+ * fork-join pool, so a parallel stream of the application can delay a renewal without limit. It
+ * also leaves its connections and a thread behind when it is closed.
+ */
+final class JdkConnections
+    extends StandardHttpClient<JdkConnections, HttpClient.Factory, JdkConnections.Settings> {
+
+  private static final String REPLACED =
+      "io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory";
+
+  /** One thread for each request under way; {@link LeaseRequests} limits those. */
+  private final ExecutorService senders = Executors.newCachedThreadPool(JdkConnections::thread);
+
+  /** Runs the steps of the JDK's client, which never wait for the server. */
+  private final ExecutorService steps = Executors.newFixedThreadPool(2, JdkConnections::thread);
+
+  private final java.net.http.HttpClient jdk;
+
+  private JdkConnections(Settings settings, java.net.http.HttpClient.Builder jdk) {
+    super(settings, new AtomicBoolean());
+    this.jdk = jdk.executor(steps).build();
+  }
+
+  /** Makes these connections, whatever is on the class path. */
+  static HttpClient.Factory factory() {
+    return Settings::new;
+  }
+
+  /** An application with another HTTP client for fabric8, such as that of Quarkus, keeps it. */
+  static HttpClient.Factory orThoseOfApplication() {
+    HttpClient.Factory found = HttpClientUtils.getHttpClientFactory();
+    return found.getClass().getName().equals(REPLACED) ? factory() : found;
+  }
+
+  private static Thread thread(Runnable work) {
+    Thread thread = new Thread(work, "election-kubernetes");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  @Override
+  public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
+      StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+    return CompletableFuture.supplyAsync(() -> send(request, consumer), senders);
+  }
+
+  private HttpResponse<AsyncBody> send(
+      StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+    java.net.http.HttpRequest.Builder built = java.net.http.HttpRequest.newBuilder(request.uri());
+    request.headers().forEach((name, values) -> values.forEach(value -> built.header(name, value)));
+    if (request.getTimeout() != null) {
+      built.timeout(request.getTimeout());
+    }
+    if (request.bodyString() != null) {
+      built.setHeader("Content-Type", request.getContentType());
+      built.method(request.method(), BodyPublishers.ofString(request.bodyString()));
+    }
+    try {
+      var response = jdk.send(built.build(), BodyHandlers.ofPublisher());
+      Body body = new Body(consumer);
+      response.body().subscribe(body);
+      return new Response(request, response.statusCode(), response.headers().map(), body);
+    } catch (IOException failure) {
+      throw new CompletionException(failure);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+      throw new CompletionException(closing);
+    }
+  }
+
+  @Override
+  public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
+      StandardWebSocketBuilder socket, WebSocket.Listener listener) {
+    throw new UnsupportedOperationException("leases need no WebSocket");
+  }
+
+  /**
+   * The client of Java 17 has no {@code close}. Its selector thread closes all connections and ends
+   * when it is interrupted. If that thread is not found, it ends after a garbage collection.
+   */
+  @Override
+  protected void doClose() {
+    senders.shutdownNow();
+    String client = jdk.toString();
+    String id = client.substring(client.lastIndexOf('(') + 1).replace(")", "");
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      if (thread.getName().equals("HttpClient-" + id + "-SelectorManager")) {
+        thread.interrupt();
+      }
+    }
+    steps.shutdown();
+  }
+
+  /** Receives the settings of a {@code Config} from fabric8. */
+  static final class Settings
+      extends StandardHttpClientBuilder<JdkConnections, HttpClient.Factory, Settings> {
+
+    private Settings() {
+      super(factory());
+    }
+
+    @Override
+    protected Settings newInstance(HttpClient.Factory factory) {
+      return new Settings();
+    }
+
+    @Override
+    public HttpClient build() {
+      java.net.http.HttpClient.Builder jdk =
+          java.net.http.HttpClient.newBuilder()
+              .version(java.net.http.HttpClient.Version.HTTP_1_1)
+              .followRedirects(java.net.http.HttpClient.Redirect.NORMAL);
+      Optional.ofNullable(connectTimeout).ifPresent(jdk::connectTimeout);
+      Optional.ofNullable(sslContext).ifPresent(jdk::sslContext);
+      if (tlsVersions != null) {
+        String[] names = Stream.of(tlsVersions).map(TlsVersion::javaName).toArray(String[]::new);
+        jdk.sslParameters(new SSLParameters(null, names));
+      }
+      if (proxyType == ProxyType.DIRECT || proxyAddress == null) {
+        jdk.proxy(java.net.http.HttpClient.Builder.NO_PROXY);
+      } else if (proxyType == ProxyType.HTTP) {
+        jdk.proxy(ProxySelector.of(proxyAddress));
+        addProxyAuthInterceptor();
+      } else {
+        throw new KubernetesClientException(
+            "the HTTP client of the JDK cannot use a SOCKS proxy; replace"
+                + " kubernetes-httpclient-jdk with kubernetes-httpclient-vertx");
+      }
+      return new JdkConnections(this, jdk);
+    }
+  }
+
+  /** The JDK's map of headers ignores the case of their names. */
+  private record Response(
+      HttpRequest request, int code, Map<String, List<String>> headers, AsyncBody body)
+      implements HttpResponse<AsyncBody> {
+
+    @Override
+    public List<String> headers(String name) {
+      return headers.getOrDefault(name, List.of());
+    }
+
+    @Override
+    public Optional<HttpResponse<?>> previousResponse() {
+      return Optional.empty();
+    }
+  }
+
+  /** Passes the body on, one part for each {@link #consume}. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The methods of a subscription do not fail.
+  private static final class Body implements AsyncBody, Flow.Subscriber<List<ByteBuffer>> {
+
+    private final Consumer<List<ByteBuffer>> consumer;
+    private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+    Body(Consumer<List<ByteBuffer>> consumer) {
+      this.consumer = consumer;
+    }
+
+    @Override
+    public void onSubscribe(Flow.Subscription subscribed) {
+      subscription.complete(subscribed);
+    }
+
+    @Override
+    public void onNext(List<ByteBuffer> buffers) {
+      try {
+        consumer.consume(buffers, this);
+      } catch (Exception refused) {
+        done.completeExceptionally(refused);
+        cancel();
+      }
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      done.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onComplete() {
+      done.complete(null);
+    }
+
+    @Override
+    public void consume() {
+      subscription.thenAccept(parts -> parts.request(1));
+    }
+
+    @Override
+    public CompletableFuture<Void> done() {
+      return done;
+    }
+
+    @Override
+    public void cancel() {
+      subscription.thenAccept(Flow.Subscription::cancel);
+      done.cancel(false);
+    }
+  }
+}

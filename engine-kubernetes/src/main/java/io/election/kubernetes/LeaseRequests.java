@@ -1,0 +1,238 @@
+package io.election.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.election.api.lease.LeaseException;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.utils.AsyncUtils;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the requests for the Lease objects of one namespace. It repeats none: the caller decides
+ * when to ask again. Safe for use by several threads.
+ *
+ * <p>A caller waits for two fifths of the ttl, so a renewal that gets no answer can be repeated
+ * once within the lease. The request itself goes on for a whole ttl. A new connection takes three
+ * or four round trips, and on a slow network it would otherwise never be ready for the next try.
+ */
+final class LeaseRequests implements AutoCloseable {
+
+  /** Enough for 800 renewals a second at 40 ms each. */
+  static final int PARALLEL_CALLS = 32;
+
+  /** Twice the parallel calls, because a request may outlast its call. */
+  static final int MOST_WRITES = 2 * PARALLEL_CALLS;
+
+  static final int MOST_READS = PARALLEL_CALLS;
+
+  /** The API server accepts no larger object. */
+  private static final int MOST_BYTES = 3 << 20;
+
+  private static final String JSON = "application/json";
+  private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
+
+  private final HttpClient http;
+  private final String namespace;
+  private final String leases;
+  private final Duration ttl;
+  private final LongSupplier clock;
+
+  // Each request under way has a connection. Reads are counted apart, and so delay no renewal.
+  private final Semaphore reads = new Semaphore(MOST_READS, true);
+  private final Semaphore writes = new Semaphore(MOST_WRITES, true);
+
+  private final AtomicReference<Pause> pause;
+
+  /** The time until which the server wants no request, and the failure that callers get. */
+  private record Pause(long endNanos, String cause) {
+
+    Pause orLonger(Pause other) {
+      return other.endNanos - endNanos > 0 ? other : this;
+    }
+  }
+
+  /** The clock gives the nanoseconds by which a {@code Retry-After} is counted. */
+  LeaseRequests(Config cluster, Duration ttl, HttpClient.Factory connections, LongSupplier clock) {
+    String named = cluster.getNamespace();
+    this.namespace = named == null || named.isEmpty() ? "default" : named;
+    if (!NAMESPACE.matcher(namespace).matches()) {
+      throw new IllegalArgumentException(
+          "'" + namespace + "' is not a namespace; write lower-case letters, digits and hyphens");
+    }
+    String server = cluster.getMasterUrl();
+    this.leases =
+        (server.endsWith("/") ? server : server + "/")
+            + "apis/coordination.k8s.io/v1/namespaces/"
+            + namespace
+            + "/leases";
+    this.ttl = ttl;
+    this.clock = clock;
+    this.pause = new AtomicReference<>(new Pause(clock.getAsLong(), ""));
+    this.http = open(cluster, ttl, connections);
+  }
+
+  private static HttpClient open(Config cluster, Duration ttl, HttpClient.Factory connections) {
+    Config own =
+        new ConfigBuilder(cluster)
+            .withConnectionTimeout((int) Math.min(ttl.toMillis(), Integer.MAX_VALUE))
+            .withRequestRetryBackoffLimit(0)
+            // With HTTP/2 all requests share one connection, and stay on it when it goes silent.
+            .withHttp2Disable(true)
+            .build();
+    try {
+      return connections.newBuilder(own).build();
+    } catch (KubernetesClientException unusable) {
+      throw new IllegalArgumentException(
+          "the configuration for Kubernetes cannot be used: "
+              + Objects.requireNonNullElse(unusable.getCause(), unusable).getMessage(),
+          unusable);
+    }
+  }
+
+  String namespace() {
+    return namespace;
+  }
+
+  ApiReply get(String object) throws LeaseException {
+    return send(request("/" + object), reads);
+  }
+
+  ApiReply create(String lease) throws LeaseException {
+    return send(request("").post(JSON, lease), writes);
+  }
+
+  ApiReply update(String object, String lease) throws LeaseException {
+    return send(request("/" + object).put(JSON, lease), writes);
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return http.newHttpRequestBuilder()
+        .uri(leases + path)
+        .header("Accept", JSON)
+        .timeout(ttl.toMillis(), MILLISECONDS);
+  }
+
+  private ApiReply send(HttpRequest.Builder request, Semaphore permits) throws LeaseException {
+    long patienceNanos = ttl.toNanos() / 5 * 2;
+    long endNanos = System.nanoTime() + patienceNanos;
+    try {
+      if (!permits.tryAcquire(patienceNanos, NANOSECONDS)) {
+        throw unanswered(null);
+      }
+      Pause wanted = pause.get();
+      if (wanted.endNanos() - clock.getAsLong() > 0) {
+        permits.release();
+        throw new LeaseException(wanted.cause(), null);
+      }
+      return exchange(request.build())
+          .whenComplete((reply, failure) -> ended(reply, permits))
+          .get(endNanos - System.nanoTime(), NANOSECONDS);
+    } catch (ExecutionException | TimeoutException failure) {
+      throw unanswered(failure);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw unanswered(interrupted);
+    }
+  }
+
+  private void ended(@Nullable ApiReply reply, Semaphore permits) {
+    try {
+      Duration time = reply == null ? Duration.ZERO : reply.pause(Instant.now());
+      if (reply != null && time.compareTo(Duration.ZERO) > 0) {
+        pause.accumulateAndGet(
+            new Pause(clock.getAsLong() + time.toNanos(), reply.refusal(namespace)),
+            Pause::orLonger);
+      }
+    } finally {
+      permits.release();
+    }
+  }
+
+  /** Completes within a ttl, also if the answer stops halfway. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Its failure completes the reply.
+  private CompletableFuture<ApiReply> exchange(HttpRequest request) {
+    CompletableFuture<ApiReply> reply = AsyncUtils.withTimeout(new CompletableFuture<>(), ttl);
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    try {
+      http.consumeBytes(request, (buffers, rest) -> append(buffers, body, rest))
+          .thenCompose(response -> receive(response, body, reply))
+          .exceptionally(reply::completeExceptionally);
+    } catch (RuntimeException notSent) {
+      reply.completeExceptionally(notSent);
+    }
+    return reply;
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the failure of the reply.
+  private static CompletableFuture<Boolean> receive(
+      HttpResponse<AsyncBody> response,
+      ByteArrayOutputStream body,
+      CompletableFuture<ApiReply> reply) {
+    AsyncBody rest = response.body();
+    reply.whenComplete(
+        (whole, failure) -> {
+          if (failure != null) {
+            rest.cancel();
+          }
+        });
+    String retryAfter = Objects.requireNonNullElse(response.header("Retry-After"), "");
+    rest.consume();
+    return rest.done()
+        .thenApply(
+            done ->
+                reply.complete(new ApiReply(response.code(), retryAfter, body.toString(UTF_8))));
+  }
+
+  private static void append(List<ByteBuffer> buffers, ByteArrayOutputStream body, AsyncBody rest)
+      throws IOException {
+    for (ByteBuffer buffer : buffers) {
+      byte[] bytes = new byte[buffer.remaining()];
+      buffer.get(bytes);
+      body.writeBytes(bytes);
+    }
+    if (body.size() > MOST_BYTES) {
+      throw new IOException("the answer is larger than any Lease");
+    }
+    rest.consume();
+  }
+
+  private static LeaseException unanswered(@Nullable Exception failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateException) {
+        return new LeaseException(
+            "the certificate of Kubernetes is not trusted; name its authority with"
+                + " quarkus.kubernetes-client.ca-cert-file, or in the client's Config",
+            failure);
+      }
+    }
+    return new LeaseException("Kubernetes does not answer", failure);
+  }
+
+  @Override
+  public void close() {
+    http.close();
+  }
+}
