@@ -1071,6 +1071,9 @@ components:
           properties:
             kind: {type: string, enum: [TOLD_TO_STOP, OTHER_DIRECTORY, LEARNING, NO_MEMBER, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE, NOT_FOUNDED, SUPERSEDED]}
             detail: {type: string}
+        draining:
+          type: boolean
+          description: True while the leader waits for its work to end before it hands over. Left out otherwise.
         warnings:
           type: array
           description: Settings of this node that are a risk, each with its remedy. Left out if there are none.

@@ -20,6 +20,14 @@ public interface ElectionMonitor {
     return ShownLease.NONE;
   }
 
+  /**
+   * Whether this node is the leader and waits for its work to end before it hands over (rule R2).
+   * It shows no lease meanwhile.
+   */
+  default boolean isDraining() {
+    return false;
+  }
+
   /** The last 100 events of this node, oldest first, from memory. */
   List<ElectionEvent> history();
 

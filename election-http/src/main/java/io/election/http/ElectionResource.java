@@ -32,7 +32,7 @@ public class ElectionResource {
   @Takes(value = Demand.READ, withoutNode = true)
   public Response status() {
     ElectionStatus status = monitor.status();
-    return Response.ok(Json.write(StatusDocument.of(status, monitor.engine(), monitor.warnings())))
+    return Response.ok(Json.write(StatusDocument.of(status, monitor)))
         // Whatever it accepts: "always" in the contract leaves no room for 406.
         .type(MediaType.APPLICATION_JSON)
         .header(HttpHeaders.CACHE_CONTROL, "no-store")

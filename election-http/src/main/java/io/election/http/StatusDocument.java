@@ -3,6 +3,7 @@ package io.election.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.Configuration;
+import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Engine;
@@ -23,8 +24,12 @@ final class StatusDocument {
 
   private StatusDocument() {}
 
-  static ObjectNode of(ElectionStatus status, Engine engine, List<String> warnings) {
-    ObjectNode json = of(status, engine);
+  static ObjectNode of(ElectionStatus status, ElectionMonitor monitor) {
+    ObjectNode json = of(status, monitor.engine());
+    if (monitor.isDraining() && !status.isLeader()) {
+      json.put("draining", true);
+    }
+    List<String> warnings = monitor.warnings();
     if (!warnings.isEmpty()) {
       warnings.forEach(json.putArray("warnings")::add);
     }

@@ -72,6 +72,11 @@ final class FoundingWatch implements ElectionMonitor {
   }
 
   @Override
+  public boolean isDraining() {
+    return node.isDraining();
+  }
+
+  @Override
   public List<ElectionEvent> history() {
     return node.history();
   }

@@ -190,6 +190,11 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   }
 
   @Override
+  public boolean isDraining() {
+    return node.isDraining();
+  }
+
+  @Override
   public List<ElectionEvent> history() {
     return node.history();
   }

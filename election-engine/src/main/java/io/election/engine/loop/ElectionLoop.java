@@ -309,6 +309,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
         log.refusedBy(addresses.of(arrived.peer()), refusal);
       }
       View view = driver.shown().view();
+      driver.shown().draining(driver.drainUntilNanos() != null);
       endReportOfDrain(nowNanos);
       work.viewPublished();
       log.impediment(view.impediment());

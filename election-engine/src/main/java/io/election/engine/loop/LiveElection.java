@@ -84,6 +84,11 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
   }
 
   @Override
+  public boolean isDraining() {
+    return shown.isDraining();
+  }
+
+  @Override
   public List<ElectionEvent> history() {
     return work.history();
   }

@@ -1,6 +1,7 @@
 package io.election.engine.loop;
 
 import io.election.api.Impediment;
+import io.election.api.Role;
 import io.election.engine.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ public final class PublishedView implements LeadershipView {
   private final InstantSource wallClock;
   private final AtomicReference<Snapshot> snapshot;
   private volatile @Nullable Impediment stall;
+  private volatile boolean isDraining;
 
   /** What the loop has put there; others put in its place only the same with its lease over. */
   private Snapshot published;
@@ -97,6 +99,15 @@ public final class PublishedView implements LeadershipView {
    */
   void stalled(@Nullable String why) {
     stall = why == null ? null : stalledBy(why);
+  }
+
+  /** For the loop's thread, after each step. */
+  void draining(boolean now) {
+    isDraining = now;
+  }
+
+  boolean isDraining() {
+    return isDraining && view().role() == Role.LEADER;
   }
 
   private static Impediment stalledBy(String why) {
