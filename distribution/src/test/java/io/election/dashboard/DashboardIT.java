@@ -141,7 +141,9 @@ class DashboardIT {
     page.release("shards/17");
     page.answer("yes");
     page.await(
-        "outcome", page::elections, text -> text.contains("shards/17 was taken from builder-2."));
+        "outcome",
+        page::elections,
+        text -> text.contains("builder-2 was told to release shards/17."));
   }
 
   private void tellsTheFailOverOfTheServingNode() {

@@ -272,7 +272,10 @@ final class DashboardPage {
   /** Wants to take this name from its leader, as soon as it has one. */
   void release(String name) {
     String button = "#elections [aria-label='Release %s']".formatted(name);
-    await("its leader", () -> "" + count(button + ":not([hidden])"), "1"::equals);
+    await(
+        "its leader",
+        () -> "" + count(button + "[aria-disabled=false]:not([hidden])"),
+        "1"::equals);
     browser.findElement(By.cssSelector(button)).click();
   }
 
@@ -384,6 +387,17 @@ final class DashboardPage {
               .map((element) => element.outerHTML.slice(0, 120));
             """,
             width);
+  }
+
+  /** Whether all of this element can be seen without scrolling. */
+  boolean isOnFirstScreen(String selector) {
+    return Boolean.TRUE.equals(
+        run(
+            """
+            const { height, bottom } = document.querySelector(arguments[0]).getBoundingClientRect();
+            return height > 0 && bottom + scrollY <= innerHeight;
+            """,
+            selector));
   }
 
   /** Every address that the page has loaded something from. */

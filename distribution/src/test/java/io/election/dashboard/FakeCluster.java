@@ -1,5 +1,6 @@
 package io.election.dashboard;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -153,7 +154,16 @@ final class FakeCluster implements AutoCloseable {
         """
         {"name":"%s","state":"HELD","holder":{"name":"%s","address":"10.0.0.%d"},\
         "token":"%d","since":"2026-03-02T09:14:05Z","waiting":%d}"""
-            .formatted(name, client, 4 + grant % 200, (10L << 32) + grant, grant % 3));
+            .formatted(
+                escaped(name), escaped(client), 4 + grant % 200, (10L << 32) + grant, grant % 3));
+  }
+
+  private static String escaped(String text) {
+    return new String(JsonStringEncoder.getInstance().quoteAsString(text));
+  }
+
+  synchronized void drain(int id) {
+    node(id).drain();
   }
 
   synchronized void kill(int id) {
@@ -249,8 +259,10 @@ final class FakeCluster implements AutoCloseable {
   }
 
   private FakeAnswer release(String name) {
+    // The holder keeps the name until it has stopped, so the answer still names it.
+    FakeAnswer answer = new FakeAnswer(200, String.valueOf(elections.get(name)));
     lead(name, "the-next-one");
-    return new FakeAnswer(200, String.valueOf(elections.get(name)));
+    return answer;
   }
 
   synchronized FakeAnswer pause(int id, boolean paused) {

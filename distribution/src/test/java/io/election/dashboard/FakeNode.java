@@ -57,6 +57,7 @@ final class FakeNode {
   private @Nullable Integer leaderId;
   private boolean paused;
   private boolean learns;
+  private boolean drains;
   private @Nullable String impediment;
   private boolean outOfReach;
   private long stoppedNanos;
@@ -131,9 +132,15 @@ final class FakeNode {
   /** What it says of itself from now on. */
   void become(String newRole, long newTerm, @Nullable Integer vote, @Nullable Integer leader) {
     role = newRole;
+    drains = false;
     term = newTerm;
     votedFor = vote;
     leaderId = leader;
+  }
+
+  /** The leader shows no lease from now on, and waits for its work. */
+  void drain() {
+    drains = true;
   }
 
   void pause(boolean now) {
@@ -240,12 +247,15 @@ final class FakeNode {
               .put("votedFor", votedFor)
               .put("leaderId", leaderId)
               .put("leaderAddress", leaderId == null ? null : cluster.node(leaderId).address())
-              .put("isLeader", leads)
-              .put("leaseRemainingMs", leads ? LEASE_MS - sinceHeartbeat : 0)
+              .put("isLeader", leads && !drains)
+              .put("leaseRemainingMs", leads && !drains ? LEASE_MS - sinceHeartbeat : 0)
               .put("paused", paused)
               .put("storage", "file")
               .put("version", "0.1.0")
               .putNull("impediment");
+      if (drains) {
+        json.put("draining", true);
+      }
       if (impediment != null) {
         json.putObject("impediment").put("kind", "STORE").put("detail", impediment);
       }

@@ -89,7 +89,7 @@ class ScriptedDashboardIT {
     page.await("who leads", page::headline, "Node 3 leads"::equals);
     page.await("all answer", page::summary, "Term 10 · 5 of 5 members answer"::equals);
     page.await("its history", page::history, text -> text.contains("Node 4 leads"));
-    page.awaitRow(3, "Leader", "lease");
+    page.awaitRow(3, "Leader", " s");
     for (int follower : List.of(1, 2, 4, 5)) {
       page.await("a follower", () -> page.drawnAs(follower), "follower"::equals);
     }
@@ -108,12 +108,15 @@ class ScriptedDashboardIT {
     for (int follower : List.of(1, 2, 4, 5)) {
       page.await("a follower", () -> page.drawnAs(follower), "follower"::equals);
     }
-    page.awaitRow(3, "Node 3", "Leader", "10", "lease");
+    page.awaitRow(3, "Node 3", "Leader", "10");
+    assertThat(page.text("#members-title + table thead"))
+        .containsSubsequence("Lease", "Last heard");
+    page.await("its row", () -> page.row(3), row -> row.matches("(?s).*\\d s\\sjust now"));
     page.awaitRow(4, "Follower", "10", "node 3", "just now");
     page.await(
         "what it does",
         page::caption,
-        text -> text.startsWith("Node 3 keeps telling the others “I am still here”."));
+        text -> text.startsWith("Node 3 sends heartbeats to the other members."));
     page.await("the title", browser::getTitle, "Node 3 leads – Election"::equals);
   }
 
@@ -129,7 +132,7 @@ class ScriptedDashboardIT {
         page::shown,
         text ->
             text.startsWith("Node 2")
-                && text.contains("Takes no part in elections: its disk is full"));
+                && text.contains("It takes no part in elections: its disk is full"));
 
     cluster.handOver(3, 5, THEN.plusSeconds(6_000));
     page.await("a leader", page::headline, "Node 5 leads"::equals);
@@ -239,14 +242,14 @@ class ScriptedDashboardIT {
         text ->
             text.startsWith(
                 "Node 2 leads | Term 11 · 4 of 5 members answer"
-                    + " | It has 4 of 5 votes, a majority. Node 2 leads term 11."
+                    + " | A majority has voted for node 2. It leads term 11."
                     + " | 1 follower node 2, 2 leader node 2, 3 silent –, 4 follower node 2,"
                     + " 5 follower node 2 | Node 3 died. Node 2 was elected after 1.0 s. Term 11"));
     page.await(
         "and then",
         page::caption,
         ("Node 3 does not answer."
-                + " Node 2 goes on leading, because 4 of 5 are still a majority.")
+                + " Node 2 remains the leader, because a majority still answers.")
             ::equals);
   }
 
@@ -279,8 +282,8 @@ class ScriptedDashboardIT {
     page.await(
         "why",
         page::caption,
-        ("Only 2 of 5 answer, and it takes 3 to elect a leader."
-                + " Once one more node is back, they can elect one.")
+        ("The majority is lost: a leader needs 3 votes."
+                + " An election can succeed when one more node is back.")
             ::equals);
     page.await("a candidate", () -> page.drawnAs(1), "candidate"::equals);
     page.awaitRow(4, "No answer");
@@ -366,7 +369,7 @@ class ScriptedDashboardIT {
     page.await(
         "outcome",
         page::outcome,
-        "Not handed over: Node 3 does not lead any more, ask node 2."::equals);
+        "The hand-over failed: Node 3 does not lead any more, ask node 2."::equals);
     assertThat(page.attribute("#control [data-part=outcome]", "data-tone")).isEqualTo("bad");
   }
 
@@ -402,7 +405,7 @@ class ScriptedDashboardIT {
   @Test
   void findsOneOfThousandsOfNamedElections() {
     open();
-    page.await("none", page::elections, text -> text.contains("Nobody leads one yet."));
+    page.await("none", page::elections, text -> text.contains("No name is in use."));
 
     IntStream.range(0, 5_000)
         .forEach(
@@ -429,14 +432,82 @@ class ScriptedDashboardIT {
     open();
 
     page.release("shards/17");
-    assertThat(page.question()).contains("Release shards/17?", "builder-2 leads it");
+    assertThat(page.question()).contains("Release shards/17?", "builder-2 holds this name");
     page.answer("no");
     page.release("shards/17");
     page.answer("yes");
     page.logIn("ada", "secret");
     page.await(
-        "outcome", page::elections, text -> text.contains("shards/17 was taken from builder-2."));
+        "outcome",
+        page::elections,
+        text -> text.contains("builder-2 was told to release shards/17."));
     page.await("the next one", page::elections, text -> text.contains("the-next-one"));
+  }
+
+  @Test
+  void namesInUseAndTheHistoryAreOnTheFirstScreen() {
+    IntStream.range(100, 130).forEach(shard -> cluster.lead("shards/" + shard, "builder-2"));
+    open();
+    page.await("names", page::elections, text -> text.contains("shards/100"));
+
+    for (int width : List.of(1024, 1366, 1920)) {
+      page.size(width, 768, 1);
+      assertThat(List.of("#ring", "#control", "#elections", "#history"))
+          .as("%d wide", width)
+          .allMatch(page::isOnFirstScreen);
+    }
+    page.size(390, 844, 1);
+    assertThat(page.isOnFirstScreen("#elections tbody tr")).isTrue();
+  }
+
+  @Test
+  void holdersDoNotLookAliveWithoutAMajority() {
+    cluster.lead("billing", "builder-2");
+    open();
+    page.await("a holder", page::elections, text -> text.contains("Holder"));
+
+    loseNode3();
+    cluster.kill(4);
+    cluster.kill(5);
+    page.await("nobody can lead", page::headline, "Nobody can lead"::equals);
+
+    assertThat(page.elections())
+        .contains("no lease is renewed", "Last holder", "The table is from");
+    assertThat(page.summary() + page.caption()).containsOnlyOnce("2 of 5");
+    assertThat(page.attribute("#elections td button", "aria-disabled")).isEqualTo("true");
+    browser.findElement(By.cssSelector("#elections td button")).click();
+    assertThat(page.question()).isEmpty();
+    assertThat(page.elections()).contains("billing was not released: The cluster has no leader.");
+
+    cluster.node(4).start(THEN.plusSeconds(7_000));
+    cluster.elect(2, 11, THEN.plusSeconds(7_001));
+    page.await("the present", page::elections, text -> !text.contains("Last holder"));
+  }
+
+  @Test
+  void aDrainingLeaderIsShownAsSuchAndStillListsTheHolders() {
+    open();
+
+    cluster.drain(3);
+    page.await("the drain", page::headline, "Node 3 is handing over"::equals);
+    page.awaitRow(3, "Draining");
+    cluster.lead("billing", "builder-2");
+    page.await("a holder", page::elections, text -> text.contains("builder-2"));
+  }
+
+  @Test
+  void textOfClientsAndNodesCannotReorderOrFormatThePage() {
+    String override = Character.toString(0x202E);
+    cluster.lead("pay" + override + "llor", "host" + override + "\u0007<b>1</b>");
+    cluster.impede(3, "disk" + override + "<img src=x>");
+    open();
+    page.await("the name", page::elections, text -> text.contains("\"pay\\u202ellor\""));
+    page.await("the reason", page::shown, text -> text.contains("disk\\u202e<img src=x>"));
+    browser.findElement(By.cssSelector("#elections td button")).click();
+
+    assertThat(page.question()).contains("\"host\\u202e\\u0007<b>1</b>\" holds");
+    assertThat(page.text("body")).doesNotContain(override, "\u0007");
+    assertThat(page.count("main img, main td b, dialog b")).isZero();
   }
 
   @Test
@@ -454,9 +525,11 @@ class ScriptedDashboardIT {
         "the notice",
         page::notices,
         text -> text.startsWith("Node 1, which served this page, does not answer."));
-    assertThat(page.notices()).contains("goes on with node 3").contains("Open it from node 3");
+    assertThat(page.notices()).contains("now uses node 3").contains("Open it from node 3");
     page.await(
-        "the history", () -> page.text("#history-source"), text -> text.startsWith("As node 3"));
+        "the history",
+        () -> page.text("#history-source"),
+        text -> text.startsWith("As seen by node 3"));
     assertThat(page.run("return window.shifts.filter((value) => value > 0.001)"))
         .isEqualTo(List.of());
 
@@ -481,7 +554,7 @@ class ScriptedDashboardIT {
         "the notice",
         page::notices,
         "This browser reaches node 1 only. The others are shown as it sees them."::equals);
-    assertThat(page.elections()).contains("Only node 3", "Open the page of node 3");
+    assertThat(page.elections()).contains("Only the leader, node 3", "Open the page of node 3");
     page.awaitRow(3, "Leader", "by node 1");
     page.awaitRow(2, "Not the leader", "by node 1");
 
@@ -529,7 +602,7 @@ class ScriptedDashboardIT {
     assertThat(reached)
         .startsWith(inRing(1, "Follower"), inRing(2, "Follower"), inRing(3, "Leader"))
         .contains("Add a member", "Hand over: node 3", "Replay last election", "What happened")
-        .contains("Search by how a name begins", "Release billing");
+        .contains("Filter by name prefix", "Release billing");
 
     while (!page.focused().equals(inRing(2, "Follower"))) {
       page.typeShift(Keys.TAB);
@@ -651,10 +724,9 @@ class ScriptedDashboardIT {
             shard ->
                 cluster.lead(
                     String.format(Locale.ROOT, "shards/%02d", shard), "shop-" + shard % 5));
-    page.size(1280, 560, 1);
+    page.size(1280, 800, 1);
     open();
     page.await("names", page::elections, text -> text.contains("billing"));
-    page.run("document.querySelector('#elections').scrollIntoView()");
     page.screenshot("dashboard-names");
   }
 

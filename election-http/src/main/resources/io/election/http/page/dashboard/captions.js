@@ -1,12 +1,15 @@
 import { node, nodes, sentence, verb } from './words.js';
 
 /** The answer to "who leads?", in a few words; or what is missing to give it. */
-export function headline({ leader, members, answering, majority, election }, missing) {
+export function headline({ leader, draining, members, answering, majority, election }, missing) {
   if (leader !== null) {
     return { tone: 'good', text: `Node ${leader.id} leads` };
   }
   if (election) {
     return { tone: 'wait', text: `Node ${election.candidate} is being elected` };
+  }
+  if (draining !== null) {
+    return { tone: 'wait', text: `Node ${draining.id} is handing over` };
   }
   if (members.length === 0) {
     return { tone: 'plain', text: missing ?? 'Asking the members…' };
@@ -24,7 +27,7 @@ export function summary({ leader, members, voters, answering, term, election }) 
   if (leader === null && election) {
     return `Slow motion · Term ${election.term} · ${election.votes} of ${voters} votes`;
   }
-  const parts = [`${answering} of ${voters} ${verb(voters, 'member answers', 'members answer')}`];
+  const parts = [`${answering} of ${voters} ${verb(voters, 'member', 'members')} ${verb(answering, 'answers', 'answer')}`];
   if (answering > 0) {
     parts.unshift(`Term ${leader?.term ?? term}`);
   }
@@ -51,21 +54,21 @@ export function caption(view, cause) {
   return view.leader === null ? withoutLeader(view) : withLeader(view);
 }
 
-function withLeader({ leader, members, voters, answering, majority }) {
+function withLeader({ leader, members, answering, majority }) {
   if (members.length === 1) {
-    return `Node ${leader.id} leads. It is the only member, and so its own majority.`;
+    return `Node ${leader.id} leads. It is the only member, so its own vote is a majority.`;
   }
   const silent = members.filter(({ sight, kind }) => sight === 'silent' && kind !== 'LEARNER').map(({ id }) => id);
   if (silent.length > 0 && answering >= majority) {
     return (
       `${sentence(`${nodes(silent)} ${verb(silent.length, 'does', 'do')} not answer`)} ` +
-      `Node ${leader.id} goes on leading, because ${answering} of ${voters} are still a majority.`
+      `Node ${leader.id} remains the leader, because a majority still answers.`
     );
   }
-  return `Node ${leader.id} keeps telling the others “I am still here”. It leads as long as a majority answers.`;
+  return `Node ${leader.id} sends heartbeats to the other members. It leads as long as a majority answers.`;
 }
 
-function withoutLeader({ members, voters, answering, majority, fallen }) {
+function withoutLeader({ members, draining, answering, majority, fallen }) {
   if (answering === 0) {
     return 'No member answers this page.';
   }
@@ -74,9 +77,12 @@ function withoutLeader({ members, voters, answering, majority, fallen }) {
   if (answering < majority) {
     const missing = majority - answering;
     return (
-      `Only ${answering} of ${voters} ${verb(answering, 'answers', 'answer')}, and it takes ${majority} to elect a leader. ` +
-      `Once ${missing === 1 ? 'one more node is' : `${missing} more nodes are`} back, they can elect one.`
+      `The majority is lost: a leader needs ${majority} votes. ` +
+      `An election can succeed when ${missing === 1 ? 'one more node is' : `${missing} more nodes are`} back.`
     );
+  }
+  if (draining !== null) {
+    return `Node ${draining.id} is draining: it waits for its work to end before another node may lead. Its log names that work.`;
   }
   const elected = direct.find((member) => member.elected);
   if (elected !== undefined) {
@@ -84,11 +90,11 @@ function withoutLeader({ members, voters, answering, majority, fallen }) {
   }
   if (standing.length > 0) {
     const asks = `${nodes(standing.map(({ id }) => id))} ${verb(standing.length, 'asks', 'ask')} the others: “Would you vote for me?”`;
-    return `${sentence(asks)} It takes the votes of ${majority} of ${voters} to lead.`;
+    return `${sentence(asks)} A leader needs ${majority} votes.`;
   }
   if (direct.length > 0 && direct.every((member) => member.paused)) {
     return 'Every member that answers is paused, so nobody stands for election. Resume one.';
   }
   const cause = fallen === null ? '' : `${sentence(`${node(fallen)}, which led, does not answer`)} `;
-  return `${cause}The others wait for a heartbeat, each for a random time. The first whose time is up asks for votes.`;
+  return `${cause}The others wait for a heartbeat, each for a random time. The first to time out asks for votes.`;
 }

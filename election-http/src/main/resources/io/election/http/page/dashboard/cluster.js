@@ -68,6 +68,8 @@ export class Cluster {
       clusterId: this.#clusterId,
       members,
       leader,
+      // The leader while it waits for its work to end before a hand-over. It shows no lease, but serves named elections.
+      draining: leader === null ? (members.find((member) => member.draining) ?? null) : null,
       // Who led before nobody did, and fell silent.
       fallen: leader === null ? (members.find(({ id, sight }) => id === this.#lastLeader && sight === 'silent')?.id ?? null) : null,
       term: Math.max(0, ...direct.map(({ term }) => term)),
@@ -154,6 +156,7 @@ function ownWords({ status, answeredAt }, now) {
     leads: status.isLeader,
     // Elected, but no majority has answered it yet.
     elected: status.role === 'LEADER' && !status.isLeader,
+    draining: status.draining === true,
     leaseMs: Math.max(0, status.leaseRemainingMs - (now - answeredAt)),
     // When it heard its leader's heartbeat.
     heardAt: leader && leader.lastContactMs !== null ? answeredAt - leader.lastContactMs : null,

@@ -1,6 +1,6 @@
 import { askForMember, confirm } from './dialogs.js';
 import { add, steering } from './steering.js';
-import { sentence } from './words.js';
+import { sentence, write } from './words.js';
 
 /** What is done stays to be read for so long. */
 const OUTCOME_MS = 20_000;
@@ -88,7 +88,7 @@ export class Control {
     const refusals = [...new Set(this.#actions.map(({ refusal }) => refusal).filter(Boolean))];
     const state =
       impediment !== null
-        ? `Takes no part in elections: ${impediment}`
+        ? `It takes no part in elections: ${impediment}`
         : refusals.map(sentence).join(' ') || 'Choose another node in the ring or in the table.';
     write(this.#part('state'), this.#part('outcome').textContent === '' ? state : '');
   }
@@ -135,11 +135,5 @@ export class Control {
 
   #part(name) {
     return this.#place.querySelector(`[data-part=${name}]`);
-  }
-}
-
-function write(element, text) {
-  if (element.textContent !== text) {
-    element.textContent = text;
   }
 }

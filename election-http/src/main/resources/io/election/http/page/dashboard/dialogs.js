@@ -1,9 +1,10 @@
 import { quorum } from './steering.js';
+import { write } from './words.js';
 
 /** Asks before something is done. Gives whether the answer was yes; Escape is a no. */
 export function confirm(dialog, { title, text, yes }) {
-  dialog.querySelector('h2').textContent = title;
-  dialog.querySelector('p').textContent = text;
+  write(dialog.querySelector('h2'), title);
+  write(dialog.querySelector('p'), text);
   dialog.querySelector('[value=yes]').textContent = yes;
   return ask(dialog);
 }
@@ -20,7 +21,7 @@ export async function askForMember(dialog, { members, voters }) {
   // Not a submit button: Enter would press it, being the first.
   dialog.querySelector('[data-part=cancel]').onclick = () => dialog.close();
   say();
-  dialog.querySelector('[data-part=join]').textContent = `election.join=${known}`;
+  write(dialog.querySelector('[data-part=join]'), `election.join=${known}`);
   const member = (await ask(dialog)) ? { id: Number(id.value), address: address.value.trim(), kind: kind.value } : null;
   id.value = '';
   return member;

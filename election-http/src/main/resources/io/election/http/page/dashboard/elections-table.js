@@ -1,8 +1,10 @@
-import { shown } from './words.js';
+import { shown, write } from './words.js';
 
 const TIME = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' });
 const DAY = new Intl.DateTimeFormat(undefined, { month: 'short', day: 'numeric' });
 const DAY_MS = 86_400_000;
+/** A longer name loses its middle. Its tooltip and the Release dialog show all of it. */
+const LONGEST = 40;
 
 /** One page of named elections, in the order of their names. */
 export class ElectionsTable {
@@ -16,8 +18,12 @@ export class ElectionsTable {
     this.#onRelease = onRelease;
   }
 
-  /** A row stays in its place for as long as its name is here: somebody may be about to press its button. */
-  show(elections) {
+  /**
+   * A row stays in its place for as long as its name is here: somebody may be about to press its button.
+   *
+   * @param isStale whether the holders may have changed since this list was read
+   */
+  show(elections, isStale) {
     const names = new Set(elections.map(({ name }) => name));
     for (const [name, row] of this.#rows) {
       if (!names.has(name)) {
@@ -35,7 +41,7 @@ export class ElectionsTable {
       } else {
         next = row.element.nextElementSibling;
       }
-      row.show(election);
+      row.show(election, isStale);
     }
   }
 }
@@ -54,8 +60,9 @@ class Row {
   constructor(name, onRelease) {
     const head = document.createElement('th');
     head.scope = 'row';
-    head.textContent = shown(name);
+    writeName(head, shown(name));
     this.element.prepend(head);
+    this.#name.className = 'holder';
     this.#address.className = 'muted';
     this.#leader.append(this.#name, ' ', this.#address);
     this.#button.type = 'button';
@@ -66,15 +73,16 @@ class Row {
     this.#cell().append(this.#button);
   }
 
-  show(election) {
+  show(election, isStale) {
     const { state, holder, token, since, waiting } = election;
     this.#election = election;
-    write(this.#name, holder?.name ?? (state === 'UNKNOWN' ? 'not known yet' : 'nobody'));
+    writeName(this.#name, holder === null ? (state === 'UNKNOWN' ? 'not known yet' : 'nobody') : shown(holder.name));
     write(this.#address, holder?.address ?? '');
     write(this.#token, token ?? '–');
     write(this.#since, since === null ? '–' : time(new Date(since)));
     write(this.#waiting, String(waiting));
     this.#button.hidden = holder === null;
+    this.#button.setAttribute('aria-disabled', isStale);
   }
 
   #cell() {
@@ -82,11 +90,11 @@ class Row {
   }
 }
 
-const time = (date) => (Date.now() - date < DAY_MS ? TIME.format(date) : `${DAY.format(date)}, ${TIME.format(date)}`);
-
-// What somebody has marked to copy it stays marked.
-function write(element, text) {
-  if (element.textContent !== text) {
-    element.textContent = text;
-  }
+function writeName(element, name) {
+  const letters = [...name];
+  const isLong = letters.length > LONGEST;
+  write(element, isLong ? [...letters.slice(0, LONGEST / 2), '…', ...letters.slice(1 - LONGEST / 2)].join('') : name);
+  element.title = isLong ? name : '';
 }
+
+export const time = (date) => (Date.now() - date < DAY_MS ? TIME.format(date) : `${DAY.format(date)}, ${TIME.format(date)}`);

@@ -1,5 +1,6 @@
 import { Causes } from './causes.js';
 import { tell, unsaid } from './story.js';
+import { write } from './words.js';
 
 const TIME = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' });
 
@@ -40,14 +41,14 @@ export class HistoryList {
     }
     this.#events = events;
     this.#nodeId = nodeId;
-    this.#source.textContent = `As node ${nodeId} saw it, the latest first.`;
+    this.#source.textContent = `As seen by node ${nodeId}, newest first.`;
     this.update();
   }
 
   unavailable(nodeId) {
     this.#events = [];
     this.#nodeId = nodeId;
-    this.#source.textContent = `Node ${nodeId} tells no history. This is what the page has seen itself.`;
+    this.#source.textContent = `Node ${nodeId} provides no history. The list shows what this page has observed.`;
     this.update();
   }
 
@@ -105,7 +106,7 @@ function item({ term, at, tone, text }) {
   time.dateTime = at;
   time.textContent = TIME.format(new Date(at));
   const words = document.createElement('p');
-  words.textContent = text;
+  write(words, text);
   element.append(time, words);
   if (term !== null) {
     const number = document.createElement('span');

@@ -49,7 +49,7 @@ async function send(method, url, body, timeoutMs) {
   } catch (failure) {
     throw new Error(
       failure.name === 'TimeoutError'
-        ? `there was no answer within ${timeoutMs / 1000} seconds; the ring shows what came of it`
+        ? `there was no answer within ${timeoutMs / 1000} seconds; the ring shows the result`
         : 'the node did not answer this page',
     );
   }

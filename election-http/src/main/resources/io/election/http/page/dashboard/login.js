@@ -1,5 +1,7 @@
+import { write } from './words.js';
+
 const TO_SEE = 'Log in to see this cluster';
-const TO_STEER = 'Log in with the role admin to steer this cluster';
+const TO_STEER = 'Log in with the role admin to control this cluster';
 
 /** As whom nodes are asked. It is kept in memory alone: a page that is loaded anew knows nothing, so that is how one logs out. */
 class Login {
@@ -66,10 +68,10 @@ class Login {
   }
 
   #set(name, secret) {
-    this.#name = secret === null ? null : name || 'with a token';
+    this.#name = secret === null ? null : name || '(token)';
     this.#authorization = secret === null ? null : name ? `Basic ${base64(`${name}:${secret}`)}` : `Bearer ${secret}`;
     this.#button.hidden = false;
-    this.#button.textContent = this.#name === null ? 'Log in' : `Log out ${this.#name}`;
+    write(this.#button, this.#name === null ? 'Log in' : `Log out ${this.#name}`);
     this.#onChange();
   }
 }

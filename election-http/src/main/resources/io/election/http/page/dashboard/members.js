@@ -1,5 +1,5 @@
 import { look } from './roles.js';
-import { duration, node } from './words.js';
+import { duration, node, write } from './words.js';
 
 const JUST_NOW_MS = 1_000;
 
@@ -26,7 +26,7 @@ export class Members {
       row.dataset.kind = kind;
       row.dataset.chosen = member.id === chosen;
       const vote = member.term === null ? '–' : member.votedFor === null ? 'nobody' : node(member.votedFor);
-      [name, member.term ?? '–', vote, life(member, at)].forEach((text, index) => write(row.cells[index + 1], text));
+      [name, member.term ?? '–', vote, lease(member), lastHeard(member, at)].forEach((text, index) => write(row.cells[index + 1], text));
     }
   }
 
@@ -36,30 +36,31 @@ export class Members {
     const head = document.createElement('th');
     head.scope = 'row';
     head.textContent = `Node ${id}`;
-    row.append(head, ...Array.from({ length: 4 }, () => document.createElement('td')));
+    row.append(head, ...Array.from({ length: 5 }, () => document.createElement('td')));
     row.addEventListener('click', () => this.#onChoose(id));
     return row;
   }
 }
 
-/** When the member and its leader last heard each other, and who says so. */
-function life(member, now) {
-  if (member.sight === 'silent') {
-    return member.silentForMs === null ? 'never' : `${duration(Math.max(1_000, member.silentForMs))} ago`;
+function lease({ leads, sight, leaseMs }) {
+  if (!leads || sight !== 'direct') {
+    return '–';
   }
-  if (member.leads && member.sight === 'direct') {
-    return member.leaseMs < 100 ? 'lease < 0.1 s' : `lease ${(member.leaseMs / 1000).toFixed(1)} s`;
-  }
-  const by = member.sight === 'reported' ? `by node ${member.reporter}` : '';
-  if (member.heardAt === null) {
-    return by || 'no leader';
-  }
-  const ago = now - member.heardAt;
-  return `${ago < JUST_NOW_MS ? 'just now' : `${duration(ago)} ago`} ${by}`.trimEnd();
+  return leaseMs < 100 ? '< 0.1 s' : `${(leaseMs / 1000).toFixed(1)} s`;
 }
 
-function write(element, text) {
-  if (element.textContent !== String(text)) {
-    element.textContent = text;
+/** When this page last heard the member, or which other node hears it. */
+function lastHeard(member, now) {
+  if (member.sight === 'silent') {
+    return member.silentForMs === null ? 'never' : `${duration(Math.max(JUST_NOW_MS, member.silentForMs))} ago`;
   }
+  if (member.sight === 'direct') {
+    return 'just now';
+  }
+  const by = `by node ${member.reporter}`;
+  if (member.heardAt === null) {
+    return `recently ${by}`;
+  }
+  const ago = now - member.heardAt;
+  return `${ago < JUST_NOW_MS ? 'just now' : `${duration(ago)} ago`} ${by}`;
 }

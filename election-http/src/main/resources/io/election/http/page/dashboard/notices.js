@@ -1,4 +1,4 @@
-import { sentence } from './words.js';
+import { sentence, write } from './words.js';
 
 /** Says what is unusual about this page's own connections, below everything, where it moves nothing. */
 export class Notices {
@@ -35,7 +35,7 @@ function lostServer(view, served, historyOf, base) {
   return served?.sight !== 'silent' || next === undefined
     ? null
     : {
-        text: `Node ${served.id}, which served this page, does not answer. The page goes on with node ${next.id} and the others.`,
+        text: `Node ${served.id}, which served this page, does not answer. The page now uses node ${next.id} and the others.`,
         link: { href: base(next.id), text: `Open it from node ${next.id}` },
       };
 }
@@ -62,11 +62,13 @@ function unreachedMembers(view, served) {
 }
 
 function draw({ text, link }) {
+  const words = document.createElement('span');
+  write(words, text);
   if (!link) {
-    return [text];
+    return [words];
   }
   const anchor = document.createElement('a');
   anchor.href = link.href;
-  anchor.textContent = link.text;
-  return [`${text} `, anchor];
+  write(anchor, link.text);
+  return [words, ' ', anchor];
 }

@@ -1,4 +1,5 @@
 import { caption, headline, summary } from './captions.js';
+import { write } from './words.js';
 
 /** The words above the ring, and the page's title. */
 export class Page {
@@ -25,12 +26,5 @@ export class Page {
     this.#replay.disabled = !replay.playing && !replay.isPossible(moment);
     write(this.#cluster, moment.clusterId === '' ? '' : `cluster ${moment.clusterId}`);
     document.title = moment.members.length === 0 ? 'Election' : `${text} – Election`;
-  }
-}
-
-// What is read aloud on change is written on change only.
-function write(element, text) {
-  if (element.textContent !== text) {
-    element.textContent = text;
   }
 }

@@ -127,7 +127,7 @@ function votersOf({ leader, members }) {
  * Members don't say in which order they voted: they are told by number.
  */
 function scenesOf(present) {
-  const { leader, members, majority } = present;
+  const { leader, members } = present;
   const voters = votersOf(present);
   if (voters.length === 0) {
     return [];
@@ -140,8 +140,6 @@ function scenesOf(present) {
     election: { term: leader.term, candidate: leader.id, votes: votes.length + 1, text },
   });
   const asked = members.filter(({ id, sight }) => id !== leader.id && sight !== 'silent');
-  const count = voters.length + 1;
-  const counted = count < majority ? 'A majority has voted for it' : `It has ${count} of ${present.voters} votes, a majority`;
   return [
     {
       ms: QUESTION_MS,
@@ -155,7 +153,7 @@ function scenesOf(present) {
     })),
     {
       ms: RESULT_MS,
-      moment: { ...present, election: { term: leader.term, text: `${counted}. Node ${leader.id} leads term ${leader.term}.` } },
+      moment: { ...present, election: { term: leader.term, text: `A majority has voted for node ${leader.id}. It leads term ${leader.term}.` } },
       messages: [],
     },
   ];

@@ -1,6 +1,7 @@
 import { travel } from './motion.js';
 import { label, layout, lineAt, rims } from './ring-layout.js';
 import { look } from './roles.js';
+import { write } from './words.js';
 
 const SVG = 'http://www.w3.org/2000/svg';
 const CROWN = 'M-12 6 L-14 -6 L-6.5 -.5 L0 -9 L6.5 -.5 L14 -6 L12 6 Z';
@@ -181,11 +182,5 @@ function set(element, attributes) {
     if (element.getAttribute(name) !== String(value)) {
       element.setAttribute(name, value);
     }
-  }
-}
-
-function write(element, text) {
-  if (element.textContent !== text) {
-    element.textContent = text;
   }
 }

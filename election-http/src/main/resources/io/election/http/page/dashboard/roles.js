@@ -17,6 +17,9 @@ function bare(member) {
   if (member.sight === 'reported') {
     return { kind: 'reported', name: 'Not the leader' };
   }
+  if (member.draining) {
+    return { kind: 'elected', name: 'Draining' };
+  }
   if (member.elected) {
     return { kind: 'elected', name: 'Elected' };
   }

@@ -24,7 +24,7 @@ export class Sightings {
         this.#add(id, before.wasHere ? 'is back' : 'answers');
       }
       if (before?.kind === 'LEARNER' && kind !== 'LEARNER') {
-        this.#add(id, 'votes from now on');
+        this.#add(id, 'became a voting member');
       }
     }
     return this.all.at(-1) !== last;

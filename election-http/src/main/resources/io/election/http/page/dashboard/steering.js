@@ -27,27 +27,27 @@ export function steering(member, view, base) {
 
 const action = (label, refusal, rest = {}) => ({ label, refusal, question: null, until: null, ...rest });
 
-const unreached = ({ sight }) => (sight === 'direct' ? null : sight === 'silent' ? 'it does not answer' : 'it is not reached from here');
+const unreached = ({ sight }) => (sight === 'direct' ? null : sight === 'silent' ? 'it does not answer' : 'this browser cannot reach it');
 
 /** Why the leader can't be asked. */
-function noLeader({ leader }) {
+function noLeader({ leader, draining }) {
   if (leader === null) {
-    return 'nobody leads';
+    return draining === null ? 'the cluster has no leader' : `${node(draining.id)} is handing over`;
   }
-  return leader.sight === 'direct' ? null : `${node(leader.id)} leads and is not reached from here`;
+  return leader.sight === 'direct' ? null : `this browser cannot reach the leader, ${node(leader.id)}`;
 }
 
 function handOver(member, view, base) {
   const { id, paused } = member;
   if (member.leads) {
     const others = view.members.filter((other) => other.id !== id && other.sight !== 'silent' && !other.paused);
-    return action('Hand over', unreached(member) ?? (others.length > 0 ? null : 'there is nobody to hand over to'), {
+    return action('Hand over', unreached(member) ?? (others.length > 0 ? null : 'no other member can lead'), {
       question: {
         title: `Hand over from ${node(id)}?`,
-        text: `Node ${id} stops its work as the leader, then tells the best of the others to stand for election at once.`,
+        text: `Node ${id} stops its work as the leader, then tells the best follower to stand for election at once.`,
         yes: 'Hand over',
       },
-      doing: `Node ${id} hands over…`,
+      doing: `Node ${id} is handing over…`,
       run: () => transfer(base(id), {}),
     });
   }
@@ -59,7 +59,7 @@ function handOver(member, view, base) {
       text: `Node ${leader} stops its work as the leader, then tells node ${id} to stand for election at once.`,
       yes: 'Make leader',
     },
-    doing: `Node ${leader} hands over to node ${id}…`,
+    doing: `Node ${leader} is handing over to node ${id}…`,
     run: () => transfer(base(leader), { to: id }),
   });
 }
@@ -69,12 +69,12 @@ async function transfer(base, body) {
     const { leaderId, term } = await sendJson('POST', new URL('election/transfer', base), body, HAND_OVER_MS);
     return `Node ${leaderId} was elected for term ${term}.`;
   } catch (failure) {
-    throw new Error(`Not handed over: ${sentence(failure.message)}`);
+    throw new Error(`The hand-over failed: ${sentence(failure.message)}`);
   }
 }
 
 function pause(member, base) {
-  const effect = member.leads ? 'It goes on leading, but once it no longer leads it' : 'It still votes, but it';
+  const effect = member.leads ? 'It remains the leader, but after this term it' : 'It still votes, but it';
   return action('Pause', unreached(member), {
     question: {
       title: `Pause ${node(member.id)}?`,
@@ -113,13 +113,13 @@ const majority = (voters) => `With ${voters} ${verb(voters, 'voter', 'voters')},
 
 function promote({ id, kind, becomes }, view, base) {
   const votes = kind === 'WITNESS';
-  return action(votes ? 'Let it lead' : 'Let it vote', noLeader(view) ?? (becomes === null ? null : 'it votes as soon as it has caught up'), {
+  return action('Promote', noLeader(view) ?? (becomes === null ? null : 'it votes as soon as it has caught up'), {
     question: {
-      title: votes ? `Let ${node(id)} lead?` : `Let ${node(id)} vote?`,
-      text: votes ? 'It votes already. From now on, it stands for election too.' : quorum(view.voters + 1, view.voters),
-      yes: votes ? 'Let it lead' : 'Let it vote',
+      title: `Promote ${node(id)} to a voter?`,
+      text: votes ? 'It already votes. From now on, it also stands for election.' : quorum(view.voters + 1, view.voters),
+      yes: 'Promote',
     },
-    doing: `Node ${id} becomes a voter…`,
+    doing: `Promoting node ${id}…`,
     run: () => change('POST', `${id}/promote`, {}, view, base),
     until: ({ members, voters }) =>
       members.some((member) => member.id === id && member.kind === 'VOTER') ? `Node ${id} votes and can lead. ${majority(voters)}` : null,
@@ -129,7 +129,7 @@ function promote({ id, kind, becomes }, view, base) {
 function remove({ id, kind, leads, sight }, view, base) {
   const voters = kind === 'LEARNER' ? view.voters : view.voters - 1;
   const first = leads ? 'It leads, so it hands over first. ' : sight === 'silent' ? 'It does not answer: make sure that it is gone for good. ' : '';
-  return action('Remove', noLeader(view) ?? (voters === 0 ? 'it is the only one that votes' : null), {
+  return action('Remove', noLeader(view) ?? (voters === 0 ? 'it is the only voter' : null), {
     question: { title: `Remove ${node(id)}?`, text: `${first}${quorum(voters, view.voters)}`, yes: 'Remove' },
     doing: `Removing node ${id}…`,
     run: async () => {
@@ -155,7 +155,7 @@ export function add(member, view, base) {
   return action('Add a member', null, {
     doing: `Adding node ${id}…`,
     run: () => change('POST', '', { id, address, ...(kind === 'VOTER' ? {} : { [kind.toLowerCase()]: true }) }, view, base),
-    waiting: `Node ${id} was added. It counts as soon as it answers at ${address}.`,
+    waiting: `Node ${id} was added. It joins as soon as it answers at ${address}.`,
     until: ({ members, voters }) =>
       members.some((other) => other.id === id && other.kind === kind && other.becomes === null)
         ? `Node ${id} is a member now. ${majority(voters)}`

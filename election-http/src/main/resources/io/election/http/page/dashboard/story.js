@@ -1,7 +1,7 @@
 import { duration, nodes, sentence } from './words.js';
 
 const REASONS = {
-  HIGHER_TERM: 'was told of a later term',
+  HIGHER_TERM: 'saw a higher term',
   LOST_MAJORITY: 'no longer reached a majority',
   TRANSFERRED: 'handed over',
   RESIGNED: 'resigned',

@@ -27,11 +27,22 @@ export function duration(ms) {
 }
 
 const UNSEEN = /^["\x20]|\x20$|(?!\x20)[\p{Cc}\p{Cf}\p{Cs}\p{Z}\u2800\p{Default_Ignorable_Code_Point}]/u;
+const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
-/** The name of an election. One that looks like another is a JSON string in ASCII, as in the logs. */
+const escaped = (text) => text.replace(/[^]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+/** The name of an election or a holder. One that looks like another is a JSON string in ASCII, as in the logs. */
 export function shown(name) {
-  if (!UNSEEN.test(name) && name === name.normalize('NFC')) {
-    return name;
+  return !UNSEEN.test(name) && name === name.normalize('NFC') ? name : JSON.stringify(name).replace(/[^ -~]/g, escaped);
+}
+
+/**
+ * Sets the text of an element. Control and format characters are escaped, so that no node or client can reorder or
+ * hide text. Unchanged text is left alone: it stays selected, and screen readers do not repeat it.
+ */
+export function write(element, text) {
+  const printable = String(text).replace(UNPRINTABLE, escaped);
+  if (element.textContent !== printable) {
+    element.textContent = printable;
   }
-  return JSON.stringify(name).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
