@@ -624,8 +624,8 @@ class ScriptedDashboardIT {
     page.await("outcome", page::outcome, "Node 2 was elected for term 11."::equals);
   }
 
-  private String inRing(int id, String role) {
-    return "Node %d %s voted for 3 %s".formatted(id, role, cluster.node(id).address());
+  private static String inRing(int id, String role) {
+    return "Node %d %s voted for 3".formatted(id, role);
   }
 
   @Test
