@@ -67,9 +67,12 @@ class OwnHandOverTest {
       node.notice();
       assertThat(node.transport.sent())
           .noneMatch(sent -> sent.request() instanceof TimeoutNowRequest);
+      assertThat(node.loop.monitor().isDraining()).isTrue();
 
       call.complete(null);
       awaitTimeoutNow(node);
+      node.notice();
+      assertThat(node.loop.monitor().isDraining()).isFalse();
     }
   }
 
