@@ -149,8 +149,22 @@ final class SessionKeeper extends LeaseKeeper {
     hasTrouble(cause);
   }
 
+  /** The allowance for clock drift takes a twentieth by default; more than that is a limit. */
+  private void warnIfShortened(long grantedMillis) {
+    long expectedMillis = leaseNanos / 1_000_000;
+    if (grantedMillis < expectedMillis * 9 / 10) {
+      warn(
+          "the cluster grants a lease of "
+              + grantedMillis
+              + " ms instead of "
+              + expectedMillis
+              + " ms; election.named.max-ttl and election.max-clock-drift on the nodes limit it");
+    }
+  }
+
   private void answered(Sent sent, NamedResponse response) {
     if (response instanceof NamedResponse.Attached attached) {
+      warnIfShortened(attached.leaseMillis());
       leaseNanos = attached.leaseMillis() * 1_000_000;
       hasNoTrouble();
       say(Level.INFO, "attached to the leader of term " + Numbered.term(attached.incarnation()));
