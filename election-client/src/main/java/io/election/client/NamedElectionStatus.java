@@ -24,11 +24,11 @@ public record NamedElectionStatus(
     JsonNode holder = json.path("holder");
     return new NamedElectionStatus(
         json.path("name").asText(),
-        json.path("state").asText(),
+        NodeJson.printable(json.path("state").asText()),
         holder.isObject()
             ? new Leader(
-                holder.path("name").asText(),
-                holder.path("address").asText(""),
+                NodeJson.printable(holder.path("name").asText()),
+                NodeJson.printable(holder.path("address").asText("")),
                 json.path("token").asLong(),
                 instant(json.path("since").asText()))
             : null,

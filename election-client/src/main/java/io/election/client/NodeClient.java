@@ -117,7 +117,7 @@ public final class NodeClient {
     }
     try {
       NodeStatus status = NodeJson.MAPPER.treeToValue(json, NodeStatus.class);
-      return new Answered(url, status, json, answer.uptimeNanos());
+      return new Answered(url, status, NodeJson.withNames(answer.body()), answer.uptimeNanos());
     } catch (JsonProcessingException noStatus) {
       throw noAnswer(NO_NODE);
     }
@@ -308,7 +308,7 @@ public final class NodeClient {
       throws NodeException {
     Answer answer = exchange(method, path, order, timeout);
     ObjectNode json =
-        path.startsWith("/elections")
+        path.startsWith("/elections") && answer.isDone()
             ? NodeJson.withNames(answer.body())
             : NodeJson.object(answer.body());
     if (!answer.isDone()) {

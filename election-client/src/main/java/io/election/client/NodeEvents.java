@@ -1,6 +1,7 @@
 package io.election.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ public final class NodeEvents implements AutoCloseable {
             json.get("term").asLong(),
             json.hasNonNull("leaderId") ? json.get("leaderId").asInt() : null,
             json.path("reason").asText(""),
-            json);
+            NodeJson.withNames(event.data().getBytes(StandardCharsets.UTF_8)));
       }
     }
     return null;

@@ -1,17 +1,19 @@
 package io.election.client;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * JSON from the network, whose texts can be shown in a terminal: what would steer it, or turn the
- * order of what follows, is a question mark. A stranger on a node's port could send such.
+ * order of what follows, is written as an escape. A stranger on a node's port could send such.
  */
 final class NodeJson {
 
@@ -22,7 +24,21 @@ final class NodeJson {
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
 
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
   private NodeJson() {}
+
+  static String printable(String text) {
+    return UNPRINTABLE
+        .matcher(text)
+        .replaceAll(
+            found ->
+                found
+                    .group()
+                    .chars()
+                    .mapToObj(unit -> "\\\\u" + HexFormat.of().toHexDigits((char) unit))
+                    .collect(Collectors.joining()));
+  }
 
   private static final class PrintableTexts extends JsonNodeFactory {
 
@@ -30,7 +46,7 @@ final class NodeJson {
 
     @Override
     public TextNode textNode(String text) {
-      return super.textNode(text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?"));
+      return super.textNode(printable(text));
     }
   }
 
@@ -47,29 +63,19 @@ final class NodeJson {
   }
 
   /**
-   * The same for an answer about named elections, in which their names keep their values: show
-   * those with {@link io.election.api.named.ElectionName#shown}.
+   * The same with names and all other texts as they were sent, for programs. Escape them to show
+   * them.
    */
   static ObjectNode withNames(byte[] text) {
-    ObjectNode printable = object(text);
     try {
-      JsonNode exact = MAPPER.reader().with(JsonNodeFactory.instance).readTree(text);
-      restore("name", exact, printable);
-      restore("next", exact, printable);
-      for (int index = 0; index < printable.path("elections").size(); index++) {
-        restore(
-            "name", exact.path("elections").path(index), printable.path("elections").path(index));
+      if (MAPPER.reader().with(JsonNodeFactory.instance).readTree(text)
+          instanceof ObjectNode object) {
+        return object;
       }
     } catch (IOException noJson) {
-      // Then it has no names.
+      // As in object.
     }
-    return printable;
-  }
-
-  private static void restore(String field, JsonNode exact, JsonNode printable) {
-    if (exact.path(field).isTextual() && printable instanceof ObjectNode object) {
-      object.set(field, exact.path(field));
-    }
+    return JsonNodeFactory.instance.objectNode();
   }
 
   static ObjectNode object(String text) {
