@@ -15,6 +15,7 @@ import io.election.cli.option.ArgumentEncoding;
 import io.election.cli.option.PathOption;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
+import io.election.cli.output.TerminalText;
 import io.election.cli.run.RunCommand;
 import io.election.cli.simulate.SimulateCommand;
 import io.election.cli.status.StatusCommand;
@@ -192,7 +193,7 @@ public final class ElectionCommandLine implements Runnable {
 
   private static void printError(CommandLine command, String message) {
     PrintWriter err = command.getErr();
-    err.println("election: " + message);
+    err.println("election: " + TerminalText.printable(message));
     err.flush();
   }
 }

@@ -64,7 +64,9 @@ class ElectionCommandLineTest {
         "status --frobnicate",
         "watch extra",
         "transfer --to",
-        "transfer 3",
+        "transfer 3 --to 2",
+        "transfer 0",
+        "pause two",
         "resign --to 3",
         "pause",
         "resume",
@@ -136,6 +138,26 @@ class ElectionCommandLineTest {
 
   private static int exitCode(String... arguments) {
     return Ran.election(arguments).exitCode();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "members --help", "elections --help", "simulate --help"})
+  void helpHasOneLineForEachCommand(String arguments) {
+    assertThat(
+            Ran.election(arguments.split(" "))
+                .out()
+                .lines()
+                .dropWhile(line -> !line.equals("Commands:"))
+                .skip(1)
+                .takeWhile(line -> line.startsWith(" ")))
+        .isNotEmpty()
+        .allMatch(line -> line.matches("  [a-z].{1,77}"));
+  }
+
+  @Test
+  void anArgumentCannotSteerTheTerminal() {
+    assertThat(Ran.election("a\u001b[2J" + Character.toString(0x202E)).err())
+        .startsWith("election: unknown command a\\u001b[2J\\u202e;");
   }
 
   @Test

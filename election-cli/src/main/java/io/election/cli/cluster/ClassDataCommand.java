@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** {@code election class-data}: makes an archive for the JVM's class data sharing. */
 @Command(
     name = "class-data",
-    description = "Make the archive of classes with which nodes and commands start faster.",
+    description = {"Build a class archive that makes nodes and commands start faster."},
     footer = {
       "",
       "./election, cluster and the systemd unit use node.jsa if it is beside node.jar.",

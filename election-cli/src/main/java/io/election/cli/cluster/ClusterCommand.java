@@ -14,18 +14,18 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description = {
-      "Boot a cluster on this machine, one process a node; show who leads and every change as"
-          + " it happens. Stops all its nodes when it ends.",
+      "Start a cluster on this machine and show what happens in it.",
+      "Each node is a process of its own. All nodes stop when the command ends.",
       "",
       "It takes commands from standard input, on a terminal and from a pipe:",
-      "  kill N     end node N at once, as a crash would (SIGKILL)",
-      "  pause N    freeze its process (SIGSTOP); resume N wakes it",
-      "  start N    start it again from what it has stored",
-      "  transfer N have the leader hand over to node N",
-      "  resign     have the leader hand over to whomever",
-      "  status     one line for each node",
-      "  help       show this list",
-      "  quit       stop all nodes and end",
+      "  kill N      end node N at once, as a crash would (SIGKILL)",
+      "  start N     start it again from its data directory",
+      "  freeze N    stop its process (SIGSTOP); thaw N continues it",
+      "  transfer N  hand leadership over to node N",
+      "  resign      hand leadership over to the best follower",
+      "  status      show one line for each node",
+      "  help        show this list",
+      "  quit        stop all nodes and exit",
       "N is a node's id, or the word leader."
     })
 public final class ClusterCommand implements Callable<Integer> {
@@ -50,7 +50,7 @@ public final class ClusterCommand implements Callable<Integer> {
       names = "--storage",
       paramLabel = "file|h2",
       defaultValue = "file",
-      description = "What the nodes keep their votes in (default: ${DEFAULT-VALUE}).")
+      description = "The store for term and vote (default: ${DEFAULT-VALUE}).")
   private Storage storage;
 
   @Option(

@@ -37,7 +37,7 @@ final class ClusterSession {
     this.cluster = cluster;
     this.display = display;
     this.input = input;
-    this.execution = new CommandExecution(cluster);
+    this.execution = new CommandExecution(cluster, text -> display.tell(ClusterEvent.plain(text)));
   }
 
   /** With a picture on a terminal, with plain lines elsewhere. */
@@ -79,7 +79,7 @@ final class ClusterSession {
         ClusterEvent.plain(
             String.format(
                 Locale.ROOT,
-                "starting %d nodes on 127.0.0.1:%d to %d; their votes are kept by storage %s",
+                "starting %d nodes on 127.0.0.1:%d to %d, with storage %s",
                 plan.nodes(),
                 plan.basePort(),
                 plan.basePort() + plan.nodes() - 1,
@@ -125,6 +125,7 @@ final class ClusterSession {
     } else if (command instanceof ForAll forAll) {
       switch (forAll) {
         case RESIGN -> execution.resign();
+        case TRANSFER -> execution.transfer();
         case STATUS ->
             cluster.snapshot().nodes().stream().map(NodeView::summary).forEach(display::tell);
         case HELP -> display.explain(ConsoleCommand.HELP);

@@ -1,5 +1,6 @@
 package io.election.cli.cluster;
 
+import io.election.api.Role;
 import io.election.cli.cluster.NodeView.State;
 import io.election.cli.status.Voters;
 import io.election.client.NodeStatus;
@@ -70,5 +71,25 @@ record ClusterSnapshot(long nanos, List<NodeView> nodes) {
 
   boolean majorityRuns() {
     return isMajority(State.RUNNING);
+  }
+
+  /**
+   * The running node that has the role of the leader in the highest term, with or without a lease.
+   */
+  Optional<NodeView> elected() {
+    long term =
+        nodes.stream()
+            .flatMap(node -> node.status().stream())
+            .mapToLong(NodeStatus::term)
+            .max()
+            .orElse(0);
+    return nodes.stream()
+        .filter(node -> node.state() == NodeView.State.RUNNING)
+        .filter(
+            node ->
+                node.status()
+                    .filter(status -> status.role() == Role.LEADER && status.term() == term)
+                    .isPresent())
+        .findFirst();
   }
 }

@@ -2,22 +2,27 @@ package io.election.cli.cluster;
 
 import io.election.cli.cluster.ConsoleCommand.ForNode;
 import io.election.cli.cluster.ConsoleCommand.Target;
+import io.election.cli.cluster.ConsoleCommand.Verb;
 import io.election.cli.cluster.NodeView.State;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
+import io.election.client.NodeStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /** Does to a node what was typed, or refuses in one line and does nothing. */
 final class CommandExecution {
 
   private final LocalCluster cluster;
+  private final Consumer<String> notices;
 
-  CommandExecution(LocalCluster cluster) {
+  CommandExecution(LocalCluster cluster, Consumer<String> notices) {
     this.cluster = cluster;
+    this.notices = notices;
   }
 
   /**
@@ -32,17 +37,43 @@ final class CommandExecution {
           cluster.kill(node.id());
         }
         case PAUSE -> {
-          require(node.isAlive(), node, "does not run; bring it back with 'start %1$d'");
-          require(node.state() != State.FROZEN, node, "is frozen already");
-          cluster.freeze(node.id());
+          notices.accept(
+              String.format(
+                  Locale.ROOT,
+                  "'pause' is deprecated here: write 'freeze %1$d'; './election pause %1$d' in a shell keeps the node from standing for election",
+                  node.id()));
+          execute(new ForNode(Verb.FREEZE, new Target.Id(node.id())));
         }
         case RESUME -> {
           require(node.isAlive(), node, "does not run; bring it back with 'start %1$d'");
-          require(node.state() == State.FROZEN, node, "is not frozen; it runs");
+          if (node.state() == State.FROZEN) {
+            notices.accept(
+                "'resume' is deprecated for a frozen node: write 'thaw " + node.id() + "'");
+            cluster.wake(node.id());
+          } else {
+            require(
+                node.status().filter(NodeStatus::paused).isPresent(),
+                node,
+                "is not frozen or paused");
+            client(node).resume();
+            notices.accept("node " + node.id() + " may stand for election again");
+          }
+        }
+        case FREEZE -> {
+          require(node.isAlive(), node, "does not run; bring it back with 'start %1$d'");
+          require(node.state() != State.FROZEN, node, "is already frozen");
+          cluster.freeze(node.id());
+        }
+        case THAW -> {
+          require(node.isAlive(), node, "does not run; bring it back with 'start %1$d'");
+          require(node.state() == State.FROZEN, node, "is not frozen");
           cluster.wake(node.id());
         }
         case START -> {
-          require(!node.isAlive(), node, "runs already; 'kill %1$d' or 'resume %1$d' may be meant");
+          require(
+              !node.isAlive(),
+              node,
+              "is already running; did you mean 'kill %1$d' or 'thaw %1$d'?");
           cluster.start(node.id());
         }
         case TRANSFER -> {
@@ -68,9 +99,29 @@ final class CommandExecution {
     }
   }
 
+  /** Has the leader hand over to the best follower. */
+  void transfer() {
+    try {
+      leader().transfer();
+    } catch (NodeException exception) {
+      throw CommandFailure.of(exception);
+    }
+  }
+
   /** That another node leads is seen on the screen like any change; only a failure is told here. */
   private NodeClient leader() {
-    return NodeClient.of(URI.create("http://" + find(new Target.Leader()).address()));
+    ClusterSnapshot now = cluster.snapshot();
+    // A draining leader shows no lease, but takes requests for a hand-over.
+    return client(
+        now.leader()
+            .or(now::elected)
+            .orElseThrow(
+                () ->
+                    refusal("nobody leads at the moment, so no node can hand over" + frozen(now))));
+  }
+
+  private static NodeClient client(NodeView node) {
+    return NodeClient.of(URI.create("http://" + node.address()));
   }
 
   private NodeView find(Target target) {
@@ -82,20 +133,21 @@ final class CommandExecution {
       }
       return now.node(wanted.id());
     }
-    return now.leader().orElseThrow(() -> refusal(withoutLeader(now)));
+    return now.leader()
+        .orElseThrow(
+            () -> refusal("nobody leads at the moment, so name a node by its id" + frozen(now)));
   }
 
   /** Whoever froze the leader may mean that one. */
-  private static String withoutLeader(ClusterSnapshot now) {
-    return "nobody leads at the moment, so name a node by its id"
-        + now.nodes().stream()
-            .filter(node -> node.state() == State.FROZEN)
-            .findFirst()
-            .map(
-                node ->
-                    String.format(
-                        Locale.ROOT, "; node %1$d is frozen, 'resume %1$d' wakes it", node.id()))
-            .orElse("");
+  private static String frozen(ClusterSnapshot now) {
+    return now.nodes().stream()
+        .filter(node -> node.state() == State.FROZEN)
+        .findFirst()
+        .map(
+            node ->
+                String.format(
+                    Locale.ROOT, "; node %1$d is frozen, 'thaw %1$d' continues it", node.id()))
+        .orElse("");
   }
 
   private static void require(boolean condition, NodeView node, String otherwise) {

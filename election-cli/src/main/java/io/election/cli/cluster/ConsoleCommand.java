@@ -17,17 +17,23 @@ sealed interface ConsoleCommand {
   /** What can be done to a node. */
   enum Verb {
     KILL,
-    PAUSE,
-    RESUME,
     START,
+    FREEZE,
+    THAW,
     /** Make it the leader. */
-    TRANSFER
+    TRANSFER,
+    /** The deprecated name of {@link #FREEZE}: in the shell, the word stops a node's candidacy. */
+    PAUSE,
+    /** As in the shell; for a frozen node, the deprecated name of {@link #THAW}. */
+    RESUME
   }
 
   /** Something that concerns all nodes. */
   enum ForAll implements ConsoleCommand {
     /** Have the leader give leadership away. */
     RESIGN,
+    /** Have the leader hand over to the best follower. */
+    TRANSFER,
     STATUS,
     HELP,
     QUIT
@@ -46,21 +52,28 @@ sealed interface ConsoleCommand {
   /** What each does, a line for each. */
   List<String> HELP =
       List.of(
-          "kill N     end node N at once, as a crash would (SIGKILL)",
-          "pause N    freeze its process (SIGSTOP); resume N wakes it",
-          "start N    start it again from what it has stored",
-          "transfer N have the leader hand over to node N",
-          "resign     have the leader hand over to whomever",
-          "status     one line for each node",
-          "help       show this list",
-          "quit       stop all nodes and end",
+          "kill N      end node N at once, as a crash would (SIGKILL)",
+          "start N     start it again from its data directory",
+          "freeze N    stop its process (SIGSTOP); thaw N continues it",
+          "transfer N  hand leadership over to node N",
+          "resign      hand leadership over to the best follower",
+          "status      show one line for each node",
+          "help        show this list",
+          "quit        stop all nodes and exit",
           "N is a node's id, or the word leader.");
+
+  /** Commands that exist in the shell, and not here. */
+  List<String> SHELL_ONLY = List.of("members", "elections", "watch", "run", "doctor", "simulate");
 
   /** All that is known, for people. */
   static String known() {
     return Stream.concat(
-            Arrays.stream(Verb.values()).map(verb -> word(verb) + " N"),
-            Arrays.stream(ForAll.values()).map(ConsoleCommand::word))
+            Arrays.stream(Verb.values())
+                .filter(verb -> verb != Verb.PAUSE && verb != Verb.RESUME)
+                .map(verb -> word(verb) + " N"),
+            Arrays.stream(ForAll.values())
+                .filter(command -> command != ForAll.TRANSFER)
+                .map(ConsoleCommand::word))
         .collect(Collectors.joining(", "));
   }
 
@@ -72,8 +85,20 @@ sealed interface ConsoleCommand {
    *     stand there
    */
   static ConsoleCommand parse(String line) {
-    List<String> words = List.of(line.strip().toLowerCase(Locale.ROOT).split("\\s+"));
+    List<String> words =
+        List.of(
+            line.strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("^transfer\\s+--to[\\s=]", "transfer ")
+                .split("\\s+"));
     String first = words.get(0);
+    if (words.equals(List.of("transfer"))) {
+      return ForAll.TRANSFER;
+    }
+    if (SHELL_ONLY.contains(first)) {
+      throw refusal(
+          "run './election " + line.strip() + "' in another terminal; here there are " + known());
+    }
     for (Verb verb : Verb.values()) {
       if (word(verb).equals(first)) {
         return new ForNode(verb, target(first, words));
@@ -87,7 +112,7 @@ sealed interface ConsoleCommand {
     boolean isKnown = Arrays.stream(ForAll.values()).anyMatch(each -> word(each).equals(first));
     throw refusal(
         isKnown
-            ? first + " stands alone, without '" + words.get(1) + "'"
+            ? first + " takes no argument, but got '" + words.get(1) + "'"
             : "there is no command '" + first + "'; there are " + known());
   }
 
@@ -106,7 +131,7 @@ sealed interface ConsoleCommand {
     throw refusal(
         String.format(
             Locale.ROOT,
-            "'%s' is no node; write its id or the word leader, like '%s 2'",
+            "'%s' is not a node; write its id or the word leader, like '%s 2'",
             node,
             verb));
   }

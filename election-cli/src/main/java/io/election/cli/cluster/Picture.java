@@ -56,6 +56,14 @@ final class Picture {
         now.leader()
             .map(node -> "node " + node.id() + " leads in term " + term(node))
             .map(text -> palette.paint(Ink.GREEN, text))
+            .or(
+                () ->
+                    now.elected()
+                        .map(
+                            node ->
+                                palette.paint(
+                                    Ink.YELLOW,
+                                    "node " + node.id() + " is draining or was just elected")))
             .orElseGet(() -> palette.paint(Ink.RED, "nobody leads"));
     return leading + palette.paint(Ink.DIM, "   " + running);
   }

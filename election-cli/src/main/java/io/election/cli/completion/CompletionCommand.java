@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** {@code election completion}: what a shell needs to complete commands and options. */
 @Command(
     name = "completion",
-    description = "Print a script that completes commands and options in bash and zsh.",
+    description = {"Print a completion script for bash and zsh."},
     footer = {
       "",
       "To have it in this shell:",

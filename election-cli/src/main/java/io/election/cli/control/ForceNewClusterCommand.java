@@ -46,8 +46,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "force-new-cluster",
     description = {
-      "Make a new cluster out of one node, when a majority of the voters is gone for good and"
-          + " nobody can lead any more.",
+      "Make a new cluster out of one stopped node.",
+      "Use this only when a majority of the voters is gone for good.",
       "",
       "Stop the node, and run this with the settings that it is started with, before the command:",
       "  java -jar node.jar -Dnode.id=1 members force-new-cluster",

@@ -22,10 +22,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The leader gives leadership away: what {@code transfer} and {@code resign} have in common. */
 public abstract sealed class HandOverCommand implements Callable<Integer> {
+
+  private static final String WHICH_NODE =
+      "Prints the new leader. With several nodes, the command asks the leader; with one --url, it asks that node, whether it leads or not.";
 
   @Spec private CommandSpec spec;
   @Mixin private NodeAddresses addresses;
@@ -39,16 +43,14 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
   /** {@code election transfer}: has the leader hand over to another node. */
   @Command(
       name = "transfer",
-      description =
-          "Have the leader hand over, and say who leads then. Of several nodes the one that leads"
-              + " is asked; with one --url it is that node, whether it leads or not.",
+      description = {"Hand leadership over to another node.", WHICH_NODE},
       footer = {
         "",
         "With --json: what the node answered, with its \"url\" before it:",
         "  {\"url\":\"http://127.0.0.1:7101\",\"leaderId\":3,\"term\":9}",
         "",
-        "Exit codes: 0 the new leader leads, 1 it did not come about, 2 usage, or",
-        "  --to names no member, 3 the node asked does not lead, 4 no leader,",
+        "Exit codes: 0 the new leader leads, 1 the hand-over failed, 2 usage, or",
+        "  ID is not a member, 3 the node asked does not lead, 4 no leader,",
         "  5 no node answered."
       })
   public static final class Transfer extends HandOverCommand {
@@ -57,14 +59,23 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
 
     Transfer() {}
 
-    @Option(
-        names = "--to",
+    @Parameters(
+        arity = "0..1",
         paramLabel = "ID",
-        description = "The node that shall lead. Default: the follower that is best fit for it.")
+        description = "The node that is to lead. Default: the best follower.")
+    private void setPositionalTarget(int id) {
+      setTarget(id);
+    }
+
+    @Option(names = "--to", paramLabel = "ID", description = "The same as ID.")
     private void setTarget(int id) {
       if (id < 1) {
         throw new ParameterException(
-            super.spec.commandLine(), "--to: a node id is a whole number from 1, not " + id);
+            super.spec.commandLine(), "a node id must be a whole number from 1, not " + id);
+      }
+      if (target != null && target != id) {
+        throw new ParameterException(
+            super.spec.commandLine(), "name one node, not both " + target + " and " + id);
       }
       target = id;
     }
@@ -78,15 +89,13 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
   /** {@code election resign}: has the leader give leadership away, to whomever. */
   @Command(
       name = "resign",
-      description =
-          "Have the leader give leadership away, and say who leads then. Of several nodes the one"
-              + " that leads is asked; with one --url it is that node, whether it leads or not.",
+      description = {"Make the leader hand over to the best follower.", WHICH_NODE},
       footer = {
         "",
         "With --json: what the node answered, with its \"url\" before it:",
         "  {\"url\":\"http://127.0.0.1:7101\",\"leaderId\":3,\"term\":9}",
         "",
-        "Exit codes: 0 another node leads, 1 it did not come about, 2 usage,",
+        "Exit codes: 0 another node leads, 1 the hand-over failed, 2 usage,",
         "  3 the node asked does not lead, 4 no leader, 5 no node answered."
       })
   public static final class Resign extends HandOverCommand {
@@ -127,7 +136,7 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
     } catch (NodeException failure) {
       if (failure.problem() == Problem.NO_ANSWER) {
         throw new CommandFailure(
-            ExitCode.NO_ANSWER, failure.getMessage() + "; './election status' tells who leads now");
+            ExitCode.NO_ANSWER, failure.getMessage() + "; './election status' shows who leads now");
       }
       throw CommandFailure.of(failure);
     }

@@ -3,13 +3,23 @@ package io.election.cli.control;
 import io.election.api.Member;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
+import io.election.cli.output.Palette;
+import io.election.cli.output.TerminalText;
+import io.election.cli.output.TextTable;
+import io.election.cli.output.TextTable.Column;
 import io.election.client.NodeException;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeStatus;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Stack;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -19,7 +29,7 @@ import picocli.CommandLine.Spec;
 /** {@code election members}: who votes, and how that is changed while the cluster runs. */
 @Command(
     name = "members",
-    description = "Show who the members are, or change that while the cluster runs.",
+    description = "List or change the members of a running cluster.",
     subcommands = {
       MembersCommand.Show.class,
       MembersCommand.Init.class,
@@ -32,7 +42,9 @@ import picocli.CommandLine.Spec;
 public final class MembersCommand implements Runnable {
 
   private static final String EXIT_CODES =
-      "Exit codes: 0 done, 1 it did not come about, 2 usage, 4 no leader, 5 no node answered.";
+      "Exit codes: 0 done, 1 failed, 2 usage, 4 no leader, 5 no node answered.";
+
+  private static final String NEW_MEMBER = "The new member. ID host:port means the same.";
 
   @Spec private CommandSpec spec;
 
@@ -46,7 +58,7 @@ public final class MembersCommand implements Runnable {
   /** {@code election members list}. */
   @Command(
       name = "list",
-      description = "Show who the members are, as the leader knows it.",
+      description = "List the members, as the leader knows them.",
       footer = {"", EXIT_CODES})
   static final class Show extends MembersOrder {
 
@@ -59,14 +71,20 @@ public final class MembersCommand implements Runnable {
     void execute() throws NodeException, InterruptedException {
       Leading leader = leader();
       if (asJson && leader.node().ask() instanceof Answered answered) {
-        say("%s", answered.json());
+        print(TerminalText.json(answered.json()));
         return;
       }
       NodeStatus status = leader.status();
-      say("%-4s %-22s %-18s %s", "ID", "ADDRESS", "KIND", "");
+      TextTable table =
+          new TextTable(
+              Palette.ofStandardOutput(),
+              Column.text("ID"),
+              Column.text("ADDRESS"),
+              Column.text("KIND"),
+              Column.text("STATE"));
       for (NodeStatus.Member member : status.members()) {
-        say(
-            "%-4d %-22s %-18s %s",
+        table.add(
+            null,
             member.id(),
             Objects.toString(member.address(), ""),
             kind(member),
@@ -74,6 +92,7 @@ public final class MembersCommand implements Runnable {
                 ? "leads"
                 : member.reachable() ? "answers" : "does not answer");
       }
+      table.flush().forEach(this::print);
       say("%s", majority(status));
     }
 
@@ -88,9 +107,10 @@ public final class MembersCommand implements Runnable {
   /** {@code election members init}. */
   @Command(
       name = "init",
-      description =
-          "Found a cluster of nodes that wait with election.bootstrap=false. It is refused unless"
-              + " every listed member answers and none belongs to a cluster.",
+      description = {
+        "Bootstrap a new cluster.",
+        "The nodes wait for this with election.bootstrap=false. The command is refused unless every listed member answers and none belongs to a cluster."
+      },
       footer = {"", EXIT_CODES})
   static final class Init extends MembersOrder {
     Init() {}
@@ -107,14 +127,18 @@ public final class MembersCommand implements Runnable {
   /** {@code election members add}. */
   @Command(
       name = "add",
-      description =
-          "Add a member. It learns first, and votes as soon as it has caught up, so a wrong address"
-              + " changes nothing for the others.",
+      description = {
+        "Add a member.",
+        "It joins as a learner and becomes a voter when it has caught up, so a wrong address does not affect the majority."
+      },
       footer = {"", EXIT_CODES})
   static final class Add extends MembersOrder {
 
-    @Parameters(paramLabel = "ID=host:port", description = "The new member.")
+    @Parameters(index = "0", paramLabel = "ID=host:port", description = NEW_MEMBER)
     private String member;
+
+    @Parameters(index = "1", arity = "0..1", hidden = true)
+    private @Nullable String address;
 
     @ArgGroup private Kind kind = new Kind();
 
@@ -125,13 +149,16 @@ public final class MembersCommand implements Runnable {
 
     @Override
     void execute() throws NodeException, InterruptedException {
-      add(member(member), kind.learner ? "LEARNER" : kind.witness ? "WITNESS" : "VOTER", !noWait);
+      add(
+          member(member, address),
+          kind.learner ? "LEARNER" : kind.witness ? "WITNESS" : "VOTER",
+          !noWait);
     }
 
     /** One of them at most. */
     private static final class Kind {
 
-      @Option(names = "--learner", description = "It stays a learner: it counts for nothing.")
+      @Option(names = "--learner", description = "It stays a learner, which does not vote.")
       private boolean learner;
 
       @Option(names = "--witness", description = "It votes and never leads.")
@@ -142,7 +169,7 @@ public final class MembersCommand implements Runnable {
   /** {@code election members promote}. */
   @Command(
       name = "promote",
-      description = "Let a learner or a witness vote and lead.",
+      description = "Make a learner or a witness a voter.",
       footer = {"", EXIT_CODES})
   static final class Promote extends MembersOrder {
 
@@ -163,16 +190,17 @@ public final class MembersCommand implements Runnable {
   /** {@code election members remove}. */
   @Command(
       name = "remove",
-      description =
-          "Take a member off the list. If it leads, it hands over first. It is refused where too few"
-              + " of those that would remain answer now.",
+      description = {
+        "Remove a member.",
+        "A leader hands over first. The command is refused if too few of the remaining members answer."
+      },
       footer = {"", EXIT_CODES})
   static final class Remove extends MembersOrder {
 
     @Parameters(paramLabel = "ID", description = "The member.")
     private int id;
 
-    @Option(names = "--even-if-unreachable", description = "Also if the member does not answer.")
+    @Option(names = "--even-if-unreachable", description = "Remove it even if it does not answer.")
     private boolean evenIfUnreachable;
 
     Remove() {}
@@ -186,21 +214,27 @@ public final class MembersCommand implements Runnable {
   /** {@code election members replace}. */
   @Command(
       name = "replace",
-      description = "Add a member, and when it votes remove another one, dead or alive.",
+      description = {
+        "Add a member, and then remove another.",
+        "The old member is removed when the new one votes, whether it answers or not."
+      },
       footer = {"", EXIT_CODES})
   static final class Replace extends MembersOrder {
 
-    @Parameters(index = "0", paramLabel = "OLD-ID", description = "Who goes.")
+    @Parameters(index = "0", paramLabel = "OLD-ID", description = "The member to remove.")
     private int id;
 
-    @Parameters(index = "1", paramLabel = "ID=host:port", description = "Who comes.")
+    @Parameters(index = "1", paramLabel = "ID=host:port", description = NEW_MEMBER)
     private String member;
+
+    @Parameters(index = "2", arity = "0..1", hidden = true)
+    private @Nullable String address;
 
     Replace() {}
 
     @Override
     void execute() throws NodeException, InterruptedException {
-      Member next = member(member);
+      Member next = member(member, address);
       refuseMistakes(next, awaitLeader().status());
       add(next, "VOTER", true);
       remove(id, true);
@@ -213,12 +247,12 @@ public final class MembersCommand implements Runnable {
       }
       if (next.id() == id) {
         throw usage(
-            "node %1$d cannot replace itself: it comes back with an empty data directory by itself, and election members move %1$d host:port gives it another address",
+            "node %1$d cannot replace itself: it rejoins by itself with an empty data directory, and election members move %1$d host:port changes its address",
             id);
       }
       if (status.member(next.id()).filter(known -> !"LEARNER".equals(known.kind())).isPresent()) {
         throw usage(
-            "node %1$d votes already and takes nobody's place; election members remove %2$d removes node %2$d",
+            "node %1$d is already a voter, so it cannot replace another member; election members remove %2$d removes node %2$d",
             next.id(), id);
       }
     }
@@ -231,14 +265,18 @@ public final class MembersCommand implements Runnable {
   /** {@code election members move}. */
   @Command(
       name = "move",
-      description = "Say where a member listens from now on.",
+      preprocessor = SplitAssignment.class,
+      description = "Change the address of a member.",
       footer = {"", EXIT_CODES})
   static final class Move extends MembersOrder {
 
     @Parameters(index = "0", paramLabel = "ID", description = "The member.")
     private int id;
 
-    @Parameters(index = "1", paramLabel = "host:port", description = "Its new address.")
+    @Parameters(
+        index = "1",
+        paramLabel = "host:port",
+        description = "Its new address. ID=host:port means the same.")
     private String address;
 
     Move() {}
@@ -246,10 +284,38 @@ public final class MembersCommand implements Runnable {
     @Override
     void execute() throws NodeException, InterruptedException {
       Member moved = at(id, address);
+      Optional<String> before = awaitLeader().status().member(id).map(NodeStatus.Member::address);
       change(
           status -> false, // To say it twice does no harm.
           leader -> leader.node().moveMember(id, moved.address()));
       say("node %d is expected at %s", id, moved.address());
+      checkPresence(
+          moved,
+          before
+              .filter(address -> !address.equals(moved.address()))
+              .map(address -> "election members move " + id + " " + address + " undoes this")
+              .orElse("the address was the same before"));
+    }
+  }
+
+  /** Lets {@code move} take {@code ID=host:port} as {@code add} does. */
+  static final class SplitAssignment implements IParameterPreprocessor {
+
+    SplitAssignment() {}
+
+    @Override
+    public boolean preprocess(
+        Stack<String> arguments, CommandSpec command, ArgSpec argument, Map<String, Object> info) {
+      for (int index = 0; index < arguments.size(); index++) {
+        String word = arguments.get(index);
+        if (word.matches("[0-9]+=\\S+:[0-9]+")) {
+          // The next argument is the last of the stack.
+          arguments.set(index, word.substring(0, word.indexOf('=')));
+          arguments.add(index, word.substring(word.indexOf('=') + 1));
+          break;
+        }
+      }
+      return false;
     }
   }
 }

@@ -5,12 +5,15 @@ import io.election.cli.option.AccessOptions;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
+import io.election.cli.output.TerminalText;
 import io.election.cli.status.Voters;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
 import io.election.client.NodeException.Problem;
+import io.election.client.NodeReply;
 import io.election.client.NodeReply.Answered;
+import io.election.client.NodeReply.Unanswered;
 import io.election.client.NodeStatus;
 import io.election.client.Survey;
 import io.election.engine.Quorum;
@@ -136,20 +139,25 @@ abstract class MembersOrder implements Callable<Integer> {
   /** Something for people, who may wait for a while. */
   private void hint(String format, @Nullable Object... values) {
     PrintWriter err = spec.commandLine().getErr();
-    err.println(String.format(Locale.ROOT, format, values));
+    err.println(TerminalText.printable(String.format(Locale.ROOT, format, values)));
     err.flush();
   }
 
   void say(String format, @Nullable Object... values) {
+    print(TerminalText.printable(String.format(Locale.ROOT, format, values)));
+  }
+
+  void print(String line) {
     PrintWriter out = spec.commandLine().getOut();
-    out.println(String.format(Locale.ROOT, format, values));
+    out.println(line);
     out.flush();
   }
 
-  /** One of the words {@code 4=host:port}. */
-  Member member(String text) {
-    Matcher parts = ASSIGNMENT.matcher(text);
+  /** Reads {@code 4=host:port} or {@code 4 host:port}. */
+  Member member(String first, @Nullable String second) {
+    Matcher parts = ASSIGNMENT.matcher(second == null ? first : first + "=" + second);
     if (!parts.matches()) {
+      String text = second == null ? first : first + " " + second;
       throw usage("'" + text + "' is not ID=host:port, like 4=10.0.0.4:7101");
     }
     return at(Integer.parseInt(parts.group(1)), parts.group(2));
@@ -160,6 +168,36 @@ abstract class MembersOrder implements Callable<Integer> {
       return Member.of(id, address);
     } catch (IllegalArgumentException unusable) {
       throw usage("'" + address + "' cannot be used: " + unusable.getMessage());
+    }
+  }
+
+  /**
+   * Says whether a member answers at the address that it was just given. The leader accepts any
+   * address, since the node may be started later.
+   *
+   * @param remedy what to do if the address is wrong
+   */
+  void checkPresence(Member member, String remedy) {
+    List<URI> nodes = addresses.toAsk();
+    URI url = Survey.urlOfMember(member.address(), nodes.get(0)).orElse(null);
+    if (url == null) {
+      return;
+    }
+    NodeReply reply = NodeClient.of(url, login.access(nodes)).ask();
+    if (reply instanceof Answered answered && answered.status().nodeId() == member.id()) {
+      say("node %d answers there", member.id());
+    } else if (reply instanceof Unanswered unanswered
+        && unanswered.failure().problem() == Problem.LOGIN_REFUSED) {
+      hint("warning: the address could not be checked: %s", unanswered.reason());
+    } else {
+      hint(
+          "warning: node %d does not answer at %s (%s); the other members cannot reach it unless it listens there; %s",
+          member.id(),
+          member.address(),
+          reply instanceof Answered other
+              ? "node " + other.status().nodeId() + " does"
+              : ((Unanswered) reply).reason(),
+          remedy);
     }
   }
 
@@ -220,6 +258,9 @@ abstract class MembersOrder implements Callable<Integer> {
     } else {
       change(isAdded, leader -> leader.node().addMember(member.id(), member.address(), kind));
       say("node %d at %s was added and learns", member.id(), member.address());
+      if (!waits || kind.equals("LEARNER")) {
+        checkPresence(member, "election members remove " + member.id() + " undoes this");
+      }
     }
     if (waits && !kind.equals("LEARNER")) {
       awaitKind(member.id(), kind);

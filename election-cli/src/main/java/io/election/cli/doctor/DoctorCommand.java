@@ -7,6 +7,7 @@ import io.election.cli.option.NodeAddresses;
 import io.election.cli.option.TimingOptions;
 import io.election.cli.output.ExitCode;
 import io.election.cli.output.Palette;
+import io.election.cli.output.TerminalText;
 import io.election.engine.Timings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,12 +30,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "doctor",
     description = {
-      "Look a cluster over and say what to change: whether its nodes agree on who they are, reach"
-          + " each other and run one version; how their clocks, the network and this machine's disk"
-          + " do; and whether the timings suit them. Members that were not named are asked, too."
-          + " Run it on a node's machine: round trips are measured from here.",
+      "Check a cluster and recommend changes.",
+      "Checks that the nodes agree on the members, reach each other and run one version. Measures their clocks, the network and this machine's disk, and compares them with the timings. Also asks members that you did not name. Run it on a node's machine, because round trips are measured from here.",
       "",
-      "A node does not say what its timings are. Unless they are the defaults, give them here."
+      "Nodes do not report their timings. If they are not the defaults, give them here."
     },
     footer = {
       "",
@@ -124,7 +123,7 @@ public final class DoctorCommand implements Callable<Integer> {
   private ExitCode report(Report report) throws JsonProcessingException {
     PrintWriter out = spec.commandLine().getOut();
     if (asJson) {
-      out.println(report.json());
+      out.println(TerminalText.json(report.json()));
     } else {
       report.lines(Palette.ofStandardOutput()).forEach(out::println);
     }

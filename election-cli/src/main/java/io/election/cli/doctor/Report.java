@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.cli.doctor.Finding.Level;
 import io.election.cli.output.Palette;
 import io.election.cli.output.Palette.Ink;
+import io.election.cli.output.TerminalText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +39,7 @@ record Report(List<Finding> findings, List<ExaminedNode> nodes, @Nullable DiskTr
                                 ink(finding.level()),
                                 String.format(Locale.ROOT, "%-8s", finding.level().word()))
                             + String.format(Locale.ROOT, "%-11s", finding.topic())
-                            + finding.text()),
+                            + TerminalText.printable(finding.text())),
             simulation().stream().map(command -> palette.paint(Ink.DIM, command)))
         .toList();
   }

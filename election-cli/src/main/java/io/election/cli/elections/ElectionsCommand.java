@@ -7,6 +7,10 @@ import io.election.cli.option.ElectionNameOption;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
+import io.election.cli.output.Palette;
+import io.election.cli.output.TerminalText;
+import io.election.cli.output.TextTable;
+import io.election.cli.output.TextTable.Column;
 import io.election.client.NamedElectionStatus;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
@@ -17,8 +21,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Spec;
 /** {@code election elections}: who leads what, and to take it away. The leader is asked. */
 @Command(
     name = "elections",
-    description = "Show who leads which named election, or take one away.",
+    description = "List, watch or release named elections.",
     subcommands = {
       ElectionsCommand.Browse.class,
       ElectionsCommand.Show.class,
@@ -55,16 +57,23 @@ public final class ElectionsCommand implements Runnable {
   /** What they have in common: the leader is asked, wherever it is. */
   abstract static class Question implements Callable<Integer> {
 
-    private static final Pattern UNPRINTABLE =
-        Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+    /** A long list is printed in parts, so that it need not fit into memory. */
+    private static final int ROWS_AT_ONCE = 1_000;
 
-    private static final String ROW = "%-30s %-8s %-30s %20s %8s";
+    private final TextTable table =
+        new TextTable(
+            Palette.ofStandardOutput(),
+            Column.text("ELECTION"),
+            Column.text("STATE"),
+            Column.text("LEADER"),
+            Column.number("TOKEN"),
+            Column.number("WAITING"));
 
     @Spec private CommandSpec spec;
     @Mixin private NodeAddresses addresses;
     @Mixin private AccessOptions login;
 
-    @Option(names = "--json", description = "Print one JSON object a line.")
+    @Option(names = "--json", description = "Print one JSON object per line.")
     boolean asJson;
 
     abstract void ask(NodeClient leader) throws NodeException, InterruptedException;
@@ -85,46 +94,49 @@ public final class ElectionsCommand implements Runnable {
       return NodeClient.of(CommandFailure.requireLeader(Survey.of(nodes, access)), access);
     }
 
-    void tellTitles() {
-      if (!asJson) {
-        say(row("ELECTION", "STATE", "LEADER", "TOKEN", "WAITING"));
+    void tell(NamedElectionStatus election) {
+      if (asJson) {
+        say(json(election));
+        return;
+      }
+      Leader leader = election.holder();
+      table.add(
+          null,
+          ElectionName.shown(election.name()),
+          election.state().toLowerCase(Locale.ROOT),
+          leader == null ? "-" : leader.id(),
+          leader == null ? "-" : String.valueOf(leader.term()),
+          election.waiting());
+      if (table.pendingRows() == ROWS_AT_ONCE) {
+        flush();
       }
     }
 
-    void tell(NamedElectionStatus election) {
-      Leader leader = election.holder();
-      say(
-          asJson
-              ? json(election)
-              : row(
-                  ElectionName.shown(election.name()),
-                  election.state().toLowerCase(Locale.ROOT),
-                  leader == null ? "-" : leader.id(),
-                  leader == null ? "-" : String.valueOf(leader.term()),
-                  String.valueOf(election.waiting())));
+    /** Prints the rows that {@link #tell} has collected. */
+    void flush() {
+      if (!asJson) {
+        table.flush().forEach(this::print);
+      }
     }
 
-    /** JSON keeps the value of a name; characters that could steer a terminal are escaped. */
     static String json(NamedElectionStatus election) {
-      return UNPRINTABLE
-          .matcher(election.json().toString())
-          .replaceAll(
-              found ->
-                  found
-                      .group()
-                      .chars()
-                      .mapToObj(unit -> String.format(Locale.ROOT, "\\\\u%04x", unit))
-                      .collect(Collectors.joining()));
+      return TerminalText.json(election.json());
     }
 
-    private static String row(String... values) {
-      return String.format(Locale.ROOT, ROW, (Object[]) values);
+    void warn(String line) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.println("election: " + TerminalText.printable(line));
+      err.flush();
     }
 
     /**
      * @return whether somebody still reads it
      */
     boolean say(String line) {
+      return print(TerminalText.printable(line));
+    }
+
+    private boolean print(String line) {
       PrintWriter out = spec.commandLine().getOut();
       out.println(line);
       // It flushes.
@@ -135,7 +147,7 @@ public final class ElectionsCommand implements Runnable {
   /** {@code election elections list}. */
   @Command(
       name = "list",
-      description = "Show all that somebody leads or wants to lead.",
+      description = "List the names that have a holder or a candidate.",
       footer = {"", EXIT_CODES})
   static final class Browse extends Question {
 
@@ -143,29 +155,29 @@ public final class ElectionsCommand implements Runnable {
         arity = "0..1",
         paramLabel = "PREFIX",
         defaultValue = "",
-        description = "Only those whose names begin so.")
+        description = "List only names with this prefix.")
     private String prefix;
 
     Browse() {}
 
     @Override
     void ask(NodeClient leader) throws NodeException {
-      tellTitles();
       leader.elections(prefix, this::tell);
+      flush();
     }
   }
 
   /** {@code election elections show}. */
   @Command(
       name = "show",
-      description = "Show who leads one.",
+      description = "Show the holder of one name.",
       footer = {"", EXIT_CODES})
   static final class Show extends Question {
 
     @Parameters(
         paramLabel = "NAME",
         converter = ElectionNameOption.class,
-        description = "The election.")
+        description = "The name of the election.")
     private String name;
 
     Show() {}
@@ -173,24 +185,25 @@ public final class ElectionsCommand implements Runnable {
     @Override
     void ask(NodeClient leader) throws NodeException {
       NamedElectionStatus election = leader.election(name);
-      tellTitles();
       tell(election);
+      flush();
     }
   }
 
   /** {@code election elections release}. */
   @Command(
       name = "release",
-      description =
-          "Take one from whoever leads it. The next one leads as soon as that one has stopped, or"
-              + " its lease is over.",
+      description = {
+        "Tell the holder of a name to give it up.",
+        "The next candidate gets the name when the holder has stopped or its lease has expired."
+      },
       footer = {"", EXIT_CODES})
   static final class Release extends Question {
 
     @Parameters(
         paramLabel = "NAME",
         converter = ElectionNameOption.class,
-        description = "The election.")
+        description = "The name of the election.")
     private String name;
 
     Release() {}
@@ -198,10 +211,22 @@ public final class ElectionsCommand implements Runnable {
     @Override
     void ask(NodeClient leader) throws NodeException {
       NamedElectionStatus election = leader.releaseElection(name);
-      say(
-          asJson
-              ? json(election)
-              : ElectionName.shown(election.name()) + " was taken from whoever led it");
+      String shown = ElectionName.shown(election.name());
+      // The holder keeps the name until it has stopped, so the answer still names it.
+      Leader holder = election.holder();
+      if (asJson) {
+        say(json(election));
+      } else if (holder != null) {
+        say(holder.id() + " was told to release " + shown);
+      }
+      if (holder == null) {
+        warn(
+            "nothing was released: "
+                + shown
+                + (election.state().equals("UNKNOWN")
+                    ? " may have a holder that has not reached the new leader yet; try again"
+                    : " has no holder"));
+      }
     }
   }
 }

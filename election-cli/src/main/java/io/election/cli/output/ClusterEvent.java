@@ -7,6 +7,11 @@ package io.election.cli.output;
  */
 public record ClusterEvent(Tone tone, String text) {
 
+  public ClusterEvent {
+    // It may quote a node, its log, or what was typed.
+    text = TerminalText.printable(text);
+  }
+
   /** How a line is meant, for its colour. */
   public enum Tone {
     PLAIN,

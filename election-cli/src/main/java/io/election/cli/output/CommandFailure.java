@@ -72,7 +72,8 @@ public final class CommandFailure extends RuntimeException {
         .orElseThrow(
             () ->
                 new CommandFailure(
-                    ExitCode.NO_LEADER, "nobody leads, so nobody can do this; try again later"));
+                    ExitCode.NO_LEADER,
+                    "nobody leads, and this command needs the leader; try again later"));
   }
 
   /** One reason that all have in common is told once. */

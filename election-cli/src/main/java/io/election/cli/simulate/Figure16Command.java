@@ -17,9 +17,10 @@ import picocli.CommandLine.Spec;
 /** {@code election simulate figure-16}: the figure of the Raft paper, measured again. */
 @Command(
     name = "figure-16",
-    description =
-        "Reproduce Figure 16 of the Raft paper, the time to detect and replace a crashed leader,"
-            + " beside the published curves.")
+    description = {
+      "Reproduce Figure 16 of the Raft paper.",
+      "Shows the time to detect and replace a crashed leader beside the published curves."
+    })
 final class Figure16Command implements Callable<Integer> {
 
   private static final int MOST_TRIALS = 1_000_000;

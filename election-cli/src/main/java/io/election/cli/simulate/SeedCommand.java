@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code election simulate seed}: one trial again, to read what happens in it. */
 @Command(
     name = "seed",
-    description = "Run the trial of one seed again and show the last things that happen in it.",
+    description = {"Repeat the trial of one seed and print its last events."},
     footer = {"", "Exit codes: 0 everything held, 1 something did not."})
 final class SeedCommand implements Callable<Integer> {
 

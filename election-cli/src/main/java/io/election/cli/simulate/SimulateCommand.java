@@ -24,10 +24,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "simulate",
     description = {
-      "Crash the leaders of simulated clusters and show how long fail-overs take; let others run"
-          + " in peace and count false elections; recommend timings. One seed, one result."
+      "Simulate fail-overs and recommend timings.",
+      "Crashes the leaders of simulated clusters, and counts false elections in healthy ones. The same seed gives the same result."
     },
-    commandListHeading = "%nMore:%n",
+    commandListHeading = "%nCommands:%n",
     footer = {
       "",
       "TIME is like 0.5ms, 100ms or 1s. A table of regions looks like this:",

@@ -17,9 +17,10 @@ import picocli.CommandLine.Spec;
 /** {@code election simulate soak}: the project's own trials, millions of them. */
 @Command(
     name = "soak",
-    description =
-        "Run the project's own trials, seed after seed, until so many leaders were elected: every"
-            + " kind of fault, every invariant watched. Ends at the first violation.",
+    description = {
+      "Run trials with every kind of fault, and check all invariants.",
+      "Runs seed after seed until enough leaders were elected, and stops at the first violation."
+    },
     footer = {"", "Exit codes: 0 everything held, 1 something did not."})
 final class SoakCommand implements Callable<Integer> {
 

@@ -3,6 +3,9 @@ package io.election.cli.status;
 import io.election.api.Engine;
 import io.election.cli.output.Palette;
 import io.election.cli.output.Palette.Ink;
+import io.election.cli.output.TerminalText;
+import io.election.cli.output.TextTable;
+import io.election.cli.output.TextTable.Column;
 import io.election.client.NodeReply;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -11,7 +14,6 @@ import io.election.client.Survey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,18 +21,20 @@ import java.util.stream.Stream;
 /** What replicas say whose leader is chosen by another engine than ours, as lines for people. */
 record ReplicaTable(Survey survey) {
 
-  private static final String ROW = "%-21s %-9s %9s  %s";
-
   List<String> render(Palette palette) {
     List<String> lines = new ArrayList<>();
     lines.add(
         leader()
-            .map(text -> palette.paint(Ink.GREEN, text))
+            .map(text -> palette.paint(Ink.GREEN, TerminalText.printable(text)))
             .orElseGet(() -> palette.paint(Ink.RED, "nobody leads")));
-    answers().map(ReplicaTable::engine).distinct().forEach(lines::add);
+    answers().map(ReplicaTable::engine).distinct().map(TerminalText::printable).forEach(lines::add);
     lines.add("");
-    lines.add(palette.paint(Ink.DIM, row("ADDRESS", "ROLE", "LEASE", "TROUBLE")));
-    survey.replies().forEach(reply -> lines.add(row(reply)));
+    TextTable table =
+        new TextTable(palette, Column.text("ADDRESS"), Column.text("ROLE"), Column.number("LEASE"));
+    List<String> troubles = new ArrayList<>();
+    survey.replies().forEach(reply -> add(reply, table, troubles));
+    lines.addAll(table.flush());
+    troubles.forEach(text -> lines.add(palette.paint(Ink.RED, TerminalText.printable(text))));
     return lines;
   }
 
@@ -60,21 +64,22 @@ record ReplicaTable(Survey survey) {
         + answer.json().path("engineDescription").asText(Engine.RAFT.description());
   }
 
-  private static String row(NodeReply reply) {
+  private static void add(NodeReply reply, TextTable table, List<String> troubles) {
     String address = reply.url().getRawAuthority();
     if (reply instanceof Unanswered unanswered) {
-      return row(address, "no answer", "-", unanswered.reason());
+      table.add(null, address, "no answer", "-");
+      troubles.add(address + ": " + unanswered.reason());
+      return;
     }
     NodeStatus status = ((Answered) reply).status();
-    NodeStatus.Impediment trouble = status.impediment();
-    return row(
+    table.add(
+        null,
         address,
         status.isLeader() ? "leader" : "follower",
-        status.isLeader() ? status.leaseRemainingMs() + " ms" : "-",
-        trouble == null ? "-" : trouble.detail());
-  }
-
-  private static String row(String address, String role, String lease, String trouble) {
-    return String.format(Locale.ROOT, ROW, address, role, lease, trouble);
+        status.isLeader() ? status.leaseRemainingMs() + " ms" : "-");
+    NodeStatus.Impediment trouble = status.impediment();
+    if (trouble != null) {
+      troubles.add(address + ": " + trouble.detail());
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.cli.output.Palette;
+import io.election.cli.output.TerminalText;
 import io.election.client.NodeReply;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Spec;
       "did not answer has \"url\" and \"error\" only.",
       "",
       "Exit codes: 0 there is a leader, 1 the login is refused, 2 usage,",
-      "  4 no leader, 5 no node answered."
+      "  4 no leader or the leader is draining, 5 no node answered."
     })
 public final class StatusCommand implements Callable<Integer> {
 
@@ -53,7 +54,7 @@ public final class StatusCommand implements Callable<Integer> {
     Survey survey = Survey.of(nodes, login.access(nodes));
     PrintWriter out = spec.commandLine().getOut();
     if (asJson) {
-      out.println(json(survey));
+      out.println(TerminalText.json(json(survey)));
     } else if (survey.otherEngine().isPresent()) {
       new ReplicaTable(survey).render(Palette.ofStandardOutput()).forEach(out::println);
     } else {

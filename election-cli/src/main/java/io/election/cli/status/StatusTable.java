@@ -2,22 +2,24 @@ package io.election.cli.status;
 
 import io.election.cli.output.Palette;
 import io.election.cli.output.Palette.Ink;
+import io.election.cli.output.TerminalText;
+import io.election.cli.output.TextTable;
+import io.election.cli.output.TextTable.Column;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.NodeStatus;
 import io.election.client.Survey;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** A survey as lines for people: who leads, then a row for each node, the leader's on top. */
 final class StatusTable {
-
-  private static final String ROW = "%-5s %-21s %-13s %8s %5s %6s %9s  %s";
 
   private final Palette palette;
 
@@ -26,45 +28,67 @@ final class StatusTable {
   }
 
   List<String> render(Survey survey) {
-    Stream<String> headline =
-        Stream.of(
-            headline(survey),
-            "",
-            palette.paint(
-                Ink.DIM,
-                String.format(
-                    Locale.ROOT,
-                    ROW,
-                    "NODE",
-                    "ADDRESS",
-                    "ROLE",
-                    "TERM",
-                    "VOTE",
-                    "LEADER",
-                    "LEASE",
-                    "REACHES")));
-    Stream<String> rows = survey.replies().stream().sorted(leaderFirst()).map(this::row);
-    return Stream.of(headline, rows, impediments(survey)).flatMap(lines -> lines).toList();
+    TextTable table =
+        new TextTable(
+            palette,
+            Column.text("NODE"),
+            Column.text("ADDRESS"),
+            Column.text("ROLE"),
+            Column.number("TERM"),
+            Column.number("VOTE"),
+            Column.number("LEADER"),
+            Column.number("LEASE"),
+            Column.text("REACHES"));
+    List<String> notes = new ArrayList<>();
+    for (NodeReply reply : survey.replies().stream().sorted(leaderFirst(survey)).toList()) {
+      String address = reply.url().getRawAuthority();
+      if (reply instanceof Answered answered) {
+        add(table, address, answered);
+        NodeStatus.Impediment impediment = answered.status().impediment();
+        if (impediment != null) {
+          notes.add(
+              "node "
+                  + answered.status().nodeId()
+                  + " takes no part in elections: "
+                  + impediment.detail());
+        }
+      } else {
+        Optional<String> id = idOf(reply, survey).map(String::valueOf);
+        table.add(Ink.RED, id.orElse("?"), address, "no answer", "-", "-", "-", "-", "-");
+        notes.add(
+            id.map(known -> "node " + known).orElse(address)
+                + ": "
+                + ((Unanswered) reply).reason());
+      }
+    }
+    List<String> lines = new ArrayList<>(List.of(headline(survey), ""));
+    lines.addAll(table.flush());
+    notes.forEach(note -> lines.add(palette.paint(Ink.RED, TerminalText.printable(note))));
+    return lines;
   }
 
-  private Stream<String> impediments(Survey survey) {
+  /** A node's id as it says itself, or as the others list its address. */
+  private static Optional<Integer> idOf(NodeReply reply, Survey survey) {
+    if (reply instanceof Answered answered) {
+      return Optional.of(answered.status().nodeId());
+    }
+    String address = comparable(reply.url().getRawAuthority());
     return survey.statuses().stream()
-        .filter(status -> status.impediment() != null)
-        .map(
-            status ->
-                palette.paint(
-                    Ink.RED,
-                    String.format(
-                        Locale.ROOT,
-                        "node %d takes no part in elections: %s",
-                        status.nodeId(),
-                        status.impediment().detail())));
+        .sorted(Comparator.comparing(status -> !status.isLeader()))
+        .flatMap(status -> status.members().stream())
+        .filter(member -> address.equals(comparable(Objects.toString(member.address(), ""))))
+        .map(NodeStatus.Member::id)
+        .findFirst();
+  }
+
+  private static String comparable(String address) {
+    return address.toLowerCase(Locale.ROOT).replaceFirst("^localhost:", "127.0.0.1:");
   }
 
   private String headline(Survey survey) {
     if (survey.statuses().isEmpty()) {
       return palette.paint(
-          Ink.RED, "no node answered" + (isRefused(survey) ? " to this login" : ""));
+          Ink.RED, isRefused(survey) ? "no node accepted this login" : "no node answered");
     }
     return survey
         .leader()
@@ -85,7 +109,8 @@ final class StatusTable {
                                 follower.term(),
                                 follower.nodeId(),
                                 follower.leaderAddress())))
-        .map(text -> palette.paint(Ink.GREEN, text))
+        .map(text -> palette.paint(Ink.GREEN, TerminalText.printable(text)))
+        .or(() -> Drain.headline(survey).map(text -> palette.paint(Ink.YELLOW, text)))
         .orElseGet(() -> palette.paint(Ink.RED, "nobody leads"));
   }
 
@@ -97,41 +122,27 @@ final class StatusTable {
                     && unanswered.failure().problem() == Problem.LOGIN_REFUSED);
   }
 
-  private static Comparator<NodeReply> leaderFirst() {
+  private static Comparator<NodeReply> leaderFirst(Survey survey) {
     return Comparator.comparingInt(
             (NodeReply reply) ->
                 reply instanceof Answered answered ? (answered.status().isLeader() ? 0 : 1) : 2)
-        .thenComparing(
-            reply -> reply instanceof Answered answered ? answered.status().nodeId() : 0);
+        .thenComparing(reply -> idOf(reply, survey).orElse(Integer.MAX_VALUE));
   }
 
-  private String row(NodeReply reply) {
-    String address = reply.url().getRawAuthority();
-    if (reply instanceof Answered answered) {
-      return row(address, answered.status());
-    }
-    String reason = ((Unanswered) reply).reason();
-    return palette.paint(
-        Ink.RED,
-        String.format(Locale.ROOT, ROW, "?", address, "no answer", "-", "-", "-", "-", reason));
-  }
-
-  private String row(String address, NodeStatus status) {
-    String row =
-        String.format(
-            Locale.ROOT,
-            ROW,
-            status.nodeId(),
-            address,
-            status.role().name().toLowerCase(Locale.ROOT),
-            status.term(),
-            Objects.toString(status.votedFor(), "-"),
-            Objects.toString(status.leaderId(), "-"),
-            status.isLeader() ? status.leaseRemainingMs() + " ms" : "-",
-            status.reachableMembers()
-                + " of "
-                + status.members().size()
-                + (status.paused() ? ", paused" : ""));
-    return status.isLeader() ? palette.paint(Ink.GREEN, row) : row;
+  private static void add(TextTable table, String address, Answered node) {
+    NodeStatus status = node.status();
+    table.add(
+        status.isLeader() ? Ink.GREEN : null,
+        status.nodeId(),
+        address,
+        Drain.isReportedBy(node) ? "draining" : status.role().name().toLowerCase(Locale.ROOT),
+        status.term(),
+        Objects.toString(status.votedFor(), "-"),
+        Objects.toString(status.leaderId(), "-"),
+        status.isLeader() ? status.leaseRemainingMs() + " ms" : "-",
+        status.reachableMembers()
+            + " of "
+            + status.members().size()
+            + (status.paused() ? ", paused" : ""));
   }
 }

@@ -8,6 +8,7 @@ import io.election.cli.cluster.ConsoleCommand.ForNode;
 import io.election.cli.cluster.ConsoleCommand.Target;
 import io.election.cli.cluster.ConsoleCommand.Verb;
 import io.election.cli.output.CommandFailure;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,18 @@ class ConsoleCommandTest {
   }
 
   @Test
+  void theFormsOfTheShellWorkHereToo() {
+    assertThat(List.of("transfer --to 3", "transfer --to=3"))
+        .map(ConsoleCommand::parse)
+        .containsOnly(new ForNode(Verb.TRANSFER, new Target.Id(3)));
+    assertThat(ConsoleCommand.parse("transfer")).isEqualTo(ForAll.TRANSFER);
+    assertThat(ConsoleCommand.parse("freeze 2"))
+        .isEqualTo(new ForNode(Verb.FREEZE, new Target.Id(2)));
+    assertThatThrownBy(() -> ConsoleCommand.parse("members list"))
+        .hasMessageStartingWith("run './election members list' in another terminal");
+  }
+
+  @Test
   void someConcernAll() {
     assertThat(ConsoleCommand.parse("resign")).isEqualTo(ForAll.RESIGN);
     assertThat(ConsoleCommand.parse("status")).isEqualTo(ForAll.STATUS);
@@ -43,10 +56,10 @@ class ConsoleCommandTest {
       value = {
         "kill        | kill takes one node, like 'kill 2' or 'kill leader'",
         "kill 1 2    | kill takes one node, like 'kill 2' or 'kill leader'",
-        "kill two    | 'two' is no node; write its id or the word leader, like 'kill 2'",
-        "kill 0      | '0' is no node; write its id or the word leader, like 'kill 2'",
-        "start 99999 | '99999' is no node; write its id or the word leader, like 'start 2'",
-        "quit now    | quit stands alone, without 'now'"
+        "kill two    | 'two' is not a node; write its id or the word leader, like 'kill 2'",
+        "kill 0      | '0' is not a node; write its id or the word leader, like 'kill 2'",
+        "start 99999 | '99999' is not a node; write its id or the word leader, like 'start 2'",
+        "quit now    | quit takes no argument, but got 'now'"
       })
   void theWrongWordIsNamedWithTheWayOut(String line, String refusal) {
     assertThatThrownBy(() -> ConsoleCommand.parse(line))
@@ -60,7 +73,7 @@ class ConsoleCommandTest {
     assertThatThrownBy(() -> ConsoleCommand.parse(line))
         .isInstanceOf(CommandFailure.class)
         .hasMessage(
-            ("there is no command '%s'; there are kill N, pause N, resume N, start N, transfer N,"
+            ("there is no command '%s'; there are kill N, start N, freeze N, thaw N, transfer N,"
                     + " resign, status, help, quit")
                 .formatted(line.split(" ")[0]));
   }

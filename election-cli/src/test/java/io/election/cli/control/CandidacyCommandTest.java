@@ -23,6 +23,19 @@ class CandidacyCommandTest {
   }
 
   @Test
+  void aNodeMayBeNamedByItsId() throws Exception {
+    ScriptedNode second = nodes.node().answers("/election/pause", 200, "{\"paused\":true}");
+    ScriptedNode first =
+        nodes.node().says(ScriptedNodes.leading(1, 8).replace("127.0.0.1:2", second.authority()));
+
+    assertThat(Ran.election("pause", "2", "--url", first.url()).exitCode()).isZero();
+    assertThat(Ran.election("pause", "7", "--url", first.url()))
+        .isEqualTo(new Ran(2, "", "election: node 7 is not a member\n"));
+    assertThat(second.orders()).containsExactly("/election/pause {}");
+    assertThat(first.orders()).isEmpty();
+  }
+
+  @Test
   void theNodeThatIsNamedIsPausedAndResumed() throws Exception {
     ScriptedNode node =
         nodes
@@ -36,7 +49,8 @@ class CandidacyCommandTest {
     assertThat(paused.exitCode()).isZero();
     assertThat(paused.out()).startsWith(node.url() + " is paused: it votes, but does not stand");
     assertThat(resumed.exitCode()).isZero();
-    assertThat(resumed.out()).isEqualToIgnoringNewLines(node.url() + " stands for election again");
+    assertThat(resumed.out())
+        .isEqualToIgnoringNewLines(node.url() + " is not paused: it may stand for election again");
     assertThat(node.orders()).containsExactly("/election/pause {}", "/election/resume {}");
   }
 

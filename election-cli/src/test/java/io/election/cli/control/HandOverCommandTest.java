@@ -24,6 +24,18 @@ class HandOverCommandTest {
   }
 
   @Test
+  void theTargetMayBeAnArgumentAsInTheConsole() throws Exception {
+    ScriptedNode node =
+        nodes
+            .node()
+            .says(ScriptedNodes.leading(1, 8))
+            .answers("/election/transfer", 200, "{\"leaderId\":3,\"term\":9}");
+
+    assertThat(Ran.election("transfer", "3", "--url", node.url()).exitCode()).isZero();
+    assertThat(node.orders()).containsExactly("/election/transfer {\"to\":3}");
+  }
+
+  @Test
   void theOneNodeThatIsNamedIsAskedAndTheNewLeaderTold() throws Exception {
     ScriptedNode node = nodes.node().answers("/election/transfer", 200, NODE_3_LEADS);
 
@@ -211,7 +223,7 @@ class HandOverCommandTest {
     Ran ran = Ran.election("transfer", "--to", target, "--url", node.url());
 
     assertThat(ran.exitCode()).isEqualTo(2);
-    assertThat(ran.err().lines()).singleElement().asString().contains("--to");
+    assertThat(ran.err().lines()).singleElement().asString().contains("node id");
     assertThat(node.orders()).isEmpty();
   }
 

@@ -7,6 +7,7 @@ import io.election.client.ScriptedNode;
 import io.election.client.ScriptedNodes;
 import java.net.URI;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,14 @@ class MembersCommandTest {
   private static final String CHANGED = "{\"members\":[]}";
 
   private final ScriptedNodes nodes = new ScriptedNodes();
+
+  /** Where node 2 answers. */
+  private String moved;
+
+  @BeforeEach
+  void startNode2() throws Exception {
+    moved = nodes.node().says(ScriptedNodes.standing(2, 8)).authority();
+  }
 
   @AfterEach
   void stopNodes() {
@@ -33,13 +42,45 @@ class MembersCommandTest {
             .answers("/election/members/2", 200, CHANGED);
     onceAsked(node, () -> node.says(ScriptedNodes.leading(1, 9)));
 
-    Ran ran = Ran.election("members", "move", "2", "10.0.0.2:7101", "--url", node.url());
+    Ran ran = Ran.election("members", "move", "2", moved, "--url", node.url());
 
     assertThat(ran.exitCode()).isZero();
     assertThat(ran.err()).hasLineCount(1).startsWith("nobody leads at the moment; waiting");
-    assertThat(ran.out()).isEqualToIgnoringNewLines("node 2 is expected at 10.0.0.2:7101");
+    assertThat(ran.out())
+        .isEqualToIgnoringNewLines("node 2 is expected at " + moved + "node 2 answers there");
     assertThat(node.orders())
-        .containsExactly("/election/members/2 {\"address\":\"10.0.0.2:7101\"}");
+        .containsExactly("/election/members/2 {\"address\":\"" + moved + "\"}");
+  }
+
+  @Test
+  void aMoveToAWrongPortWarnsAndSaysHowToUndoIt() throws Exception {
+    ScriptedNode node =
+        nodes.node().says(ScriptedNodes.leading(1, 9)).answers("/election/members/2", 200, CHANGED);
+    String closed = URI.create(ScriptedNodes.nobody()).getAuthority();
+    String ofAnother = nodes.node().says(ScriptedNodes.standing(7, 8)).authority();
+
+    Ran toNobody = Ran.election("members", "move", "2=" + closed, "--url", node.url());
+    Ran toAnother = Ran.election("members", "move", "2", ofAnother, "--url", node.url());
+
+    assertThat(toNobody.exitCode()).isZero();
+    assertThat(toNobody.err())
+        .startsWith("warning: node 2 does not answer at " + closed + " (connection refused)")
+        .contains("election members move 2 127.0.0.1:2 undoes this");
+    assertThat(toAnother.err()).contains("(node 7 does)");
+  }
+
+  @Test
+  void aNewMemberMayBeTwoWordsAndIsLookedForIfNobodyWaits() throws Exception {
+    ScriptedNode node =
+        nodes.node().says(ScriptedNodes.leading(1, 9)).answers("/election/members", 200, CHANGED);
+    String closed = URI.create(ScriptedNodes.nobody()).getAuthority();
+
+    Ran ran = Ran.election("members", "add", "4", closed, "--no-wait", "--url", node.url());
+
+    assertThat(ran.exitCode()).isZero();
+    assertThat(node.orders())
+        .containsExactly("/election/members {\"id\":4,\"address\":\"" + closed + "\"}");
+    assertThat(ran.err()).startsWith("warning: node 4 does not answer at " + closed);
   }
 
   @Test
@@ -51,7 +92,7 @@ class MembersCommandTest {
             .answers("/election/members/2", 409, "{\"reason\":\"CHANGE_IN_PROGRESS\"}");
     onceOrdered(node, () -> node.answers("/election/members/2", 200, CHANGED));
 
-    Ran ran = Ran.election("members", "move", "2", "10.0.0.2:7101", "--url", node.url());
+    Ran ran = Ran.election("members", "move", "2", moved, "--url", node.url());
 
     assertThat(ran.exitCode()).isZero();
     assertThat(node.orders()).hasSize(2);
@@ -62,7 +103,7 @@ class MembersCommandTest {
     ScriptedNode node = leaderThatHearsTooFew();
     onceOrdered(node, () -> node.answers("/election/members/2", 200, CHANGED));
 
-    Ran ran = Ran.election("members", "move", "2", "10.0.0.2:7101", "--url", node.url());
+    Ran ran = Ran.election("members", "move", "2", moved, "--url", node.url());
 
     assertThat(ran.exitCode()).isZero();
   }
@@ -71,7 +112,7 @@ class MembersCommandTest {
   void aChangeIsRefusedIfTheLeaderGoesOnHearingTooFew() throws Exception {
     ScriptedNode node = leaderThatHearsTooFew();
 
-    Ran ran = Ran.election("members", "move", "2", "10.0.0.2:7101", "--url", node.url());
+    Ran ran = Ran.election("members", "move", "2", moved, "--url", node.url());
 
     assertThat(ran.exitCode()).isEqualTo(1);
     assertThat(ran.err()).hasLineCount(1).contains("too few answer");
@@ -142,7 +183,7 @@ class MembersCommandTest {
   @CsvSource({
     "7, 4=10.0.0.4:7101, there is no member 7; nothing was changed",
     "2, 2=127.0.0.1:2, node 2 cannot replace itself",
-    "2, 1=127.0.0.1:1, node 1 votes already and takes nobody's place"
+    "2, 1=127.0.0.1:1, node 1 is already a voter"
   })
   void aWrongIdToReplaceChangesNothing(String old, String next, String reason) throws Exception {
     ScriptedNode node = nodes.node().says(ScriptedNodes.leading(1, 9));

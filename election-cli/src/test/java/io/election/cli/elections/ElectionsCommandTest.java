@@ -2,6 +2,7 @@ package io.election.cli.elections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.election.cli.Ran;
 import io.election.client.ScriptedNode;
 import io.election.client.ScriptedNodes;
@@ -68,8 +69,37 @@ class ElectionsCommandTest {
 
     Ran ran = Ran.election("elections", "release", "billing", "--url", leader.url());
 
-    assertThat(ran).isEqualTo(new Ran(0, "billing was taken from whoever led it\n", ""));
+    assertThat(ran).isEqualTo(new Ran(0, "web-1 was told to release billing\n", ""));
     assertThat(leader.orders()).containsExactly("/elections/billing/release {}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FREE, has no holder", "UNKNOWN, may have a holder"})
+  void releasingANameWithoutAHolderSaysSo(String state, String reason) {
+    leader.answers("/elections/reports/release", 200, REPORTS.replace("FREE", state));
+
+    Ran ran = Ran.election("elections", "release", "reports", "--url", leader.url());
+
+    assertThat(ran.exitCode()).isZero();
+    assertThat(ran.out()).isEmpty();
+    assertThat(ran.err()).startsWith("election: nothing was released: reports " + reason);
+  }
+
+  @Test
+  void hostileAndLongNamesFitTheTableAndKeepTheirValueInJson() throws Exception {
+    String hostile =
+        BILLING
+            .replace("billing", "x".repeat(200) + "\\u202e")
+            .replace("web-1", "w\\u00fc\\u202e\\u001b");
+    leader.answers("/elections", 200, "{\"elections\":[" + hostile + "],\"next\":null}");
+
+    String table = Ran.election("elections", "list", "--url", leader.url()).out();
+    String json = Ran.election("elections", "list", "--json", "--url", leader.url()).out();
+
+    assertThat(table.lines()).allMatch(line -> line.matches("[^\\p{Cc}\\p{Cf}]{1,80}"));
+    assertThat(table).contains("\\u202e\\u001b");
+    assertThat(json).matches("[ -~\\r\\n]*");
+    assertThat(new ObjectMapper().readTree(json)).isEqualTo(new ObjectMapper().readTree(hostile));
   }
 
   @Test

@@ -64,7 +64,7 @@ class StatusCommandTest {
 
   /** Whoever is on the port may answer anything. */
   @Test
-  void whatWouldSteerATerminalIsAQuestionMark() throws Exception {
+  void whatWouldSteerATerminalIsEscaped() throws Exception {
     String impeded = impeded("STORE", "a\\u001b]0;title\\u0007b\\u009b2Jc\\u202ed");
     String refused = "{\"detail\":\"no\\u001b[2J\"}";
 
@@ -79,10 +79,52 @@ class StatusCommandTest {
         Ran.election(
             "resign", "--url", nodes.node().answers("/election/resign", 409, refused).url());
 
-    assertThat(status.out()).contains("a?]0;title?b?2Jc?d", "no?[2J");
-    assertThat(resign.err()).contains("no?[2J");
+    assertThat(status.out()).contains("a\\u001b]0;title\\u0007b\\u009b2Jc\\u202ed", "no\\u001b[2J");
+    assertThat(resign.err()).contains("no\\u001b[2J");
     assertThat(status.out() + status.err() + resign.out() + resign.err())
         .doesNotContainPattern("[\\p{Cc}\\p{Cf}&&[^\\r\\n\\t]]");
+  }
+
+  @Test
+  void jsonKeepsEveryValueAndIsAscii() throws Exception {
+    String url = nodes.answering(200, impeded("STORE", "b\\u00fcro\\u202e\\u009b"));
+
+    String out = Ran.election("status", "--json", "--url", url).out();
+
+    assertThat(out).matches("[ -~\\r\\n]*");
+    assertThat(new ObjectMapper().readTree(out).at("/0/impediment/detail").asText())
+        .isEqualTo("büro" + Character.toString(0x202E) + Character.toString(0x9B));
+  }
+
+  @Test
+  void aDeadNodeHasTheIdThatTheOthersKnow() throws Exception {
+    String dead = ScriptedNodes.nobody();
+    String leader =
+        nodes.answering(
+            200, ScriptedNodes.leading(1, 31_000_000).replace("127.0.0.1:2", authority(dead)));
+
+    Ran ran = Ran.election("status", "--url", dead, "--url", leader);
+
+    assertThat(ran.out().lines())
+        .anyMatch(line -> line.matches("2 +" + authority(dead) + " +no answer.*"))
+        .endsWith("node 2: connection refused")
+        .allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void aDrainingLeaderIsNamed() throws Exception {
+    String older = ScriptedNodes.draining(1, 8);
+    String leader =
+        nodes.answering(200, older.replace("\"paused\"", "\"draining\":true,\"paused\""));
+
+    Ran ran = Ran.election("status", "--url", leader);
+
+    assertThat(ran.out()).startsWith("node 1 is draining in term 8").contains(" draining  ");
+    assertThat(ran.exitCode()).isEqualTo(4);
+    assertThat(Ran.election("status", "--url", nodes.answering(200, older)).out())
+        .startsWith("node 1 has no lease in term 8: it is draining, or was just elected");
+    assertThat(Ran.election("status", "--url", leader, "--url", nodes.candidate(2, 9)).out())
+        .startsWith("nobody leads");
   }
 
   @Test
