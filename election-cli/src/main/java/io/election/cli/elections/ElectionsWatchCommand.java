@@ -17,9 +17,10 @@ import picocli.CommandLine.Parameters;
 /** {@code election elections watch}. */
 @Command(
     name = "watch",
-    description =
-        "Say who leads what, and then every change as it happens, one line each, until it is"
-            + " stopped. Follows the cluster's leader.",
+    description = {
+      "Print the holders, and then every change as it happens.",
+      "Follows the cluster's leader, and runs until it is stopped."
+    },
     footer = {"", ElectionsCommand.EXIT_CODES})
 final class ElectionsWatchCommand extends ElectionsCommand.Question {
 
@@ -29,7 +30,7 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
       arity = "0..1",
       paramLabel = "PREFIX",
       defaultValue = "",
-      description = "Only those whose names begin so.")
+      description = "Watch only names with this prefix.")
   private String prefix;
 
   ElectionsWatchCommand() {}

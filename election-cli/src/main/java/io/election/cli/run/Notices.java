@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.cli.output.TerminalText;
 import java.io.PrintWriter;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,7 +35,7 @@ final class Notices implements AutoCloseable {
     latest = notice;
     writer.execute(
         () -> {
-          err.println("election: " + notice);
+          err.println("election: " + TerminalText.printable(notice));
           err.flush();
         });
   }

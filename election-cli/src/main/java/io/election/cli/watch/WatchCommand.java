@@ -10,6 +10,7 @@ import io.election.cli.output.ExitCode;
 import io.election.cli.output.OutputReader;
 import io.election.cli.output.Palette;
 import io.election.cli.output.Palette.Ink;
+import io.election.cli.output.TerminalText;
 import io.election.cli.output.TimeText;
 import io.election.cli.watch.NodeNews.Connected;
 import io.election.cli.watch.NodeNews.Disconnected;
@@ -37,8 +38,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "watch",
     description = {
-      "Say who leads, and then every change as it happens, one line each, until it is stopped."
-          + " Listens to all nodes at once, and connects anew to one that was lost."
+      "Print the leader, and then every change as it happens.",
+      "Listens to all nodes, reconnects to a lost one, and runs until it is stopped."
     },
     footer = {
       "",
@@ -107,7 +108,7 @@ public final class WatchCommand implements Callable<Integer> {
 
   private void tell(List<NodeNews> news, PrintWriter out) {
     if (asJson) {
-      news.forEach(each -> out.println(json(each)));
+      news.forEach(each -> out.println(TerminalText.json(json(each))));
     } else {
       story.hear(news, System.nanoTime()).forEach(event -> out.println(line(event)));
     }
