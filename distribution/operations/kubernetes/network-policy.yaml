@@ -1,4 +1,4 @@
-# Whoever reaches the port can upset the election. Let in the members, and pods that say that they are clients.
+# Whoever reaches the port can disrupt the election. Let in the members, and pods that say that they are clients.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -62,7 +62,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: election, severity: critical}
             exp_annotations:
-              summary: "Members of election that answer: 1, which is no majority"
+              summary: "Members of election that answer: 1, which is not a majority"
               description: No majority answers Prometheus. If it is really down, nobody can be elected.
               runbook: docs/howto/monitor.md#electionmajoritydown
 
@@ -93,7 +93,7 @@ tests:
               description: The others go on as long as they are a majority.
               runbook: docs/howto/monitor.md#electionnodedown
 
-  - name: Two of four are down, which is no majority either
+  - name: Two of four are down, which is not a majority either
     interval: 5s
     input_series:
       - series: 'up{job="election-even", instance="a"}'
@@ -110,7 +110,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: election-even, severity: critical}
             exp_annotations:
-              summary: "Members of election-even that answer: 2, which is no majority"
+              summary: "Members of election-even that answer: 2, which is not a majority"
               description: No majority answers Prometheus. If it is really down, nobody can be elected.
               runbook: docs/howto/monitor.md#electionmajoritydown
 

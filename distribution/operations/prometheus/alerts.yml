@@ -24,7 +24,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Members of {{ $labels.job }} that answer: {{ $value }}, which is no majority"
+          summary: "Members of {{ $labels.job }} that answer: {{ $value }}, which is not a majority"
           description: "No majority answers Prometheus. If it is really down, nobody can be elected."
           runbook: docs/howto/monitor.md#electionmajoritydown
 

@@ -801,7 +801,7 @@ paths:
           content:
             application/problem+json:
               schema: {$ref: "#/components/schemas/Problem"}
-              example: {status: 409, title: Conflict, detail: "this node does not stand for election: it does not follow that leader in that term, the number is not the leader's, or it may not lead"}
+              example: {status: 409, title: Conflict, detail: "this node does not stand for election: it does not follow that leader in that term, the transfer secret is not the leader's, or it may not lead"}
         "413":
           description: The body is longer than 1 KiB. Nothing has changed.
           content:
@@ -877,7 +877,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NamedRefusal"}
-          example: {status: 503, title: Service Unavailable, detail: "whoever leads a name since an earlier leader's time may still come", reason: INHERITING, retryMs: 3200}
+          example: {status: 503, title: Service Unavailable, detail: "holders from an earlier term may still reconnect", reason: INHERITING, retryMs: 3200}
     SayItAgain:
       description: >-
         Nothing was done. WRONG_TERM: repeat it with this term. ID_IN_USE: another live instance goes by this id. SESSION_ENDED: attach
@@ -887,15 +887,15 @@ components:
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NamedRefusal"}
-          example: {status: 409, title: Conflict, detail: "this is the leader of term 8; repeat, addressed to it", reason: WRONG_TERM, term: 8}
+          example: {status: 409, title: Conflict, detail: "this is the leader of term 8; repeat the request with that term", reason: WRONG_TERM, term: 8}
     LimitReached:
       description: A limit of the cluster or the session is reached; the detail names it.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NamedRefusal"}
-          example: {status: 429, title: Too Many Requests, detail: "there would be more than 100000 names, the most of a cluster", reason: LIMIT}
+          example: {status: 429, title: Too Many Requests, detail: "there would be more than 100000 names, the limit of a cluster", reason: LIMIT}
     NameNotAllowed:
-      description: Who asks has not the role elect, or may not lead this name, or the name has a lone surrogate, or a browser asks. Nothing has changed.
+      description: The caller lacks the role elect, may not lead this name or is a browser, or the name has a lone surrogate. Nothing has changed.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NameRefusal"}
@@ -937,7 +937,7 @@ components:
           schema: {$ref: "#/components/schemas/HandedOver"}
           example: {leaderId: 3, term: 9}
     NotLeading:
-      description: This node does not lead, or hands over already. Nothing has changed.
+      description: This node does not lead, or is already handing over. Nothing has changed.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NotLeading"}
@@ -945,7 +945,7 @@ components:
             leader known:
               value: {status: 409, title: Conflict, detail: "node 2 does not lead; node 1 at 127.0.0.1:7101 does", leaderId: 1, leaderAddress: "127.0.0.1:7101"}
             no leader:
-              value: {status: 409, title: Conflict, detail: "node 2 does not lead, or hands over already", leaderId: null, leaderAddress: null}
+              value: {status: 409, title: Conflict, detail: "node 2 does not lead, or is already handing over", leaderId: null, leaderAddress: null}
     NotHandedOver:
       description: It did not come about; this node goes on leading, or a leader is elected anew.
       content:
@@ -963,7 +963,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
-          example: {status: 403, title: Forbidden, detail: "a page from https://example.com may not call this node; those that a member serves may"}
+          example: {status: 403, title: Forbidden, detail: "a page from https://example.com may not call this node; only pages that a member serves may"}
     WhoAsks:
       description: >-
         Who asks has to log in: to steer once somebody can, to work from another machine, and to read where election.security.protect-reads is true. Or the login is
@@ -975,13 +975,13 @@ components:
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
-          example: {status: 401, title: Unauthorized, detail: "to steer the election, log in as somebody who has the role admin"}
+          example: {status: 401, title: Unauthorized, detail: "to control the election, log in with the role admin"}
     NotAllowed:
-      description: Who asks has not the role admin, or nobody can log in and he is not on this machine, or a page that no member serves asks. Nothing has changed.
+      description: The caller lacks the role admin, or is not on this machine while nobody can log in, or is a page that no member serves. Nothing has changed.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
-          example: {status: 403, title: Forbidden, detail: "user ben has not the role admin, which steering the election needs"}
+          example: {status: 403, title: Forbidden, detail: "user ben needs the role admin to control the election"}
     TooLarge:
       description: The body is longer than 64 KiB. Nothing has changed.
       content:
@@ -999,7 +999,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
-          example: {status: 503, title: Service Unavailable, detail: "this node serves 100 of these at once and no more; ask another one"}
+          example: {status: 503, title: Service Unavailable, detail: "this node serves at most 100 streams at once; ask another node"}
     NotProven:
       description: The sender has not proven to be a member, with a certificate or a signature, or the message was seen before. Nothing has changed.
       content:
@@ -1021,11 +1021,11 @@ components:
           schema: {$ref: "#/components/schemas/Refusal"}
           example: {status: 409, title: Conflict, detail: "two processes run as node 2, on copies of one data directory; start only one of them again", reason: DUPLICATE_ID, clusterId: local, protocolVersion: 3, senderId: 1, incarnation: {directory: 815, starts: 1, nonce: 99}, configuration: "birth 5f3ac1d20b7e4a11 term 3 version 0 settled members 1/10.0.0.1:7101/voter/-/000000000000032f 2/10.0.0.2:7101/voter/-/0000000000001267 3/10.0.0.3:7101/voter/-/0000000000000007"}
     Unavailable:
-      description: This node is stopping, or has too much to do.
+      description: This node is stopping, or is overloaded.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Refusal"}
-          example: {status: 503, title: Service Unavailable, detail: "node 1 is stopping or has too much to do", reason: UNAVAILABLE, clusterId: local, protocolVersion: 3, senderId: 1, incarnation: {directory: 815, starts: 1, nonce: 99}, configuration: "birth 5f3ac1d20b7e4a11 term 3 version 0 settled members 1/10.0.0.1:7101/voter/-/000000000000032f 2/10.0.0.2:7101/voter/-/0000000000001267 3/10.0.0.3:7101/voter/-/0000000000000007"}
+          example: {status: 503, title: Service Unavailable, detail: "node 1 is stopping or is overloaded", reason: UNAVAILABLE, clusterId: local, protocolVersion: 3, senderId: 1, incarnation: {directory: 815, starts: 1, nonce: 99}, configuration: "birth 5f3ac1d20b7e4a11 term 3 version 0 settled members 1/10.0.0.1:7101/voter/-/000000000000032f 2/10.0.0.2:7101/voter/-/0000000000001267 3/10.0.0.3:7101/voter/-/0000000000000007"}
     Health:
       description: UP with 200, DOWN with 503.
       content:

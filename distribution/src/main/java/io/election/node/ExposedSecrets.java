@@ -24,7 +24,7 @@ final class ExposedSecrets {
             key ->
                 String.format(
                     Locale.ROOT,
-                    "election: warning: everybody on this machine sees %s in the list of its processes; write it into config/application.properties or the environment",
+                    "election: warning: every user of this machine can see %s in the process list; write it into config/application.properties or the environment",
                     key));
   }
 }

@@ -103,7 +103,7 @@ class LoginIT {
     page.logIn("ada", "wrong");
     page.await("why again", page::loginQuestion, text -> text.contains("is wrong"));
     page.logIn("ben", BENS);
-    page.await("outcome", page::outcome, text -> text.contains("ben has not the role admin"));
+    page.await("outcome", page::outcome, text -> text.contains("ben needs the role admin"));
     page.await("it leads on", page::headline, ("Node " + leader + " leads")::equals);
     browser.findElement(By.id("login")).click();
     page.await("nobody", () -> "" + page.count("#login[hidden]"), "1"::equals);

@@ -116,7 +116,7 @@ class OperatorFaultIT {
             .atMost(Duration.ofMinutes(1))
             .until(
                 cluster.node(node)::output,
-                output -> output.contains("members disagree about who is one"));
+                output -> output.contains("the members have different member lists"));
       }
       long allKnow = System.nanoTime();
       cluster.hold(

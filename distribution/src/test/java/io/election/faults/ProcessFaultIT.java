@@ -65,7 +65,7 @@ class ProcessFaultIT {
           .atMost(JavaProcess.PATIENCE)
           .until(
               cluster.node(old.node())::output,
-              output -> output.contains("the election's thread does not come back from"));
+              output -> output.contains("the election's thread does not return from"));
     }
     assertThat(cluster.awaitLeader()).matches(ledBy(next), "the new leader is kept");
   }

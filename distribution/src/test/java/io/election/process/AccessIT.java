@@ -139,10 +139,10 @@ class AccessIT {
     for (int node = 1; node <= 3; node++) {
       for (String verb : VERBS) {
         String path = "/election/" + verb;
-        assertProblem(send(node, "POST", path, null), 401, "log in as somebody who has the role");
+        assertProblem(send(node, "POST", path, null), 401, "log in with the role");
         assertProblem(send(node, "POST", path, basic("ada", BENS)), 401, "is wrong");
         assertProblem(send(node, "POST", path, basic("eve", ADAS)), 401, "is wrong");
-        assertProblem(send(node, "POST", path, basic("ben", BENS)), 403, "ben has not the role");
+        assertProblem(send(node, "POST", path, basic("ben", BENS)), 403, "ben needs the role");
       }
     }
 
@@ -227,7 +227,7 @@ class AccessIT {
     for (String path : List.of("/", "/dashboard/main.js", "/q/health/ready", "/q/health/live")) {
       assertThat(send(2, "GET", path, null).statusCode()).as(path).isEqualTo(200);
     }
-    assertProblem(send(2, "POST", "/election/pause", ben), 403, "ben has not the role");
+    assertProblem(send(2, "POST", "/election/pause", ben), 403, "ben needs the role");
     assertThat(send(2, "GET", "/election", ben).body())
         .contains("\"paused\":false")
         .doesNotContain("s3cret", hash("ada", ADAS));
@@ -371,7 +371,7 @@ class AccessIT {
 
     assertProblem(send(1, "POST", "/election/pause", null), 401, "log in");
     assertProblem(
-        send(1, "POST", "/election/pause", token(issuer, later, "viewer")), 403, "not the role");
+        send(1, "POST", "/election/pause", token(issuer, later, "viewer")), 403, "needs the role");
     assertProblem(
         send(1, "POST", "/election/pause", token(issuer, later - 1200, "admin")), 401, "expired");
     assertProblem(

@@ -71,8 +71,8 @@ class MembersIT {
     running.remove(dead).kill();
     start(4, "-Delection.join=" + address(leader));
     assertThat(members("replace", dead, "4=" + address(4)))
-        .contains("node 4 is a voter; 4 vote, 3 of them are a majority")
-        .contains("node %d was removed; 3 vote, 2 of them are a majority".formatted(dead));
+        .contains("node 4 is a voter; the majority is 3 of 4 voters")
+        .contains("node %d was removed; the majority is 2 of 3 voters".formatted(dead));
 
     int lost = anyBut(4, leaderOfAll());
     killAndEmpty(lost);

@@ -191,7 +191,7 @@ class SharedSecretIT {
   private void assertOfNoUse(String what, PeerMessage message, int asked) throws IOException {
     PeerMessage.Answer answer = message.send(HTTP, url(asked));
     assertThat(answer.status()).as("%s: %s", what, answer).isEqualTo(401);
-    assertThat(answer.body()).as(what).contains("not signed by the clock of this process");
+    assertThat(answer.body()).as(what).contains("not signed with the clock of this process");
   }
 
   private void assertRefused(String what, String reason, PeerMessage message, int asked)

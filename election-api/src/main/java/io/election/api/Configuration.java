@@ -184,7 +184,7 @@ public record Configuration(
   public static Configuration parse(String text) {
     String[] words = text.split(" ");
     if (words.length < 8) {
-      throw new IllegalArgumentException("this is no list of members");
+      throw new IllegalArgumentException("this is not a list of members");
     }
     boolean hasLeaseCap = words.length > 9 && text.contains(LEASE_CAP);
     Configuration parsed =
@@ -196,7 +196,7 @@ public record Configuration(
             hasLeaseCap ? Long.parseLong(words[8]) : 0,
             Arrays.stream(words).skip(hasLeaseCap ? 10 : 8).map(Configuration::member).toList());
     if (!parsed.toText().equals(text)) {
-      throw new IllegalArgumentException("this is no list of members");
+      throw new IllegalArgumentException("this is not a list of members");
     }
     return parsed;
   }
@@ -204,7 +204,7 @@ public record Configuration(
   private static Member member(String text) {
     String[] parts = text.split("/");
     if (parts.length != 5) {
-      throw new IllegalArgumentException("this is no member");
+      throw new IllegalArgumentException("this is not a member");
     }
     int colon = parts[1].lastIndexOf(':');
     String host = parts[1].substring(0, Math.max(0, colon));

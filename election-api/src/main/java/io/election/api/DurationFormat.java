@@ -46,7 +46,7 @@ public final class DurationFormat {
                 Objects.requireNonNull(UNITS.get(withUnit.group(2))))
             : iso(text);
     if (duration.compareTo(LONGEST) > 0) {
-      throw new IllegalArgumentException("write a day at most");
+      throw new IllegalArgumentException("write at most one day");
     }
     return duration;
   }

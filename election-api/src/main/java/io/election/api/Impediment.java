@@ -28,10 +28,10 @@ public record Impediment(Kind kind, String detail) {
         "the store failed, so this node neither votes nor leads until it recovers",
         "the store works again"),
     /** The election's own thread is held up or has ended. */
-    STALL("the election stands still on this node", "the election goes on"),
+    STALL("the election is stalled on this node", "the election goes on"),
     /** A member counts others as members than this node does. */
     OTHER_MEMBERS(
-        "members disagree about who is one, so this node neither stands nor leads until they agree",
+        "the members have different member lists, so this node neither stands nor leads until they agree",
         "its members agree"),
     /**
      * It has not heard a majority of the members for a while, so it can neither lead nor follow.

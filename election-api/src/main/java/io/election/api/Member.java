@@ -45,14 +45,14 @@ public record Member(
       throw new IllegalArgumentException("the host of node " + id + " is empty");
     }
     if (host.chars().anyMatch(character -> character <= ' ' || character == '/')) {
-      throw new IllegalArgumentException("the host of node " + id + " is no host: " + host);
+      throw new IllegalArgumentException("the host of node " + id + " is not valid: " + host);
     }
     if (port < 1 || port > 65_535) {
       throw new IllegalArgumentException("the port of node " + id + " is not 1 to 65535: " + port);
     }
     if (becomes != null && (kind != Kind.LEARNER || becomes == Kind.LEARNER)) {
       throw new IllegalArgumentException(
-          String.format(Locale.ROOT, "node %d is no learner that votes later", id));
+          String.format(Locale.ROOT, "node %d is not a learner that can become a voter", id));
     }
   }
 

@@ -24,6 +24,6 @@ public interface MembersControl {
    */
   default CompletionStage<MembersResult> init() {
     return CompletableFuture.completedStage(
-        new MembersResult.Impossible("no cluster is founded here"));
+        new MembersResult.Impossible("this node cannot bootstrap a cluster"));
   }
 }

@@ -40,7 +40,7 @@ class DurationFormatTest {
   void refusesWhatIsLongerThanADay(String written) {
     assertThatThrownBy(() -> DurationFormat.parse(written))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("write a day at most");
+        .hasMessage("write at most one day");
   }
 
   @Test

@@ -33,7 +33,7 @@ final class ConnectionFailure {
       return "connection refused";
     }
     if (has(CertPathBuilderException.class, failure)) {
-      return access.untrusted("nobody who is trusted here vouches for its certificate");
+      return access.untrusted("its certificate is not signed by a trusted authority");
     }
     String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     if (has(SSLException.class, failure)) {

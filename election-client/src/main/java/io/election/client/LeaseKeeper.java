@@ -116,8 +116,7 @@ abstract class LeaseKeeper {
       try {
         next = turn();
       } catch (RuntimeException | Error fault) {
-        LOG.log(
-            Level.ERROR, "a client of named elections has a fault of its own; it goes on", fault);
+        LOG.log(Level.ERROR, "internal error in a client of named elections; it continues", fault);
         next = clock.getAsLong() + AFTER_FAULT.toNanos();
       }
       LockSupport.parkNanos(this, next - clock.getAsLong());
@@ -274,7 +273,7 @@ abstract class LeaseKeeper {
       nextRiskNanos = clock.getAsLong();
     } else if (effect instanceof ClientEffect.Ended<LeasedElection> ended) {
       String name = ended.election().name();
-      say(levelOfLeaderships(), "leads " + ElectionName.shown(name) + " no more");
+      say(levelOfLeaderships(), "no longer leads " + ElectionName.shown(name));
       ended
           .election()
           .lost(ended.token(), ended.reason())
@@ -321,7 +320,7 @@ abstract class LeaseKeeper {
   final void hasNoTrouble() {
     if (!troubles.isEmpty()) {
       troubles.clear();
-      say(Level.INFO, "all is well again");
+      say(Level.INFO, "the trouble has ended");
     }
   }
 

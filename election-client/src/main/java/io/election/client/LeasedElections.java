@@ -132,7 +132,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     public Builder maxClockDrift(double share) {
       if (!(share >= 0 && share < 0.5)) {
         throw new IllegalArgumentException(
-            "the drift between clocks is a share from 0 to less than 0.5, like 0.05");
+            "the clock drift must be a fraction from 0 to less than 0.5, like 0.05");
       }
       this.maxClockDrift = share;
       return this;

@@ -177,7 +177,7 @@ class CertificateTest {
     NodeAccess anonymous = NodeAccess.ANONYMOUS.withAdvice("log in", "name an authority");
     NodeClient node = NodeClient.of(start("node-2"), anonymous);
     String reason =
-        "no TLS connection: nobody who is trusted here vouches for its certificate; name an authority";
+        "no TLS connection: its certificate is not signed by a trusted authority; name an authority";
 
     assertRefused(Problem.NO_ANSWER, reason, node::status);
     assertRefused(Problem.NO_ANSWER, reason, node::events);

@@ -59,7 +59,10 @@ final class Admission {
     if (sender.nodeId() == self.nodeId()) {
       return refusal(
           Reason.NOT_A_MEMBER,
-          String.format(Locale.ROOT, "node %d is me; give each node its own id", self.nodeId()));
+          String.format(
+              Locale.ROOT,
+              "node %d is the id of both sender and receiver; give each node its own id",
+              self.nodeId()));
     }
     Configuration own = node.membership().configuration();
     if (own.isStrangerTo(sender.configuration())) {
@@ -69,7 +72,7 @@ final class Admission {
               Reason.OTHER_CLUSTER,
               String.format(
                   Locale.ROOT,
-                  "node %d belongs to another cluster '%s' than you, which had leaders of its own",
+                  "node %d belongs to a different cluster that is also called '%s' and had leaders of its own",
                   self.nodeId(),
                   self.clusterId())));
     }

@@ -289,7 +289,7 @@ final class HandOverRule {
       dropLease(begun, leader);
       // A tuned lease may outlast a stall that has used up the target's time, too.
       if (node.now() >= untilNanos) {
-        giveUp("this node stood still for too long");
+        giveUp("this node was suspended for too long");
       }
     }
   }

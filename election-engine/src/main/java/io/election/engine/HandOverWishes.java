@@ -37,7 +37,7 @@ final class HandOverWishes {
   void supersedeBy(int target) {
     answer(
         wish -> wish.target() != null && wish.target() != target,
-        new NotHandedOver("somebody wants another hand-over"));
+        new NotHandedOver("another hand-over was requested"));
   }
 
   void answerThatItLeads(int leader) {

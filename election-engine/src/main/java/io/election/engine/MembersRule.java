@@ -70,7 +70,7 @@ final class MembersRule {
       return isNew
           ? String.format(
               Locale.ROOT,
-              "node %d is a member already, at %s; take another id, or move that one",
+              "node %d is a member already, at %s; choose another id, or move that member",
               id,
               Objects.requireNonNull(node.membership().member(id)).address())
           : String.format(Locale.ROOT, "there is no member %d", id);

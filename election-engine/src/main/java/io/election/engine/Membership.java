@@ -78,14 +78,14 @@ record Membership(
           Impediment.Kind.OTHER_DIRECTORY,
           String.format(
               Locale.ROOT,
-              "node %d is known by another data directory; the leader takes this one in when the other was silent for a while",
+              "node %d is known by another data directory; the leader admits this one after the other has been silent for a while",
               id));
     }
     return own.becomes() == null
         ? null
         : new Impediment(
             Impediment.Kind.LEARNING,
-            String.format(Locale.ROOT, "node %d learns who leads before it votes", id));
+            String.format(Locale.ROOT, "node %d must hear a leader before it votes", id));
   }
 
   /** Whether this node needs nobody's word but its own. */

@@ -178,7 +178,7 @@ class HandOverTest {
       node.isAnswered(NODE_3.accepts(1));
 
       assertThat(node.isToHandOverTo(NODE_3))
-          .containsExactly(notHandedOver("somebody wants another hand-over"));
+          .containsExactly(notHandedOver("another hand-over was requested"));
       assertThat(node.workStops(1)).contains(send(NODE_3, SELF.tellsToStand(1, 5)));
     }
 

@@ -134,7 +134,7 @@ class TermAndVoteRulesTest {
     "another cluster,     other, 2, 2, 1002, OTHER_CLUSTER,    'node 1 belongs to cluster ''test'', you to ''other'''",
     "a later protocol,    test,  4, 2, 1002, UNKNOWN_PROTOCOL, 'node 1 speaks protocol version 3 and the one before, you 4'",
     "not a member,        test,  2, 9, 1009, NOT_A_MEMBER,     'node 9 is not among the members that node 1 knows'",
-    "this very node,      test,  2, 1, 1001, NOT_A_MEMBER,     'node 1 is me; give each node its own id'",
+    "this very node,      test,  2, 1, 1001, NOT_A_MEMBER,     'node 1 is the id of both sender and receiver; give each node its own id'",
   })
   void strangerTouchesNothing(
       String who,

@@ -149,7 +149,7 @@ public class MembersResource {
   private Uni<Response> ask(Function<MembersControl, CompletionStage<MembersResult>> wish) {
     if (!control.isResolvable()) {
       return Uni.createFrom()
-          .item(new Problem(501, "the members of this cluster are not changed here").toResponse());
+          .item(new Problem(501, "this node does not support changes of the members").toResponse());
     }
     MembersControl members = control.get();
     return Uni.createFrom().completionStage(() -> wish.apply(members)).map(this::toHttp);
@@ -173,10 +173,10 @@ public class MembersResource {
           412,
           "WOULD_LOSE_MAJORITY",
           lost.answering() > lost.voters() / 2
-              ? "the members that would vote then answer too slowly right now; nothing was changed, try again in a moment"
+              ? "the voters of the new list answer too slowly right now; nothing was changed, try again in a moment"
               : String.format(
                   Locale.ROOT,
-                  "only %d of the %d members that would vote then answer now, so nobody could lead; nothing was changed",
+                  "only %d of the %d voters of the new list answer, so nobody could lead; nothing was changed",
                   lost.answering(),
                   lost.voters()));
     }
@@ -186,7 +186,7 @@ public class MembersResource {
     return refused(
         504,
         "UNKNOWN",
-        "this node ceased to lead before a majority had the new list; the members of the next leader tell what came of it");
+        "this node ceased to lead before a majority had the new list; list the members of the next leader to see whether the change was made");
   }
 
   private static Response refused(int status, String reason, String detail) {

@@ -163,7 +163,7 @@ public class SessionResource {
     try {
       return UUID.fromString(id);
     } catch (IllegalArgumentException noId) {
-      throw new UnreadableMessageException("the id of a session is a UUID, such as uuidgen prints");
+      throw new UnreadableMessageException("the id of a session must be a UUID");
     }
   }
 

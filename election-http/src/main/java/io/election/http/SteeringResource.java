@@ -138,7 +138,7 @@ public class SteeringResource {
     String detail =
         leader == null || leader.id().equals(String.valueOf(status.nodeId()))
             ? String.format(
-                Locale.ROOT, "node %d does not lead, or hands over already", status.nodeId())
+                Locale.ROOT, "node %d does not lead, or is already handing over", status.nodeId())
             : String.format(
                 Locale.ROOT,
                 "node %d does not lead; node %s at %s does",

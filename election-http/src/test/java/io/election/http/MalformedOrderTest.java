@@ -49,7 +49,7 @@ class MalformedOrderTest {
                     arguments(path, "[]", "the body must be a JSON object"),
                     arguments(path, "3", "the body must be a JSON object"),
                     arguments(path, "{}{}", "the body must end after the JSON object"),
-                    arguments(path, "{\"x\":1,\"x\":1}", "\"x\" stands there twice"),
+                    arguments(path, "{\"x\":1,\"x\":1}", "\"x\" appears twice"),
                     arguments(
                         path,
                         "{\"x\":" + deep + "}",
@@ -78,9 +78,11 @@ class MalformedOrderTest {
         arguments(
             TRANSFER,
             "{\"t\\u001b[2J\":3}",
-            "a field of a strange name is not known here; there is only \"to\""),
+            "a field with a long or unprintable name is not known here; there is only \"to\""),
         arguments(
-            TRANSFER, "{\"a\\n\":3,\"a\\n\":3}", "a field of a strange name stands there twice"));
+            TRANSFER,
+            "{\"a\\n\":3,\"a\\n\":3}",
+            "a field with a long or unprintable name appears twice"));
   }
 
   static Stream<Arguments> wrongTargets() {

@@ -267,7 +267,7 @@ class NamedElectionsResourceTest {
         "GET | ?limit=1001 | {} | 400 | limit is 1 to 1000",
         "GET | ?limit=all | {} | 400 | limit is 1 to 1000",
         "POST | billing/release | {\"to\":\"b\"} | 400 | not known",
-        "DELETE | a%2Fb | {} | 405 | does not take this method",
+        "DELETE | a%2Fb | {} | 405 | method is not allowed",
       })
   void aWrongRequestChangesNothing(
       String method, String path, String body, int status, String words) {

@@ -246,10 +246,10 @@ class SessionResourceTest {
         "attach | {\"op\":1,\"ttlMs\":10} | at least 1000 ms",
         "attach | {\"op\":1,\"holds\":{}} | \\\"holds\\\" must be an array of objects",
         "attach | {\"op\":1,\"wishes\":[{\"name\":\"a\"}]} | \\\"wishes[0].wish\\\" is missing",
-        "attach | {\"op\":1,\"wishes\":[{\"wish\":1,\"name\":\"..\"}]} | which no path can hold",
+        "attach | {\"op\":1,\"wishes\":[{\"wish\":1,\"name\":\"..\"}]} | which a URL path cannot hold",
         "keep-alive | {\"incarnation\":1} | in quotes",
         "keep-alive | {\"incarnation\":\"9223372036854775808\"} | in quotes",
-        "keep-alive | {\"incarnation\":\"1\",\"ops\":[{\"op\":\"GRAB\"}]} | an operation is WISH",
+        "keep-alive | {\"incarnation\":\"1\",\"ops\":[{\"op\":\"GRAB\"}]} | an operation must be WISH",
         "keep-alive | {\"incarnation\":\"1\",\"ops\":[{\"op\":\"WITHDRAW\",\"wish\":1}]} | \\\"op\\\" is missing",
         "keep-alive | {\"incarnation\":\"1\",\"ackEvent\":-1} | \\\"ackEvent\\\" must be",
       })

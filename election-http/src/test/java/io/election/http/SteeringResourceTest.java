@@ -99,8 +99,7 @@ class SteeringResourceTest {
         arguments(
             new NotLeading(),
             SettableMonitor.ALONE,
-            "{\"status\":409,\"title\":\"Conflict\",\"detail\":\"node 1 does not lead, or hands over"
-                + " already\",\"leaderId\":null,\"leaderAddress\":null}"),
+            "{\"status\":409,\"title\":\"Conflict\",\"detail\":\"node 1 does not lead, or is already handing over\",\"leaderId\":null,\"leaderAddress\":null}"),
         arguments(
             new UnknownMember(9),
             SettableMonitor.LEADING,

@@ -42,7 +42,8 @@ class CallThreads {
   synchronized void interruptAll() {
     calls.forEach(
         (thread, description) -> {
-          LOG.infof("the application stops and leads no more, so it interrupts %s", description);
+          LOG.infof(
+              "the application is stopping and no longer leads, so it interrupts %s", description);
           thread.interrupt();
         });
   }

@@ -78,7 +78,7 @@ final class ElectionNode implements AutoCloseable {
     resignsWhenUnhealthy = configuration.resignWhenUnhealthy();
     if (configuration.isDoorOpen()) {
       LOG.warnf(
-          "node %s believes whoever reaches it, since election.security.insecure=true: anybody on its network can upset the election",
+          "node %s accepts messages from anybody, since election.security.insecure=true: anybody on its network can disrupt the election",
           configuration.nodeId());
     }
     ElectionStoreFactory storeFactory = chooseStore(configuration.storage(), stores);

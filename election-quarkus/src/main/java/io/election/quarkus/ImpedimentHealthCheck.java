@@ -49,7 +49,7 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
           ? null
           : new Impediment(
               Impediment.Kind.ENGINE,
-              "the server that decides who leads fails; the log and /election say why");
+              "the server of the election engine fails; the log and /election say why");
     }
     return hasNode ? impediment(monitor.get().status()) : null;
   }

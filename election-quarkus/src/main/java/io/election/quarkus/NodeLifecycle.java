@@ -89,7 +89,7 @@ class NodeLifecycle {
         healthWatch.start();
       }
     } else if (!NodeProducer.offers(elections)) {
-      LOG.info("the application brings an Election of its own: no node is started");
+      LOG.info("the application provides its own Election: no node is started");
       elections.get().subscribe(events(null, LOG::warn));
     } else if (isOnOtherEngine) {
       ElectionMonitor replica = monitor.get();
@@ -138,7 +138,7 @@ class NodeLifecycle {
                               check.getString("name").equals(ImpedimentHealthCheck.NAME)
                                   || check.getString("status").equals(Status.UP.name())));
     } catch (RuntimeException failed) {
-      LOG.debugf(failed, "the health of the application could not be asked for");
+      LOG.debugf(failed, "the health of the application could not be checked");
     }
     return healthy[0];
   }

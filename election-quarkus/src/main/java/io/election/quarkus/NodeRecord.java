@@ -39,7 +39,7 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
     Optional<PersistentState> remembered = store.load();
     if (remembered.filter(PersistentState::wasLastStart).isPresent()) {
       throw new StartRefused(
-          "node %s cannot count another start in %s: a member told it so high a number; once all other members follow one leader, move the directory away and start the node again",
+          "node %s cannot count another start in %s: a member reported a start count that is too high; once all other members follow one leader, move the directory away and start the node again",
           configuration.nodeId(), configuration.directory());
     }
     RestoredState first =

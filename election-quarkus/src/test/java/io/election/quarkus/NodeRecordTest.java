@@ -166,7 +166,7 @@ class NodeRecordTest {
     assertThatThrownBy(() -> start(3))
         .isInstanceOf(StartRefused.class)
         .hasMessage(
-            "election: cannot start: node 1 cannot count another start in data/node-1: a member told it so high a number; once all other members follow one leader, move the directory away and start the node again");
+            "election: cannot start: node 1 cannot count another start in data/node-1: a member reported a start count that is too high; once all other members follow one leader, move the directory away and start the node again");
 
     assertThat(story).containsExactly("close transport", "close store");
   }

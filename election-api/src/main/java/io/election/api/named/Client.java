@@ -18,7 +18,7 @@ public record Client(String name, String address) {
   public Client {
     if (name.length() > LONGEST || address.length() > LONGEST) {
       throw new IllegalArgumentException(
-          "name and address of a client have at most " + LONGEST + " characters");
+          "the name and address of a client must have at most " + LONGEST + " characters");
     }
   }
 }

@@ -14,7 +14,7 @@ public final class ElectionName {
 
   /** Why a name with a {@linkplain #hasLoneSurrogate lone surrogate} is refused. */
   public static final String LONE_SURROGATE =
-      "the name of an election has no lone surrogate, which UTF-8 cannot encode";
+      "the name of an election must not contain a lone surrogate, which UTF-8 cannot encode";
 
   /** Blanks at either end, and characters that show as nothing or as a plain blank. */
   private static final Pattern UNSEEN =
@@ -36,11 +36,12 @@ public final class ElectionName {
   public static String check(String name) {
     if (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > LONGEST) {
       throw new IllegalArgumentException(
-          "the name of an election has 1 to " + LONGEST + " bytes of UTF-8");
+          "the name of an election must have 1 to " + LONGEST + " bytes of UTF-8");
     }
     for (int index = 0; index < name.length(); index++) {
       if (Character.isISOControl(name.charAt(index))) {
-        throw new IllegalArgumentException("the name of an election has no control characters");
+        throw new IllegalArgumentException(
+            "the name of an election must not contain control characters");
       }
     }
     if (hasLoneSurrogate(name)) {
@@ -48,12 +49,12 @@ public final class ElectionName {
     }
     if (name.equals(".") || name.equals("..")) {
       throw new IllegalArgumentException(
-          "the name of an election is not '" + name + "', which no path can hold");
+          "the name of an election must not be '" + name + "', which a URL path cannot hold");
     }
     String last = name.substring(name.lastIndexOf('/') + 1);
     if (WORDS_OF_PATHS.contains(last)) {
       throw new IllegalArgumentException(
-          "the name of an election does not end with '" + last + "'");
+          "the name of an election must not end with '" + last + "'");
     }
     return name;
   }

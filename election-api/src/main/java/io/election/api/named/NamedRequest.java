@@ -199,7 +199,7 @@ public sealed interface NamedRequest {
   private static void requireTtl(long ttlMillis) {
     if (ttlMillis < SHORTEST_TTL_MILLIS) {
       throw new IllegalArgumentException(
-          "the ttl is at least " + SHORTEST_TTL_MILLIS + " ms, not " + ttlMillis + " ms");
+          "the ttl must be at least " + SHORTEST_TTL_MILLIS + " ms, not " + ttlMillis + " ms");
     }
   }
 }

@@ -101,14 +101,14 @@ public final class ElectionRecord {
             default -> encode(owner, state);
           };
       if (!text.equals(written)) {
-        throw new IllegalArgumentException("it is not written the way this software writes it");
+        throw new IllegalArgumentException("its format is not valid");
       }
       if (!owner.equals(location)) {
         throw StoreException.foreign(file, owner, location);
       }
       return state;
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw StoreException.damaged(file, "its lines are not those of a record", e);
+      throw StoreException.damaged(file, "its lines do not form a record", e);
     }
   }
 

@@ -18,7 +18,7 @@ public record StoreLocation(String clusterId, int nodeId, Path directory) {
    */
   public StoreLocation {
     if (clusterId.isBlank() || clusterId.chars().anyMatch(Character::isISOControl)) {
-      throw new IllegalArgumentException("a cluster id is one line of text, not empty");
+      throw new IllegalArgumentException("a cluster id must be one line of text, and not empty");
     }
     if (nodeId < 1) {
       throw new IllegalArgumentException("a node id is a whole number from 1, not " + nodeId);

@@ -20,7 +20,7 @@ public record Bequest(TransferToken token, List<Member> heirs, Duration promise)
   public Bequest {
     heirs = List.copyOf(heirs);
     if (heirs.isEmpty()) {
-      throw new IllegalArgumentException("there must be an heir");
+      throw new IllegalArgumentException("there must be a successor");
     }
   }
 }

@@ -104,7 +104,7 @@ final class LeaderChanges {
     long nanos = node.changedNanos();
     return switch (node.state()) {
       case RUNNING -> null;
-      case STARTING -> new Cause(name + " was started anew", nanos);
+      case STARTING -> new Cause(name + " was restarted", nanos);
       case SILENT -> new Cause(name + " was last heard", answered(node));
       case FROZEN -> new Cause(name + " was frozen", nanos);
       case KILLED -> new Cause(name + " was killed", nanos);

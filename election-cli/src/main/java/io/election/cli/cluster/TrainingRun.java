@@ -76,7 +76,7 @@ final class TrainingRun {
             "-cp",
             jar.toString()));
     if (java(arguments).waitFor() != 0) {
-      throw failure("this Java makes no archive of classes");
+      throw failure("this Java cannot build a class archive");
     }
     return archive;
   }

@@ -15,9 +15,9 @@ import picocli.CommandLine.Spec;
     description = {"Print a completion script for bash and zsh."},
     footer = {
       "",
-      "To have it in this shell:",
+      "To load it into this shell:",
       "  source <(./election completion)",
-      "To have it in every bash, write it to",
+      "To load it in every bash, write it to",
       "  ~/.local/share/bash-completion/completions/election",
       "and for zsh call the line above in ~/.zshrc."
     })

@@ -58,11 +58,10 @@ import picocli.CommandLine.Spec;
       "",
       "It refuses while anything listens at the address of a member, on record or in the settings.",
       "",
-      "Terms go on above all that the old cluster can have used, so nobody who checks them has to"
-          + " be reset. The jump grows with the clock, so a cluster that is forced later has higher"
+      "The new terms are higher than any that the old cluster can have used, so no fence has to be reset. The jump grows with the clock, so a cluster that is forced later has higher"
           + " terms."
     },
-    footer = {"", "Exit codes: 0 done, 1 it cannot be done, 2 usage, or you have yet to say yes."})
+    footer = {"", "Exit codes: 0 done, 1 refused, 2 usage or no confirmation."})
 public final class ForceNewClusterCommand implements Callable<Integer> {
 
   private static final String YES = "--yes-i-lose-the-other-members";
@@ -140,7 +139,7 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
     }
     if (members.member(id).isEmpty()) {
       throw failure(
-          "node %d is not among the members %s; take a node that still is one",
+          "node %d is not among the members %s; choose a node that is still a member",
           id, members.idsInWords());
     }
     if (members.without(id).stream().noneMatch(Member::votes)) {
@@ -184,7 +183,7 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
             .toList();
     if (!suspects.isEmpty()) {
       throw failure(
-          "a member may be still running: %s; stop it, or if you have checked that it is something else, add --not-a-member HOST:PORT",
+          "a member may still be running: %s; stop it, or if you have checked that it is something else, add --not-a-member HOST:PORT",
           String.join(", ", suspects));
     }
     List<String> unreachable = new ArrayList<>(having(found, Presence.UNREACHABLE));

@@ -257,7 +257,7 @@ abstract class MembersOrder implements Callable<Integer> {
       say("node %d at %s is a member already", member.id(), member.address());
     } else {
       change(isAdded, leader -> leader.node().addMember(member.id(), member.address(), kind));
-      say("node %d at %s was added and learns", member.id(), member.address());
+      say("node %d at %s was added as a learner", member.id(), member.address());
       if (!waits || kind.equals("LEARNER")) {
         checkPresence(member, "election members remove " + member.id() + " undoes this");
       }
@@ -280,7 +280,7 @@ abstract class MembersOrder implements Callable<Integer> {
         }
         if (member != null && !member.reachable() && !told && isOver(USUAL_START, begun)) {
           hint(
-              "node %d does not answer at %s yet; does it run there, with -Dnode.id=%d? It counts for nothing until it answers",
+              "node %d does not answer at %s yet; does it run there, with -Dnode.id=%d? It does not vote until it answers",
               id, member.address(), id);
           told = true;
         }
@@ -293,7 +293,7 @@ abstract class MembersOrder implements Callable<Integer> {
         ExitCode.ERROR,
         String.format(
             Locale.ROOT,
-            "node %d has not caught up within %d s: it counts for nothing yet, and votes as soon as it answers; is it running at that address? election members remove %d takes it back",
+            "node %d has not caught up within %d s: it remains a learner, and votes as soon as it answers; is it running at that address? election members remove %d undoes this",
             id,
             PATIENCE.toSeconds(),
             id));
@@ -340,7 +340,7 @@ abstract class MembersOrder implements Callable<Integer> {
   static String majority(NodeStatus status) {
     int voters = Voters.of(status).voters().size();
     return String.format(
-        Locale.ROOT, "%d vote, %d of them are a majority", voters, Quorum.majorityOf(voters));
+        Locale.ROOT, "the majority is %d of %d voters", Quorum.majorityOf(voters), voters);
   }
 
   /** Who leads, and what it has just said. */

@@ -47,21 +47,22 @@ final class ClockCheck {
             percent(maxClockDrift));
     String suspects = slowest.getKey() + " runs slow or " + fastest.getKey() + " fast";
     if (error > maxClockDrift) {
-      return Finding.skipped("clocks", measured + "; too imprecise, ask more often (--samples)");
+      return Finding.skipped("clocks", measured + "; too imprecise, raise --samples");
     }
     if (difference > maxClockDrift) {
       return Finding.fail(
           "clocks",
           String.format(
               Locale.ROOT,
-              "%s: %s, and two leaders are possible; mend the clock or raise election.max-clock-drift",
+              "%s: %s, and two leaders are possible; fix the clock or raise election.max-clock-drift",
               measured,
               suspects));
     }
     if (difference - error > SUSPICIOUS) {
       return Finding.warn(
           "clocks",
-          String.format(Locale.ROOT, "%s, but %s, and healthy clocks do not", measured, suspects));
+          String.format(
+              Locale.ROOT, "%s, but %s, which is unusual for a healthy clock", measured, suspects));
     }
     return Finding.ok("clocks", measured);
   }

@@ -75,8 +75,7 @@ record DiskTrial(Path directory, String fileSystem, Spread writes) {
             Locale.ROOT, "a synced write in %s (%s): %s", directory, fileSystem, writes.text());
     return IN_MEMORY.contains(fileSystem)
         ? Finding.warn(
-            "disk",
-            measured + "; it is kept in memory, and a vote there is forgotten with the power")
+            "disk", measured + "; it is kept in memory, so a power failure loses the vote")
         : Finding.ok("disk", measured);
   }
 }

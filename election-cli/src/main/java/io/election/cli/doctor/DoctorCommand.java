@@ -68,7 +68,7 @@ public final class DoctorCommand implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "data",
       description =
-          "Where nodes of this machine keep their data; the disk is tried there, and left as it was"
+          "Where nodes of this machine keep their data; the disk is tested there, and no file is left behind"
               + " (default: ${DEFAULT-VALUE}).")
   private Path dataDirectory;
 

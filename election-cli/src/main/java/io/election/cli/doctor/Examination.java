@@ -95,7 +95,7 @@ record Examination(List<ExaminedNode> nodes, Map<URI, String> silent) {
       for (Map.Entry<URI, Future<List<Reading>>> each : asked.entrySet()) {
         List<Reading> samples = get(each.getValue());
         if (samples.isEmpty()) {
-          silent.put(each.getKey(), "it answered once and then no more");
+          silent.put(each.getKey(), "it answered once and then stopped answering");
         } else {
           nodes.add(new ExaminedNode(each.getKey(), samples));
         }

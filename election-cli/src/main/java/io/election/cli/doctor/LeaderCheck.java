@@ -63,7 +63,7 @@ final class LeaderCheck {
                 Finding.warn(
                     "leader",
                     node.name()
-                        + " hands over and waits for its work to end, or has only just been elected; its log names the work"));
+                        + " is draining before a hand-over, or has only just been elected; its log names the work"));
   }
 
   private static Finding version(List<ExaminedNode> nodes) {

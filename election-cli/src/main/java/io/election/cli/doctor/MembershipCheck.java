@@ -56,7 +56,8 @@ final class MembershipCheck {
     } else {
       String among = voters == members ? "" : " of the " + voters + " that vote";
       findings.add(
-          Finding.fail("nodes", count + ", which is no majority" + among + "; start the others"));
+          Finding.fail(
+              "nodes", count + ", which is not a majority" + among + "; start the others"));
     }
     examination
         .silent()
@@ -176,7 +177,7 @@ final class MembershipCheck {
                 node.name()
                     + " does not hear "
                     + unheard
-                    + ", although it answers here; look at the network and firewalls between them"));
+                    + ", although it answers here; check the network and firewalls between them"));
       }
     }
     return cut.isEmpty()

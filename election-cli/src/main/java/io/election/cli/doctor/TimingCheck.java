@@ -64,7 +64,7 @@ final class TimingCheck {
         : Finding.warn(
             "timings",
             seen
-                + "; the nodes have other timings, so give them to doctor: --timeout-min and so on. With election.timings=auto this is as it should be");
+                + "; the nodes have other timings, so give them to doctor: --timeout-min and so on. With election.timings=auto this is expected");
   }
 
   private long heartbeatMillis() {

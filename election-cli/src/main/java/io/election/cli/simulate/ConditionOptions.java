@@ -61,8 +61,7 @@ final class ConditionOptions {
       defaultValue = "50ms",
       converter = DurationOption.class,
       description =
-          "Each process stands still once a minute for up to this long, as for collecting"
-              + " garbage (default: ${DEFAULT-VALUE}).")
+          "Each process pauses once a minute for up to this long, as in a garbage collection (default: ${DEFAULT-VALUE}).")
   private Duration pause;
 
   /** One of the two ways to say how far the nodes are from each other. */
@@ -80,8 +79,7 @@ final class ConditionOptions {
         paramLabel = "FILE",
         converter = RegionTable.class,
         description =
-            "Round trips between regions, a comma-separated table; nodes are dealt out to the"
-                + " regions in turn.")
+            "Round trips between regions, a comma-separated table; nodes are assigned to the regions in turn.")
     private @Nullable RoundTrips matrix;
   }
 

@@ -40,7 +40,7 @@ final class Figure16Command implements Callable<Integer> {
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Of the first trial (default: ${DEFAULT-VALUE}).")
+      description = "The seed of the first trial (default: ${DEFAULT-VALUE}).")
   private int seed;
 
   @Override

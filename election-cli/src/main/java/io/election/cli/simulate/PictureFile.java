@@ -26,7 +26,7 @@ final class PictureFile {
     if (file != null) {
       Path directory = file.toAbsolutePath().getParent();
       if (!file.toString().endsWith(".svg")) {
-        throw refused("pictures are SVG files, so its name ends in .svg");
+        throw refused("pictures are SVG files, so the name must end in .svg");
       }
       if (directory == null || !Files.isDirectory(directory)) {
         throw refused("there is no such directory");

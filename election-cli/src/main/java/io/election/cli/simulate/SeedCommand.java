@@ -39,7 +39,7 @@ final class SeedCommand implements Callable<Integer> {
 
   @Option(
       names = "--named-elections",
-      description = "It is a seed of named elections, which have their own.")
+      description = "Run the trial of named elections with this seed.")
   private boolean named;
 
   @Override

@@ -79,7 +79,7 @@ public final class SimulateCommand implements Callable<Integer> {
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Of the first trial (default: ${DEFAULT-VALUE}).")
+      description = "The seed of the first trial (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(names = "--json", description = "Print one JSON object instead of text.")

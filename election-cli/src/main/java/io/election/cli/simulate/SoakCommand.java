@@ -41,7 +41,8 @@ final class SoakCommand implements Callable<Integer> {
   @Option(
       names = "--threads",
       paramLabel = "N",
-      description = "How many threads; they change no result (default: all processors).")
+      description =
+          "The number of threads, which does not affect the result (default: all processors).")
   private int threads = Runtime.getRuntime().availableProcessors();
 
   @Option(

@@ -116,7 +116,7 @@ class ForceNewClusterCommandTest {
     assertThat(force(KeptRecord.of(record(self, learner)), YES).err())
         .contains("node 1 is the only voter and needs nobody else to lead: start it");
     assertThat(force(KeptRecord.of(record(learner)), YES).err())
-        .contains("node 1 is not among the members 2; take a node that still is one");
+        .contains("node 1 is not among the members 2; choose a node that is still a member");
     assertThat(force(new KeptRecord(), YES).err())
         .contains("node 1 has no record in . (store field); give this command the settings");
   }
@@ -163,7 +163,7 @@ class ForceNewClusterCommandTest {
       }
       KeptRecord node = KeptRecord.of(record(self, Member.of(2, address(frozen))));
 
-      assertRefused(node, "a member may be still running: " + address(frozen), YES);
+      assertRefused(node, "a member may still be running: " + address(frozen), YES);
       assertThat(force(node, YES, "--not-a-member", address(frozen)).exitCode()).isZero();
     } finally {
       for (Socket waiting : queue) {

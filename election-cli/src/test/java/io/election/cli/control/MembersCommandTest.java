@@ -236,7 +236,7 @@ class MembersCommandTest {
     assertThat(ran.exitCode()).isZero();
     assertThat(ran.out().lines())
         .containsExactly(
-            "node 1 leads and hands over", "node 1 was removed; 2 vote, 2 of them are a majority");
+            "node 1 leads and hands over", "node 1 was removed; the majority is 2 of 2 voters");
     assertThat(leader.orders()).startsWith("/election/transfer {}");
     assertThat(successor.orders()).containsExactly("/election/members/1 ");
   }

@@ -51,7 +51,8 @@ class ChecksTest {
     Examination one = new Examination(healthy().subList(0, 1), Map.of());
     assertThat(MembershipCheck.of(one))
         .contains(
-            Finding.fail("nodes", "1 of 3 members answer, which is no majority; start the others"));
+            Finding.fail(
+                "nodes", "1 of 3 members answer, which is not a majority; start the others"));
   }
 
   @Test
@@ -66,7 +67,7 @@ class ChecksTest {
         .contains(
             Finding.fail(
                 "nodes",
-                "3 of 5 members answer, which is no majority of the 3 that vote; start the others"));
+                "3 of 5 members answer, which is not a majority of the 3 that vote; start the others"));
   }
 
   @Test
@@ -144,8 +145,7 @@ class ChecksTest {
         .contains(
             Finding.warn(
                 "network",
-                "node 1 does not hear node 3 at 127.0.0.1:7103, although it answers here; look at"
-                    + " the network and firewalls between them"));
+                "node 1 does not hear node 3 at 127.0.0.1:7103, although it answers here; check the network and firewalls between them"));
   }
 
   @Test

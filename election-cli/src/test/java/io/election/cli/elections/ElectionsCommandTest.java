@@ -116,10 +116,10 @@ class ElectionsCommandTest {
       textBlock =
           """
           elections                          | say what to do: list, show, watch or release
-          elections show a/release           | the name of an election does not end with 'release'
+          elections show a/release           | the name of an election must not end with 'release'
           run --ttl 5s true                  | --ttl belongs to --election NAME
-          run --election a/events true       | the name of an election does not end with 'events'
-          run --election a --ttl 10ms true   | the ttl is at least 1000 ms, not 10 ms
+          run --election a/events true       | the name of an election must not end with 'events'
+          run --election a --ttl 10ms true   | the ttl must be at least 1000 ms, not 10 ms
           """)
   void wrongInputIsOneLine(String arguments, String line) {
     Ran ran = Ran.election(arguments.split(" "));

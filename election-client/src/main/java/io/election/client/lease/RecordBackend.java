@@ -192,7 +192,8 @@ public final class RecordBackend implements LeaseBackend {
         return;
       }
     }
-    throw new LeaseException("the record of " + name + " is changed by others all the time", null);
+    throw new LeaseException(
+        "the record of " + name + " keeps being changed by other replicas", null);
   }
 
   @Override

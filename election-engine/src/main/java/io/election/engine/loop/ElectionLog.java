@@ -122,8 +122,7 @@ final class ElectionLog {
         prefixed(
             String.format(
                 Locale.ROOT,
-                "two clients say that they lead '%s'; the one with token %d goes on, the one with"
-                    + " token %d has to stop. Look at how they count their leases",
+                "two clients claim '%s'; the one with token %d keeps it, and the one with token %d must stop. Check how they count their leases",
                 ElectionName.shown(conflict.name()),
                 conflict.kept(),
                 conflict.lost())));
@@ -146,7 +145,7 @@ final class ElectionLog {
     LOG.log(
         Level.ERROR,
         prefixed(
-            "the election has stopped by a fault of its own; this node neither votes nor leads until"
+            "the election has stopped because of an internal error; this node neither votes nor leads until"
                 + " it is restarted"),
         failure);
   }

@@ -286,7 +286,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
       }
     } catch (RuntimeException | Error fault) {
       log.broken(fault);
-      failure = "the election stopped by a fault of its own; restart this node";
+      failure = "the election stopped because of an internal error; restart this node";
     } finally {
       watchdog.close();
       driver.end(failure);
@@ -408,7 +408,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     return new Refusal(
         self,
         Refusal.Reason.UNAVAILABLE,
-        String.format(Locale.ROOT, "node %d is stopping or has too much to do", node.nodeId()));
+        String.format(Locale.ROOT, "node %d is stopping or is overloaded", node.nodeId()));
   }
 
   private LeaderChanged nodeStarted(View first) {

@@ -123,7 +123,7 @@ final class EventDispatcher {
     try {
       worker.execute(task);
     } catch (RejectedExecutionException closed) {
-      LOG.log(Level.DEBUG, "the node has stopped: nobody is told anything any more");
+      LOG.log(Level.DEBUG, "the node has stopped: it delivers no more events");
     }
   }
 

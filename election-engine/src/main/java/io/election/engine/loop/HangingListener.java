@@ -21,7 +21,7 @@ final class HangingListener implements Watch.Duty {
 
     /** Not what a failure of its own would look like: where the listener's thread is. */
     Throwable whereItIs() {
-      Throwable place = new Throwable("the listener is here");
+      Throwable place = new Throwable("stack of the listener");
       place.setStackTrace(thread.getStackTrace());
       return place;
     }

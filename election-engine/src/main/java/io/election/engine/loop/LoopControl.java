@@ -32,7 +32,7 @@ public final class LoopControl implements ElectionControl, MembersControl {
     this.inbox = inbox;
     this.wishes =
         new OpenQuestions<>(
-            () -> new NotHandedOver("this node has stopped or has too much to do"), elsewhere);
+            () -> new NotHandedOver("this node has stopped or is overloaded"), elsewhere);
     this.changes = new OpenQuestions<>(MembersResult.NotLeading::new, elsewhere);
   }
 

@@ -97,14 +97,14 @@ final class LoopWatchdog implements AutoCloseable {
   private static String failure(StackTraceElement[] stack) {
     return String.format(
         Locale.ROOT,
-        "the election's thread does not come back from %s; this node neither votes nor leads until it does",
+        "the election's thread does not return from %s; this node neither votes nor leads until it does",
         stack.length == 0 ? "its work" : stack[0].getClassName() + "." + stack[0].getMethodName());
   }
 
   /** One line for the operator; the stack is for whoever looks closer. */
   private void tell(StackTraceElement[] stack) {
     LOG.log(Level.WARNING, "node " + nodeId + ": " + failure(stack));
-    Throwable where = new Throwable("the election's thread is here");
+    Throwable where = new Throwable("stack of the election's thread");
     where.setStackTrace(stack);
     LOG.log(Level.DEBUG, "node " + nodeId + ": where it is", where);
   }

@@ -54,7 +54,7 @@ final class NamedDriver implements NamedRequestHandler {
 
   private static NamedResponse unavailable() {
     return new NamedResponse.Refused(
-        Reason.NOT_LEADING, "this node is stopping or has too much to do; ask another", 0, 0);
+        Reason.NOT_LEADING, "this node is stopping or is overloaded; ask another", 0, 0);
   }
 
   @Override

@@ -135,7 +135,7 @@ final class TaskRun {
 
   /** Logs and counts that it goes on after its interrupt, with the stack of its thread. */
   void reportThatItGoesOn() {
-    Throwable place = new Throwable("the task is here");
+    Throwable place = new Throwable("stack of the task");
     place.setStackTrace(thread.getStackTrace());
     failures.add(
         String.format(

@@ -75,7 +75,7 @@ final class Watch implements AutoCloseable {
       return duty.look();
     } catch (RuntimeException | Error fault) {
       // Tasks must be interrupted in time whatever else is wrong: the next news brings a next look.
-      LOG.log(Level.ERROR, "the watch over listeners and tasks failed", fault);
+      LOG.log(Level.ERROR, "the watchdog of listeners and tasks failed", fault);
       return ON_NEWS;
     }
   }

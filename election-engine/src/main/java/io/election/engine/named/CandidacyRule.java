@@ -46,7 +46,7 @@ final class CandidacyRule {
         || request.number() < session.attach) {
       return new NamedResponse.Refused(
           Reason.ID_IN_USE,
-          "another live instance is a candidate by the id '" + request.id() + "'",
+          "another live instance is a candidate with the id '" + request.id() + "'",
           0,
           (session.endNanos() - reign.now()) / 1_000_000);
     }
@@ -79,7 +79,7 @@ final class CandidacyRule {
     if (held == null && reign.inherits()) {
       return new NamedResponse.Refused(
           Reason.INHERITING,
-          "whoever leads a name since an earlier leader's time may still come",
+          "holders from an earlier term may still reconnect",
           0,
           reign.inheritsForMillis());
     }

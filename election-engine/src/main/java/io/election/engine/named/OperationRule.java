@@ -52,12 +52,12 @@ final class OperationRule {
   @Nullable NamedResponse refuse(int names, List<String> wished) {
     NamedSettings.Limits limits = reign.settings.limits();
     if (!wished.isEmpty() && names + wished.size() > limits.namesOfASession()) {
-      return tooMany(limits.namesOfASession() + " names, the most of a session");
+      return tooMany(limits.namesOfASession() + " names, the limit of a session");
     }
     long unknown =
         wished.stream().filter(name -> !reign.elections.containsKey(name)).distinct().count();
     if (unknown > 0 && reign.elections.size() + unknown > limits.names()) {
-      return tooMany(limits.names() + " names, the most of a cluster");
+      return tooMany(limits.names() + " names, the limit of a cluster");
     }
     return null;
   }

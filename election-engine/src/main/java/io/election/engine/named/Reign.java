@@ -111,7 +111,7 @@ final class Reign {
   NamedResponse wrongTerm() {
     return new NamedResponse.Refused(
         NamedResponse.Reason.WRONG_TERM,
-        "this is the leader of term " + term + "; repeat, addressed to it",
+        "this is the leader of term " + term + "; repeat the request with that term",
         term,
         0);
   }

@@ -71,7 +71,7 @@ final class SessionRule {
   NamedResponse tooMany() {
     return new NamedResponse.Refused(
         Reason.LIMIT,
-        "there are " + reign.settings.limits().sessions() + " sessions, the most of a cluster",
+        "there are " + reign.settings.limits().sessions() + " sessions, the limit of a cluster",
         0,
         0);
   }

@@ -83,7 +83,7 @@ class ElectionLoopFaultsTest {
 
       assertThat(RunningNode.next(node.meter.stalls).getName()).isEqualTo("election-watchdog-1");
       assertThat(node.status().impediment().detail())
-          .contains("the election's thread does not come back from");
+          .contains("the election's thread does not return from");
 
       unblocked.countDown();
       assertThat(node.awaitEvent(LeadershipLost.class).reason()).isEqualTo(LossReason.SUSPENDED);

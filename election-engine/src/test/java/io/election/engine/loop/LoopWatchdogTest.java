@@ -32,7 +32,7 @@ class LoopWatchdogTest {
     look(1);
     assertThat(meter.stalls).hasSize(1);
     assertThat(node.shown.impediment().detail())
-        .startsWith("the election's thread does not come back from ")
+        .startsWith("the election's thread does not return from ")
         .endsWith("; this node neither votes nor leads until it does");
 
     look(100);
@@ -52,7 +52,7 @@ class LoopWatchdogTest {
       assertThat(log.told)
           .singleElement()
           .asString()
-          .startsWith("WARNING node 1: the election's thread does not come back from ");
+          .startsWith("WARNING node 1: the election's thread does not return from ");
     }
   }
 

@@ -326,7 +326,7 @@ class NamedElectionsTest {
 
     assertThat(small.ask(attaching(BOB, 1)))
         .hasFieldOrPropertyWithValue("reason", Reason.LIMIT)
-        .hasFieldOrPropertyWithValue("detail", "there are 1 sessions, the most of a cluster");
+        .hasFieldOrPropertyWithValue("detail", "there are 1 sessions, the limit of a cluster");
     assertThat(small.ask(small.keeping(ALICE, 0, 0, want(1, "a"), want(2, "b"), want(3, "c"))))
         .hasFieldOrPropertyWithValue("reason", Reason.LIMIT);
     assertThat(small.show("a").state()).isEqualTo(State.FREE);
@@ -344,7 +344,7 @@ class NamedElectionsTest {
     assertThat(full.show("a").waiting()).isEqualTo(1);
     assertThat(full.ask(full.keeping(BOB, 0, 0, want(1, "a"), want(2, "b"))))
         .hasFieldOrPropertyWithValue(
-            "detail", "there would be more than 1 names, the most of a cluster");
+            "detail", "there would be more than 1 names, the limit of a cluster");
   }
 
   @Test

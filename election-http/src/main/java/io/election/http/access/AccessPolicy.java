@@ -57,9 +57,7 @@ class AccessPolicy {
   private static final Problem CALLED_BY_ANOTHER_NAME =
       new Problem(
           403,
-          "all members of this cluster are on the loopback interface, so only who calls this machine"
-              + " localhost or 127.0.0.1 may read without a login; a proxy on it sets the header Host"
-              + " to that");
+          "all members of this cluster are on the loopback interface, so only requests to localhost or 127.0.0.1 may read without a login; a proxy on this machine must set the header Host to one of them");
 
   private static final Problem READING_NEEDS_LOGIN =
       new Problem(
@@ -68,18 +66,15 @@ class AccessPolicy {
               + " (election.security.protect-reads=true)");
 
   private static final Problem STEERING_NEEDS_LOGIN =
-      new Problem(401, "to steer the election, log in as somebody who has the role admin");
+      new Problem(401, "to control the election, log in with the role admin");
 
   private static final Problem WORKING_NEEDS_LOGIN =
       new Problem(
           401,
-          "to work while this node leads, be on its machine and call it localhost, or log in as"
-              + " somebody who has the role worker or admin");
+          "to work while this node leads, connect to localhost on its machine, or log in with the role worker or admin");
 
   private static final Problem ELECTING_NEEDS_LOGIN =
-      new Problem(
-          401,
-          "to take part in named elections, log in as somebody who has the role elect or admin");
+      new Problem(401, "to take part in named elections, log in with the role elect or admin");
 
   private static final Problem NO_LOGIN_TO_ELECT =
       new Problem(
@@ -92,22 +87,21 @@ class AccessPolicy {
   private static final Problem NO_LOGIN_TO_STEER =
       new Problem(
           403,
-          "nobody can log in to steer the election: on every node, configure one with"
+          "nobody can log in to control the election: on every node, configure a user with"
               + " quarkus.security.users.embedded.users.NAME and"
-              + " quarkus.security.users.embedded.roles.NAME=admin, or let everybody steer with"
+              + " quarkus.security.users.embedded.roles.NAME=admin, or let everybody control it with"
               + " election.security.open-steering=true");
 
   private static final Problem NO_LOGIN_AND_NOT_NEARBY =
       new Problem(
           403,
-          "nobody can log in, so only who is on this machine and calls it localhost may steer the"
-              + " election: "
+          "nobody can log in, so only clients on this machine that connect to localhost may control the election: "
               + CONFIGURE_A_USER);
 
   private static final Problem NO_LOGIN_TO_WORK =
       new Problem(
           403,
-          "nobody can log in, so only programs on this machine that call it localhost may work while"
+          "nobody can log in, so only programs on this machine that connect to localhost may work while"
               + " it leads: "
               + CONFIGURE_A_USER);
 
@@ -151,7 +145,7 @@ class AccessPolicy {
   Optional<Problem> refusePage(Demand demand, RoutingContext request) {
     if (!demand.isForPages()) {
       return new Caller(request.request()).isBrowser()
-          ? Optional.of(new Problem(403, "this is for programs, and a browser asks"))
+          ? Optional.of(new Problem(403, "this endpoint is for programs and refuses browsers"))
           : Optional.empty();
     }
     String origin = request.request().getHeader(HttpHeaders.ORIGIN);
@@ -170,7 +164,7 @@ class AccessPolicy {
             403,
             String.format(
                 Locale.ROOT,
-                "a page from %s may not call this node; those that a member serves may",
+                "a page from %s may not call this node; only pages that a member serves may",
                 origin)));
   }
 
@@ -244,12 +238,12 @@ class AccessPolicy {
             403,
             String.format(
                 Locale.ROOT,
-                "user %s has not the role %s",
+                "user %s needs the role %s",
                 who.getPrincipal().getName(),
                 switch (demand) {
-                  case WORK -> "worker, which working while a node leads needs";
-                  case ELECT -> "elect, which taking part in named elections needs";
-                  case READ, STEER, PEER -> "admin, which steering the election needs";
+                  case WORK -> "worker to run work while a node leads";
+                  case ELECT -> "elect to take part in named elections";
+                  case READ, STEER, PEER -> "admin to control the election";
                 })));
   }
 

@@ -109,7 +109,7 @@ class HttpPermissions {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
-              "%s=true cannot protect metrics at quarkus.http.non-application-root-path=%s, since Quarkus asks nobody outside quarkus.http.root-path=%s who he is; put them below it, by a path without a slash before it",
+              "%s=true cannot protect metrics at quarkus.http.non-application-root-path=%s, since Quarkus does not authenticate requests outside quarkus.http.root-path=%s; put them below it with a path that has no leading slash",
               AccessPolicy.PROTECT_READS,
               operationsPath,
               rootPath));

@@ -16,8 +16,7 @@ public class NodePresence {
   static final Problem NO_NODE =
       new Problem(
           404,
-          "this application has no node: who leads is decided elsewhere, as election.client.urls or"
-              + " election.engine says");
+          "this application has no node: election.client.urls or election.engine selects another source of leadership");
 
   private final boolean isHere;
   private final boolean isReplacedByEngine;

@@ -42,11 +42,11 @@ final class OpenStreams {
     EventStream stream = new EventStream(request);
     synchronized (this) {
       if (clients.size() >= most) {
-        return refuse("this node serves %d of these at once and no more; ask another one", most);
+        return refuse("this node serves at most %d streams at once; ask another node", most);
       }
       if (mostOfOne < most
           && clients.values().stream().filter(client::equals).count() >= mostOfOne) {
-        return refuse("one client may have %d of these at once; close another one", mostOfOne);
+        return refuse("a client may have at most %d open streams; close one first", mostOfOne);
       }
       clients.put(stream, client);
     }

@@ -164,7 +164,7 @@ public final class Json {
     } catch (MismatchedInputException e) {
       // A tree takes any value, so a key that stands twice is all that can mismatch.
       throw new UnreadableMessageException(
-          JsonFields.quoted(parser.currentName()) + " stands there twice");
+          JsonFields.quoted(parser.currentName()) + " appears twice");
     }
   }
 }

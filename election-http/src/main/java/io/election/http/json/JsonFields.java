@@ -79,7 +79,7 @@ public final class JsonFields {
   static String quoted(@Nullable String name) {
     return name != null && HARMLESS.matcher(name).matches()
         ? "\"" + name + "\""
-        : "a field of a strange name";
+        : "a field with a long or unprintable name";
   }
 
   /** The fields of an object that may be left out; null says the same as leaving it out. */

@@ -28,7 +28,8 @@ public record Problem(int status, String detail) {
         status,
         switch (status) {
           case 404 -> "there is nothing at this path";
-          case 405 -> "this path does not take this method; the header Allow lists those it takes";
+          case 405 ->
+              "this method is not allowed at this path; the header Allow lists the allowed ones";
           case 406 -> "this path answers with application/json, which Accept does not allow";
           case 413 -> tooLarge(Json.MAX_BYTES).detail();
           case 415 -> "the body must come with Content-Type: application/json";

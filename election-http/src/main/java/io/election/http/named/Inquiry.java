@@ -31,7 +31,8 @@ public class Inquiry {
   /** About as long as it takes to elect a leader. */
   private static final long LEADERLESS_RETRY_MILLIS = 1_000;
 
-  private static final Problem NOT_HERE = new Problem(501, "this cluster holds no named elections");
+  private static final Problem NOT_HERE =
+      new Problem(501, "this cluster does not support named elections");
 
   private final Instance<NamedRequestHandler> handler;
   private final ElectionMonitor monitor;

@@ -129,7 +129,7 @@ public final class RequestReader {
           new Operation.Release(released(fields.text("name")), fields.wholeInQuotes("token"));
       default ->
           throw new UnreadableMessageException(
-              "an operation is WISH, WITHDRAW, REASSERT or RELEASE, nothing else");
+              "an operation must be WISH, WITHDRAW, REASSERT or RELEASE");
     };
   }
 

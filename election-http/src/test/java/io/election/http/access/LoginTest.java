@@ -112,7 +112,7 @@ class LoginTest {
         .header("WWW-Authenticate", startsWith("basic"))
         .body("status", equalTo(401))
         .body("title", equalTo("Unauthorized"))
-        .body("detail", containsString("log in as somebody who has the role admin"));
+        .body("detail", containsString("log in with the role admin"));
     given()
         .auth()
         .preemptive()
@@ -129,7 +129,7 @@ class LoginTest {
         .then()
         .statusCode(403)
         .contentType("application/problem+json")
-        .body("detail", containsString("ben has not the role admin"));
+        .body("detail", containsString("ben needs the role admin"));
     assertThat(control.wishes()).isEmpty();
 
     ada().post(path).then().statusCode(200);
@@ -183,7 +183,7 @@ class LoginTest {
         .body("detail", containsString("the role elect or admin"));
     candidate(ben(), billing)
         .statusCode(403)
-        .body("detail", containsString("ben has not the role elect"));
+        .body("detail", containsString("ben needs the role elect"));
     candidate(eli(), "/elections/shipping/candidates/b")
         .statusCode(403)
         .body("detail", containsString("only billing, shards/* (election.security.elect.eli)"));

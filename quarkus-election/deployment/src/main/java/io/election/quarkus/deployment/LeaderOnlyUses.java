@@ -113,14 +113,14 @@ final class LeaderOnlyUses {
 
   private Optional<String> whyNotIntercepted(MethodInfo method) {
     if (Modifier.isStatic(method.flags())) {
-      return Optional.of("it is static, and so no method of a bean; remove static");
+      return Optional.of("it is static, so calls to it are not intercepted; remove static");
     }
     if (method.declaringClass().isInterface() || Modifier.isAbstract(method.flags())) {
       return Optional.of(
           "beans do not inherit it from here; write it on the method of the class that does the work");
     }
     if (Modifier.isPrivate(method.flags())) {
-      return Optional.of("it is private, and nobody comes between its calls; remove private");
+      return Optional.of("it is private, so calls to it are not intercepted; remove private");
     }
     return hasBean(method.declaringClass())
         ? Optional.of("every bean overrides it; write it on the methods that do")
@@ -139,7 +139,7 @@ final class LeaderOnlyUses {
         annotated.isInterface()
             ? "beans do not inherit it from an interface; write it on the class that does the work"
             : annotated.simpleName()
-                + " is no bean, and nobody comes between its calls; give it a scope such as @ApplicationScoped, and inject it");
+                + " is not a bean, so calls to it are not intercepted; give it a scope such as @ApplicationScoped, and inject it");
   }
 
   private boolean hasBean(ClassInfo ancestor) {

@@ -43,7 +43,7 @@ class ClientRefusalTest {
       delimiter = '|',
       textBlock =
           """
-          -Delection.client.urls=http://n1:7101 | Sweeper.sweep() asks for the election between the members, and this application is none, but a client of election.client.urls
+          -Delection.client.urls=http://n1:7101 | Sweeper.sweep() asks for the election between the members, but this application is not a member, only a client of election.client.urls
           -Delection.client.urls=n1:7101 | election.client.urls='n1:7101' cannot be used: 'n1:7101' is not a node's URL like http://127.0.0.1:7101
           -Delection.client.ttl=500ms | election.client.ttl='500ms' cannot be used: write 1s or more
           -Delection.client.user=ada | election.client.user and election.client.password belong together

@@ -70,8 +70,8 @@ class LeaderOnlyRefusalTest {
                           "Contract.sweep() cannot be @LeaderOnly: beans do not inherit it from here; write it on the method of the class that does the work",
                           "Contract.tidy() cannot be @LeaderOnly: beans do not inherit it from here; write it on the method of the class that does the work",
                           "MarkedContract cannot be @LeaderOnly: beans do not inherit it from an interface; write it on the class that does the work",
-                          "Helper.sweep() cannot be @LeaderOnly: Helper is no bean, and nobody comes between its calls; give it a scope such as @ApplicationScoped, and inject it",
-                          "Stationary.sweep() cannot be @LeaderOnly: it is static, and so no method of a bean; remove static",
+                          "Helper.sweep() cannot be @LeaderOnly: Helper is not a bean, so calls to it are not intercepted; give it a scope such as @ApplicationScoped, and inject it",
+                          "Stationary.sweep() cannot be @LeaderOnly: it is static, so calls to it are not intercepted; remove static",
                           "Template.sweep() cannot be @LeaderOnly: every bean overrides it; write it on the methods that do"));
 
   @Test

@@ -82,7 +82,7 @@ public class ClientLifecycle {
     }
     if (KeyValues.areOfClient(config) && isOfNode() && !uses.ofOwnElection().isEmpty()) {
       throw new StartRefused(
-          "%s asks for the election between the members, and this application is none, but a client of election.client.urls; name an election there, like @Named(\"billing\") or @LeaderOnly(\"billing\"), or say which member this is with node.id",
+          "%s asks for the election between the members, but this application is not a member, only a client of election.client.urls; name an election there, like @Named(\"billing\") or @LeaderOnly(\"billing\"), or say which member this is with node.id",
           uses.ofOwnElection().get(0));
     }
   }
@@ -124,7 +124,7 @@ public class ClientLifecycle {
   private LeaseBackendFactory engine(String name, ClientSettings settings) {
     if (settings.cluster().isPresent()) {
       throw new StartRefused(
-          "election.engine='%s' and election.client.urls name two that decide who leads; leave one of them out",
+          "election.engine='%s' and election.client.urls cannot be used together; remove one of them",
           name);
     }
     return engines.stream()
@@ -160,7 +160,7 @@ public class ClientLifecycle {
   private ElectionClient.Builder besideNode(ClientSettings settings) {
     if (!isOfNode()) {
       throw new StartRefused(
-          "the application brings an Election of its own and names others, which nobody decides; bring Elections, too (in tests: a @Mock that extends FakeElections)");
+          "the application provides its own Election and also uses named elections; provide Elections, too (in tests: a @Mock that extends FakeElections)");
     }
     NamedRequestHandler handler = node.get();
     String principal =

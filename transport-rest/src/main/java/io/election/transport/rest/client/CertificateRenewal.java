@@ -63,7 +63,7 @@ final class CertificateRenewal {
           Level.WARNING,
           String.format(
               Locale.ROOT,
-              "node %d: the certificate of quarkus.tls.%s is valid from %s until %s and not now, so no peer listens to this node",
+              "node %d: the certificate of quarkus.tls.%s is valid from %s until %s and not now, so all peers refuse this node",
               nodeId,
               name,
               own.validFrom(),

@@ -42,7 +42,7 @@ final class NamedPeerTrustManager implements X509TrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] certificates, String type)
       throws CertificateException {
-    throw new CertificateException("this side calls and is not called");
+    throw new CertificateException("this trust manager checks servers only");
   }
 
   @Override

@@ -51,7 +51,7 @@ final class ExecutorProcess implements AutoCloseable {
   static ExecutorProcess start() throws NoExecutorException {
     long self = ProcessHandle.current().pid();
     if (self == 1) {
-      throw new NoExecutorException("this node is process 1 here, and no other outlives that");
+      throw new NoExecutorException("this node is process 1, and no other process outlives it");
     }
     String expected = "started " + startOf(self);
     Process process = launch(self);
@@ -61,8 +61,8 @@ final class ExecutorProcess implements AutoCloseable {
       executor.kill();
       throw new NoExecutorException(
           answer.isEmpty()
-              ? "sh does not do what it should"
-              : answer.startsWith("started ") ? "/proc is that of other processes" : answer);
+              ? "sh does not behave as expected"
+              : answer.startsWith("started ") ? "/proc belongs to another PID namespace" : answer);
     }
     return executor;
   }
@@ -77,7 +77,7 @@ final class ExecutorProcess implements AutoCloseable {
     } catch (IOException none) {
       throw new NoExecutorException("there is no /proc");
     }
-    throw new NoExecutorException("/proc is that of other processes");
+    throw new NoExecutorException("/proc belongs to another PID namespace");
   }
 
   private static Process launch(long self) throws NoExecutorException {

@@ -97,7 +97,7 @@ public class PeerAuthentication {
                         Refusal.Reason.NOT_AUTHENTICATED,
                         String.format(
                             Locale.ROOT,
-                            "a message from %s came without a certificate; members show theirs",
+                            "a message from %s came without a certificate; members must present one",
                             request.address())));
     if (!certificate.isValidAt(wallClock.instant())) {
       throw new UnprovenSenderException(
@@ -156,7 +156,7 @@ public class PeerAuthentication {
           Refusal.Reason.REPLAYED,
           String.format(
               Locale.ROOT,
-              "a message of node %d was not signed by the clock of this process; the answer tells it",
+              "a message of node %d was not signed with the clock of this process; the response carries that clock",
               from),
           now.toHeader(key, signature),
           true);
@@ -180,7 +180,7 @@ public class PeerAuthentication {
           throw replayed(
               String.format(
                   Locale.ROOT,
-                  "a message of node %d was signed before what this node remembers; a replay, or far too many messages",
+                  "a message of node %d was signed before the start of this node's replay window; a replay, or far too many messages",
                   from));
     }
   }

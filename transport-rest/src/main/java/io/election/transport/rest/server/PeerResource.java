@@ -64,8 +64,7 @@ public class PeerResource {
   private static final Problem NOT_BELIEVED =
       new Problem(
           409,
-          "this node does not stand for election: it does not follow that leader in that term, the"
-              + " number is not the leader's, or it may not lead");
+          "this node does not stand for election: it does not follow that leader in that term, the transfer secret is not the leader's, or it may not lead");
 
   private static final AttributeKey<Integer> LEADER = AttributeKey.valueOf("io.election.leader");
 

@@ -15,7 +15,7 @@ public final class UnknownProtocolException extends RuntimeException {
     super(
         String.format(
             Locale.ROOT,
-            "it is of protocol version %d, this node reads %s; update the node with the older software",
+            "it has protocol version %d, this node reads %s; update the node with the older software",
             version,
             readable()));
   }

@@ -168,7 +168,7 @@ class PeerAuthenticationTest {
     RequestSignature toTheFirst = signed(authentication(false, true), 2, SELF);
     assertRefused(
         Refusal.Reason.REPLAYED,
-        "not signed by the clock of this process",
+        "not signed with the clock of this process",
         () -> authentication(false, true).prove(request(null, toTheFirst)));
   }
 

@@ -208,9 +208,9 @@ class MalformedRequestTest {
         arguments(
             vote.replace(":5", ":NaN"),
             "the body is not valid JSON: line 1, column " + (vote.indexOf(":5") + 5)),
-        arguments(open + ",\"term\":5}", "\"term\" stands there twice"),
-        arguments(open + ",\"later\":1,\"later\":{}}", "\"later\" stands there twice"),
-        arguments(open + ",\"later\":{\"a\":1,\"a\":2}}", "\"a\" stands there twice"),
+        arguments(open + ",\"term\":5}", "\"term\" appears twice"),
+        arguments(open + ",\"later\":1,\"later\":{}}", "\"later\" appears twice"),
+        arguments(open + ",\"later\":{\"a\":1,\"a\":2}}", "\"a\" appears twice"),
         arguments(open + ",\"later\":" + "[".repeat(1000) + "]".repeat(1000) + "}", tooDeep),
         arguments(
             open + ",\"later\":" + "{\"a\":".repeat(1000) + "1" + "}".repeat(1000) + "}", tooDeep),

@@ -143,7 +143,7 @@ class PeerResourceTest {
       })
   void refusesAProtocolVersionThatIsNotReadHere(String path, int version, String fields) {
     String detail =
-        "a message from 127.0.0.1 was not read: it is of protocol version %d, this node reads version 3; update the node with the older software"
+        "a message from 127.0.0.1 was not read: it has protocol version %d, this node reads version 3; update the node with the older software"
             .formatted(version);
 
     byte[] body =

@@ -136,7 +136,7 @@ class PeerMessagesTest {
 
     assertThatThrownBy(() -> Refusals.read(body))
         .isInstanceOf(UnknownProtocolException.class)
-        .hasMessageContaining("it is of protocol version 4, this node reads version 3;");
+        .hasMessageContaining("it has protocol version 4, this node reads version 3;");
   }
 
   /** A reason that a later version adds is an error answer like any other. */
