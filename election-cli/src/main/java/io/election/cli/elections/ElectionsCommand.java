@@ -11,11 +11,10 @@ import io.election.cli.output.Palette;
 import io.election.cli.output.TerminalText;
 import io.election.cli.output.TextTable;
 import io.election.cli.output.TextTable.Column;
+import io.election.client.ClusterClient;
 import io.election.client.NamedElectionStatus;
-import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
-import io.election.client.Survey;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
@@ -88,10 +87,14 @@ public final class ElectionsCommand implements Runnable {
       return ExitCode.DONE.number();
     }
 
-    NodeClient leader() throws InterruptedException {
+    NodeClient leader() throws NodeException, InterruptedException {
+      ClusterClient cluster = cluster();
+      return cluster.at(CommandFailure.requireLeader(cluster.findLeader()));
+    }
+
+    ClusterClient cluster() {
       List<URI> nodes = addresses.toAsk();
-      NodeAccess access = login.access(nodes);
-      return NodeClient.of(CommandFailure.requireLeader(Survey.of(nodes, access)), access);
+      return ClusterClient.of(nodes, login.access(nodes));
     }
 
     void tell(NamedElectionStatus election) {
