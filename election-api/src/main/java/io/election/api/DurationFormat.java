@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -12,19 +13,21 @@ import java.util.regex.Pattern;
 
 /**
  * How a duration is written, in the configuration and on the command line: {@code 100ms}, {@code
- * 0.5s}, {@code 1m}, or ISO-8601.
+ * 0.5s}, {@code 1m30s}, or ISO-8601. Case and a blank before the unit do not matter.
  */
 public final class DurationFormat {
 
-  private static final Pattern WITH_UNIT =
-      Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)(us|ms|s|m|h)");
+  private static final String PART = "(\\d{1,18}(?:\\.\\d{1,9})?|\\.\\d{1,9})\\h?(us|ms|s|m|h|d)";
+  private static final Pattern WITH_UNIT = Pattern.compile(PART);
+  private static final Pattern WITH_UNITS = Pattern.compile("\\+?(?:" + PART + "\\h?){1,6}");
   private static final Map<String, ChronoUnit> UNITS =
       Map.of(
           "us", ChronoUnit.MICROS,
           "ms", ChronoUnit.MILLIS,
           "s", ChronoUnit.SECONDS,
           "m", ChronoUnit.MINUTES,
-          "h", ChronoUnit.HOURS);
+          "h", ChronoUnit.HOURS,
+          "d", ChronoUnit.DAYS);
 
   /** No timing of an election is longer. */
   private static final Duration LONGEST = Duration.ofDays(1);
@@ -38,13 +41,8 @@ public final class DurationFormat {
    * @throws IllegalArgumentException if it is not one; the message says what to write
    */
   public static Duration parse(String text) {
-    Matcher withUnit = WITH_UNIT.matcher(text);
-    Duration duration =
-        withUnit.matches()
-            ? of(
-                new BigDecimal(withUnit.group(1)),
-                Objects.requireNonNull(UNITS.get(withUnit.group(2))))
-            : iso(text);
+    String lowerCase = text.toLowerCase(Locale.ROOT);
+    Duration duration = WITH_UNITS.matcher(lowerCase).matches() ? sum(lowerCase) : iso(text);
     if (duration.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException("write a day at most");
     }
@@ -56,6 +54,17 @@ public final class DurationFormat {
     return duration.toNanos() % 1_000_000 == 0
         ? duration.toMillis() + " ms"
         : duration.toNanos() / 1e6 + " ms";
+  }
+
+  private static Duration sum(String text) {
+    Duration sum = Duration.ZERO;
+    Matcher part = WITH_UNIT.matcher(text);
+    while (part.find()) {
+      sum =
+          sum.plus(
+              of(new BigDecimal(part.group(1)), Objects.requireNonNull(UNITS.get(part.group(2)))));
+    }
+    return sum;
   }
 
   private static Duration of(BigDecimal number, ChronoUnit unit) {

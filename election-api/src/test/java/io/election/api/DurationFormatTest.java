@@ -19,6 +19,14 @@ class DurationFormatTest {
     "100ms, PT0.1S",
     "1.5s, PT1.5S",
     "2m, PT2M",
+    "600 ms, PT0.6S",
+    "600MS, PT0.6S",
+    "2S, PT2S",
+    "+2s, PT2S",
+    ".5s, PT0.5S",
+    "1d, PT24H",
+    "1m30s, PT90S",
+    "1h 30m, PT90M",
     "24h, PT24H",
     "PT0.5S, PT0.5S",
     "P1D, PT24H"
@@ -28,7 +36,8 @@ class DurationFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "500", "-1s", "PT-1S", "1 s", "1h30m", "soon", "٥s", "\u0001"})
+  @ValueSource(
+      strings = {"", "500", "-1s", "PT-1S", "1m30", "1,5s", "1 000ms", "soon", "٥s", "\u0001"})
   void refusesWhatIsNone(String written) {
     assertThatThrownBy(() -> DurationFormat.parse(written))
         .isInstanceOf(IllegalArgumentException.class)
@@ -36,7 +45,7 @@ class DurationFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"25h", "999999999999999999h", "PT86400.000000001S", "P106000D"})
+  @ValueSource(strings = {"25h", "1d1s", "999999999999999999h", "PT86400.000000001S", "P106000D"})
   void refusesWhatIsLongerThanADay(String written) {
     assertThatThrownBy(() -> DurationFormat.parse(written))
         .isInstanceOf(IllegalArgumentException.class)
