@@ -1,17 +1,24 @@
 package io.election.api.transport;
 
+import io.election.api.file.Reloading;
+import io.election.api.file.SecretFile;
+import io.election.api.file.TextFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A secret that all members of a cluster know and nobody else does. While it is changed there are
  * two: members sign with the first and believe both. Never written anywhere: its text form says
- * nothing.
+ * nothing. Safe for use by any thread.
  */
 public final class SharedSecret {
 
@@ -23,7 +30,27 @@ public final class SharedSecret {
   /** Nothing else is ever signed that reads so. */
   private static final String PURPOSE = "takes part in named elections";
 
-  private final List<byte[]> secrets;
+  /** How many secrets are remembered after they were removed from the file. */
+  private static final int MOST_RETIRED = 8;
+
+  private static final String BYTE_ORDER_MARK = Character.toString(0xFEFF);
+
+  /** The retired ones were accepted earlier in this process; the latest is first. */
+  private record Secrets(List<String> accepted, List<String> retired) {
+
+    static final Secrets NONE = new Secrets(List.of(), List.of());
+
+    Secrets replacedBy(List<String> next) {
+      return new Secrets(
+          next,
+          Stream.concat(accepted.stream(), retired.stream())
+              .filter(secret -> !next.contains(secret))
+              .limit(MOST_RETIRED)
+              .toList());
+    }
+  }
+
+  private final Supplier<Secrets> secrets;
 
   /**
    * @param text a line for each secret; white space around it does not belong to it
@@ -35,12 +62,61 @@ public final class SharedSecret {
     if (lines.isEmpty() || lines.stream().anyMatch(line -> line.length() < SHORTEST)) {
       throw new IllegalArgumentException("a secret has at least " + SHORTEST + " characters");
     }
-    secrets = lines.stream().map(line -> line.getBytes(StandardCharsets.UTF_8)).toList();
+    Secrets fixed = new Secrets(lines, List.of());
+    secrets = () -> fixed;
+  }
+
+  private SharedSecret(Supplier<Secrets> secrets) {
+    this.secrets = secrets;
+  }
+
+  /**
+   * The secrets in a file, a line for each. They follow the file when it changes.
+   *
+   * @throws IllegalArgumentException if it cannot be used now; one line names the file and the
+   *     cause
+   */
+  public static SharedSecret inFile(Path file) {
+    AtomicReference<Secrets> latest = new AtomicReference<>(Secrets.NONE);
+    return new SharedSecret(
+        Reloading.of(
+            file,
+            content -> {
+              List<String> next = accepted(content);
+              return latest.updateAndGet(before -> before.replacedBy(next));
+            }));
+  }
+
+  /**
+   * Version 0.1.0 takes a byte order mark for a part of the secret. Its form is accepted, too, so
+   * that a cluster with such a file keeps a leader while it is upgraded.
+   */
+  private static List<String> accepted(TextFile file) {
+    return Stream.concat(
+            SecretFile.sharedSecrets(file, SHORTEST).stream(),
+            file.asPlainUtf8()
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith(BYTE_ORDER_MARK) && line.length() > SHORTEST))
+        .toList();
   }
 
   /** The bytes of each, as keys; the first is the one to sign with. */
   public List<byte[]> bytes() {
-    return secrets.stream().map(byte[]::clone).toList();
+    return bytes(secrets.get().accepted().stream());
+  }
+
+  /**
+   * The same, followed by the last few that were removed from the file while this process ran. They
+   * are for checking what was signed long ago, and never for admitting a sender.
+   */
+  public List<byte[]> bytesWithRetired() {
+    Secrets now = secrets.get();
+    return bytes(Stream.concat(now.accepted().stream(), now.retired().stream()));
+  }
+
+  private static List<byte[]> bytes(Stream<String> lines) {
+    return lines.map(line -> line.getBytes(StandardCharsets.UTF_8)).toList();
   }
 
   /**
@@ -49,13 +125,13 @@ public final class SharedSecret {
    * password, whoever hears it can repeat it.
    */
   public String login() {
-    return login(secrets.get(0));
+    return login(bytes().get(0));
   }
 
   /** Whether somebody who knows one of the secrets has said this. */
   public boolean isLogin(String header) {
     byte[] said = header.getBytes(StandardCharsets.UTF_8);
-    return secrets.stream()
+    return bytes().stream()
         .anyMatch(
             secret -> MessageDigest.isEqual(said, login(secret).getBytes(StandardCharsets.UTF_8)));
   }

@@ -1,0 +1,213 @@
+package io.election.api.file;
+
+import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A credential that follows its files. One daemon thread reads the files of all credentials twice a
+ * second, so {@link #get} never touches a disk. It compares contents and not times, so it also sees
+ * a swapped symbolic link.
+ *
+ * <p>New content counts when two reads in a row agree, so a file is not taken while it is written.
+ * If it cannot be used, the last good value stays and the cause is logged once. A pipe is read only
+ * once. The reading ends with {@link #close}, or when nothing refers to this object any more.
+ *
+ * @param <T> what the files mean
+ */
+public final class Reloading<T> implements Supplier<T>, AutoCloseable {
+
+  private static final long PERIOD_MILLIS = 500;
+
+  private static final ScheduledThreadPoolExecutor READER = reader();
+
+  private static volatile BiConsumer<Level, String> reports =
+      (level, line) -> System.getLogger("io.election").log(level, line);
+
+  /** Makes a value of files. */
+  @FunctionalInterface
+  public interface Parser<T> {
+
+    /**
+     * Makes the value.
+     *
+     * @param files gives the content of each watched file
+     * @throws IllegalArgumentException with one line that names the file and the cause
+     */
+    T parse(Function<Path, TextFile> files);
+  }
+
+  private final List<Path> paths;
+  private final Parser<T> parser;
+  private final BiConsumer<Level, String> log;
+  private final Map<Path, Reading> pipes = new HashMap<>();
+  private volatile T value;
+  private volatile boolean isClosed;
+
+  /** The latest read, and the latest one that was parsed. */
+  private Map<Path, Reading> seen;
+
+  private Map<Path, Reading> parsed;
+
+  Reloading(Collection<Path> paths, Parser<T> parser, BiConsumer<Level, String> log) {
+    this.paths = paths.stream().distinct().toList();
+    this.parser = parser;
+    this.log = log;
+    seen = read(this.paths, pipes);
+    parsed = seen;
+    value = parse(parser, seen);
+    seen.forEach(
+        (path, reading) -> {
+          if (Files.exists(path) && !Files.isRegularFile(path)) {
+            pipes.put(path, reading);
+          }
+        });
+  }
+
+  /**
+   * Reads the files on the calling thread, and from then on in the background.
+   *
+   * @throws IllegalArgumentException if they cannot be used now
+   */
+  public static <T> Reloading<T> of(Collection<Path> paths, Parser<T> parser) {
+    Reloading<T> credential =
+        new Reloading<>(paths, parser, (level, line) -> reports.accept(level, line));
+    schedule(new WeakReference<>(credential));
+    return credential;
+  }
+
+  /** The same for one file. */
+  public static <T> Reloading<T> of(Path path, Function<TextFile, T> parser) {
+    return of(List.of(path), files -> parser.apply(files.apply(path)));
+  }
+
+  /** Sends the reports of all credentials elsewhere than to the logger, for a command line. */
+  public static void reportTo(BiConsumer<Level, String> receiver) {
+    reports = receiver;
+  }
+
+  /** The last good value. */
+  @Override
+  public T get() {
+    return value;
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+  }
+
+  /** Reads the files once more. Only one thread calls this. */
+  void poll() {
+    Map<Path, Reading> before = seen;
+    seen = read(paths, pipes);
+    if (!changed(before, seen).isEmpty()) {
+      return;
+    }
+    String changed = changed(parsed, seen);
+    parsed = seen;
+    if (changed.isEmpty()) {
+      return;
+    }
+    try {
+      value = parse(parser, seen);
+      log.accept(Level.INFO, "reloaded " + changed);
+    } catch (RuntimeException unusable) {
+      log.accept(
+          Level.WARNING,
+          Objects.requireNonNullElse(unusable.getMessage(), changed + " cannot be used")
+              + "; the previous credentials stay in use");
+    }
+  }
+
+  private String changed(Map<Path, Reading> before, Map<Path, Reading> now) {
+    return paths.stream()
+        .filter(path -> !readingOf(before, path).isSameAs(readingOf(now, path)))
+        .map(Path::toString)
+        .collect(Collectors.joining(", "));
+  }
+
+  private static Map<Path, Reading> read(List<Path> paths, Map<Path, Reading> pipes) {
+    Map<Path, Reading> readings = new HashMap<>(pipes);
+    paths.forEach(path -> readings.computeIfAbsent(path, Reading::of));
+    return readings;
+  }
+
+  private static <T> T parse(Parser<T> parser, Map<Path, Reading> readings) {
+    return parser.parse(path -> readingOf(readings, path).content());
+  }
+
+  private static Reading readingOf(Map<Path, Reading> readings, Path path) {
+    return Objects.requireNonNull(readings.get(path));
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Each run schedules the next, also if it fails.
+  private static void schedule(WeakReference<Reloading<?>> reference) {
+    READER.schedule(
+        () -> {
+          Reloading<?> credential = reference.get();
+          if (credential != null && !credential.isClosed) {
+            try {
+              credential.poll();
+            } finally {
+              schedule(reference);
+            }
+          }
+        },
+        PERIOD_MILLIS,
+        TimeUnit.MILLISECONDS);
+  }
+
+  /** The thread ends when it has no files, so it does not keep an undeployed application alive. */
+  private static ScheduledThreadPoolExecutor reader() {
+    ScheduledThreadPoolExecutor reader =
+        new ScheduledThreadPoolExecutor(
+            1,
+            work -> {
+              Thread thread = new Thread(work, "election-credentials");
+              thread.setDaemon(true);
+              return thread;
+            });
+    reader.setKeepAliveTime(2 * PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    reader.allowCoreThreadTimeOut(true);
+    return reader;
+  }
+
+  /** The content of a file, or why there is none. */
+  private record Reading(@Nullable TextFile file, String failure) {
+
+    static Reading of(Path path) {
+      try {
+        return new Reading(TextFile.read(path), "");
+      } catch (IllegalArgumentException unreadable) {
+        return new Reading(null, String.valueOf(unreadable.getMessage()));
+      }
+    }
+
+    TextFile content() {
+      if (file == null) {
+        throw new IllegalArgumentException(failure);
+      }
+      return file;
+    }
+
+    boolean isSameAs(Reading other) {
+      return file == null || other.file == null
+          ? failure.equals(other.failure)
+          : file.hasContentOf(other.file);
+    }
+  }
+}
