@@ -1,8 +1,10 @@
 package io.election.engine.named;
 
 import io.election.api.named.NamedRequest;
+import io.election.api.transport.SharedSecret;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How named elections are held.
@@ -13,9 +15,14 @@ import java.util.List;
  * @param secrets what tickets are signed with, the first one, and checked by, any of them; empty
  *     where members have no secret
  * @param limits how much there may be
+ * @param sharedSecret takes the place of {@code secrets}, and may change while the node runs
  */
 public record NamedSettings(
-    Duration longestTtl, double maxClockDrift, List<byte[]> secrets, Limits limits) {
+    Duration longestTtl,
+    double maxClockDrift,
+    List<byte[]> secrets,
+    Limits limits,
+    @Nullable SharedSecret sharedSecret) {
 
   /**
    * How much there may be (rule N20).
@@ -47,6 +54,22 @@ public record NamedSettings(
 
   public NamedSettings {
     secrets = List.copyOf(secrets);
+  }
+
+  /** Settings whose secrets never change. */
+  public NamedSettings(
+      Duration longestTtl, double maxClockDrift, List<byte[]> secrets, Limits limits) {
+    this(longestTtl, maxClockDrift, secrets, limits, null);
+  }
+
+  /** The same with the members' secret; null if they have none. */
+  public NamedSettings signedWith(@Nullable SharedSecret secret) {
+    return new NamedSettings(longestTtl, maxClockDrift, secrets, limits, secret);
+  }
+
+  /** A holder keeps its ticket for as long as it leads, so retired secrets still check tickets. */
+  List<byte[]> ticketSecrets() {
+    return sharedSecret == null ? secrets : sharedSecret.bytesWithRetired();
   }
 
   /** What another member's clock has counted, by this one's: no less, whatever their rates are. */

@@ -54,7 +54,7 @@ final class Reign {
     this.settings = settings;
     this.mandate = mandate;
     this.term = mandate.term();
-    this.tickets = new Tickets(settings.secrets(), mandate.birth());
+    this.tickets = new Tickets(settings::ticketSecrets, mandate.birth());
     this.nowNanos = mandate.sinceNanos();
     long longestNanos = mandate.inheritedLeaseCapMillis() * 1_000_000;
     long toldNanos = table == null ? longestNanos : settings.atLeastNanos(table.inheritingNanos());

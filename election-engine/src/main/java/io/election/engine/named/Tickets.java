@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -17,15 +18,28 @@ final class Tickets {
   private static final String ALGORITHM = "HmacSHA256";
   private static final int LENGTH = 16;
 
-  /** The first one signs, any of them is believed. */
-  private final List<Mac> macs;
+  private final Supplier<List<byte[]>> secrets;
+  private final byte[] number;
+  private List<byte[]> keyedFor = List.of();
 
-  Tickets(List<byte[]> secrets, long birth) {
-    byte[] number = Long.toHexString(birth).getBytes(StandardCharsets.UTF_8);
-    macs =
-        secrets.isEmpty()
-            ? List.of(keyedWith(number))
-            : secrets.stream().map(secret -> keyedWith(keyedWith(secret).doFinal(number))).toList();
+  /** The first one signs, any of them is believed. */
+  private List<Mac> macs = List.of();
+
+  Tickets(Supplier<List<byte[]>> secrets, long birth) {
+    this.secrets = secrets;
+    this.number = Long.toHexString(birth).getBytes(StandardCharsets.UTF_8);
+  }
+
+  private List<Mac> macs() {
+    List<byte[]> now = secrets.get();
+    if (macs.isEmpty() || !Arrays.deepEquals(now.toArray(), keyedFor.toArray())) {
+      keyedFor = now;
+      macs =
+          now.isEmpty()
+              ? List.of(keyedWith(number))
+              : now.stream().map(secret -> keyedWith(keyedWith(secret).doFinal(number))).toList();
+    }
+    return macs;
   }
 
   private static Mac keyedWith(byte[] key) {
@@ -39,11 +53,11 @@ final class Tickets {
   }
 
   String write(Session holder, String name, long token) {
-    return sign(macs.get(0), holder, name, token);
+    return sign(macs().get(0), holder, name, token);
   }
 
   boolean isGood(String ticket, Session asker, String name, long token) {
-    return macs.stream().anyMatch(mac -> sign(mac, asker, name, token).equals(ticket));
+    return macs().stream().anyMatch(mac -> sign(mac, asker, name, token).equals(ticket));
   }
 
   private static String sign(Mac mac, Session session, String name, long token) {
