@@ -1,5 +1,8 @@
 package io.election.client;
 
+import io.election.api.file.Reloading;
+import io.election.api.file.SecretFile;
+import io.election.api.file.TextFile;
 import io.election.api.transport.Loopback;
 import io.election.api.transport.SharedSecret;
 import java.net.HttpURLConnection;
@@ -7,13 +10,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -22,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * As whom nodes are asked, and which of them are trusted. Cannot be changed, and is safe for use by
  * any thread. Holds secrets: it is never printed, and has no text form that holds any of them.
+ *
+ * <p>Credentials that are given as files follow those files: a change is in use after about a
+ * second. While a changed file cannot be used, the previous content stays in use, and the logger
+ * {@code io.election} says why.
  */
 public final class NodeAccess {
 
@@ -37,33 +49,37 @@ public final class NodeAccess {
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
 
   /** The header of a request; null for none. */
-  private final @Nullable String authorization;
+  private final @Nullable Supplier<String> authorization;
 
   /** Who may read that header; null for every node that is asked. */
   private final @Nullable Set<String> hosts;
 
   /** For https; null for what Java has. */
-  private final @Nullable SSLContext tls;
+  private final @Nullable Supplier<Tls> tls;
 
-  /** One for all: a connection that is kept open is known by it. */
-  private final @Nullable SSLSocketFactory sockets;
-
-  /** Made when it is first needed, which takes a while. */
+  /** Made when it is first needed, which takes a while, and again for new certificates. */
   private @Nullable HttpClient client;
+
+  /** One factory for all requests: a connection that is kept open is known by it. */
+  private record Tls(SSLContext context, SSLSocketFactory sockets) {
+
+    Tls(SSLContext context) {
+      this(context, context.getSocketFactory());
+    }
+  }
 
   private final String loginAdvice;
   private final String trustAdvice;
 
   private NodeAccess(
-      @Nullable String authorization,
+      @Nullable Supplier<String> authorization,
       @Nullable Set<String> hosts,
-      @Nullable SSLContext tls,
+      @Nullable Supplier<Tls> tls,
       String loginAdvice,
       String trustAdvice) {
     this.authorization = authorization;
     this.hosts = hosts;
     this.tls = tls;
-    this.sockets = tls == null ? null : tls.getSocketFactory();
     this.loginAdvice = loginAdvice;
     this.trustAdvice = trustAdvice;
   }
@@ -74,11 +90,25 @@ public final class NodeAccess {
    * @throws IllegalArgumentException if the name has a colon
    */
   public NodeAccess withPassword(String name, String password) {
+    String header = basic(name, password);
+    return with(() -> header);
+  }
+
+  /**
+   * Logs in with a name, and the password that a file holds as its only line.
+   *
+   * @throws IllegalArgumentException if the name has a colon, or the file cannot be used now
+   */
+  public NodeAccess withPasswordFile(String name, Path file) {
+    return with(Reloading.of(file, content -> basic(name, SecretFile.line(content))));
+  }
+
+  private static String basic(String name, String password) {
     if (name.contains(":")) {
       throw new IllegalArgumentException("a name has no colon");
     }
     byte[] both = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
-    return with("Basic " + Base64.getEncoder().encodeToString(both));
+    return "Basic " + Base64.getEncoder().encodeToString(both);
   }
 
   /**
@@ -87,19 +117,34 @@ public final class NodeAccess {
    * @throws IllegalArgumentException if it can be none; the message does not repeat it
    */
   public NodeAccess withToken(String token) {
+    String header = bearer(token, "the token");
+    return with(() -> header);
+  }
+
+  /**
+   * Logs in with the bearer token that a file holds as its only line.
+   *
+   * @throws IllegalArgumentException if the file cannot be used now
+   */
+  public NodeAccess withTokenFile(Path file) {
+    return with(
+        Reloading.of(file, content -> bearer(SecretFile.line(content), "the token in " + file)));
+  }
+
+  private static String bearer(String token, String subject) {
     if (!TOKEN.matcher(token).matches()) {
       throw new IllegalArgumentException(
-          "what was given as a token is none; it has letters, digits and -._~+/ alone");
+          subject + " is not valid: a token has only letters, digits and -._~+/");
     }
-    return with("Bearer " + token);
+    return "Bearer " + token;
   }
 
   /** Logs in as a member does, to take part in named elections. */
   public NodeAccess withSharedSecret(SharedSecret secret) {
-    return with(secret.login());
+    return with(secret::login);
   }
 
-  private NodeAccess with(String header) {
+  private NodeAccess with(Supplier<String> header) {
     return new NodeAccess(header, hosts, tls, loginAdvice, trustAdvice);
   }
 
@@ -124,15 +169,42 @@ public final class NodeAccess {
    *
    * @param authority the certificates of who vouches for the nodes; null for those that Java trusts
    * @param certificate to log in with, with those of who vouches for it behind it; null for none
-   * @param privateKey that of {@code certificate}, in PKCS #8
+   * @param privateKey that of {@code certificate}, not encrypted
    * @throws IllegalArgumentException if one cannot be used. The message begins with its name,
    *     {@code certificate-authority}, {@code certificate} or {@code private-key}, and repeats
    *     nothing of it
    */
   public NodeAccess withCertificates(
       @Nullable String authority, @Nullable String certificate, @Nullable String privateKey) {
-    SSLContext context = PemTls.context(authority, certificate, privateKey);
-    return new NodeAccess(authorization, hosts, context, loginAdvice, trustAdvice);
+    Tls fixed = tls(authority, certificate, privateKey, text -> TextFile.of("the text", text));
+    return new NodeAccess(authorization, hosts, () -> fixed, loginAdvice, trustAdvice);
+  }
+
+  /**
+   * The same as {@link #withCertificates} with files. A certificate and a key are used only while
+   * they belong together, so they may be replaced one after the other.
+   *
+   * @throws IllegalArgumentException if one cannot be used now; the message begins as there
+   */
+  public NodeAccess withCertificateFiles(
+      @Nullable Path authority, @Nullable Path certificate, @Nullable Path privateKey) {
+    Supplier<Tls> current =
+        Reloading.of(
+            Stream.of(authority, certificate, privateKey).filter(Objects::nonNull).toList(),
+            files -> tls(authority, certificate, privateKey, files));
+    return new NodeAccess(authorization, hosts, current, loginAdvice, trustAdvice);
+  }
+
+  private static <S> Tls tls(
+      @Nullable S authority,
+      @Nullable S certificate,
+      @Nullable S privateKey,
+      Function<S, TextFile> content) {
+    return new Tls(
+        PemTls.context(
+            authority == null ? null : () -> content.apply(authority),
+            certificate == null ? null : () -> content.apply(certificate),
+            privateKey == null ? null : () -> content.apply(privateKey)));
   }
 
   /**
@@ -148,7 +220,9 @@ public final class NodeAccess {
 
   /** The header {@code Authorization} of a request to this node; null for none. */
   @Nullable String authorizationAt(URI url) {
-    return hosts == null || hosts.contains(hostOf(url)) ? authorization : null;
+    return authorization != null && (hosts == null || hosts.contains(hostOf(url)))
+        ? authorization.get()
+        : null;
   }
 
   /** What a person can do about a 401 of this node, to follow what it said. */
@@ -172,8 +246,8 @@ public final class NodeAccess {
     if (login != null) {
       connection.setRequestProperty(HEADER, login);
     }
-    if (sockets != null && connection instanceof HttpsURLConnection https) {
-      https.setSSLSocketFactory(sockets);
+    if (tls != null && connection instanceof HttpsURLConnection https) {
+      https.setSSLSocketFactory(tls.get().sockets());
     }
   }
 
@@ -181,15 +255,16 @@ public final class NodeAccess {
    * For requests that are prepared with {@link #applyTo(HttpRequest.Builder, URI)}; one for all.
    */
   synchronized HttpClient client() {
-    if (client == null) {
+    SSLContext context = tls == null ? null : tls.get().context();
+    if (client == null || (context != null && !context.equals(client.sslContext()))) {
       HttpClient.Builder builder =
           HttpClient.newBuilder()
               .version(HttpClient.Version.HTTP_1_1)
               // A node is asked directly: a proxy meant for the Internet does not know it.
               .proxy(HttpClient.Builder.NO_PROXY)
               .connectTimeout(CONNECT_TIMEOUT);
-      if (tls != null) {
-        builder.sslContext(tls);
+      if (context != null) {
+        builder.sslContext(context);
       }
       client = builder.build();
     }

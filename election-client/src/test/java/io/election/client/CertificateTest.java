@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.election.api.file.TextFile;
 import io.election.client.NodeException.Problem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +21,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -88,12 +90,17 @@ class CertificateTest {
     return Files.readString(directory.resolve(name));
   }
 
+  private static TextFile file(String name) {
+    return TextFile.read(directory.resolve(name));
+  }
+
   /** A node that has this certificate, and answers only Ada, whom it knows by hers. */
   private URI start(String name) throws Exception {
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(
         new HttpsConfigurator(
-            PemTls.context(read("ada.crt"), read(name + ".crt"), read(name + ".key"))) {
+            PemTls.context(
+                () -> file("ada.crt"), () -> file(name + ".crt"), () -> file(name + ".key"))) {
           @Override
           public void configure(HttpsParameters parameters) {
             var tls = getSSLContext().getDefaultSSLParameters();
@@ -144,6 +151,29 @@ class CertificateTest {
     NodeClient node = NodeClient.of(start("node-2"), ada);
 
     assertThat(node.status().nodeId()).isEqualTo(2);
+    try (NodeEvents events = node.events()) {
+      assertThat(events.next()).hasFieldOrPropertyWithValue("term", 7L);
+    }
+  }
+
+  @Test
+  void requestsAndStreamsUseCertificateFilesThatWereReplaced(@TempDir Path own) throws Exception {
+    Path certificate = Files.writeString(own.resolve("crt"), read("stranger.crt"));
+    Path key = Files.writeString(own.resolve("key"), read("stranger.key"));
+    NodeAccess access =
+        NodeAccess.ANONYMOUS.withCertificateFiles(
+            directory.resolve("node-2.crt"), certificate, key);
+    NodeClient node = NodeClient.of(start("node-2"), access);
+    assertRefused(Problem.LOGIN_REFUSED, "no certificate", node::status);
+    assertRefused(Problem.LOGIN_REFUSED, "no certificate", node::events);
+
+    Files.writeString(certificate, read("ada.crt"));
+    Files.writeString(key, read("ada.key"));
+
+    while (catchThrowableOfType(NodeException.class, node::status) != null) {
+      assertThat(Thread.currentThread().isInterrupted()).as("timed out").isFalse();
+      LockSupport.parkNanos(100_000_000);
+    }
     try (NodeEvents events = node.events()) {
       assertThat(events.next()).hasFieldOrPropertyWithValue("term", 7L);
     }

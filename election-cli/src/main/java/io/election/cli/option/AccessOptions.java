@@ -1,11 +1,11 @@
 package io.election.cli.option;
 
+import io.election.api.file.Reloading;
 import io.election.cli.output.InteractiveTerminal;
 import io.election.client.NodeAccess;
 import java.io.Console;
-import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -91,9 +91,18 @@ public final class AccessOptions {
    */
   public NodeAccess access(List<URI> named) {
     if (known == null) {
+      Reloading.reportTo(this::report);
       known = access(System.getenv(), AccessOptions::ask);
     }
     return known.onlyAt(named);
+  }
+
+  /** A renewal that works is not worth a line among the output of a program under run. */
+  private void report(Level level, String line) {
+    if (level == Level.WARNING) {
+      command.commandLine().getErr().println("election: warning: " + line);
+      command.commandLine().getErr().flush();
+    }
   }
 
   NodeAccess access(Map<String, String> environment, Supplier<char @Nullable []> person) {
@@ -120,7 +129,11 @@ public final class AccessOptions {
       throw refusal("--user and --token-file are two ways to log in; choose one");
     }
     if (tokenFile != null) {
-      return withToken(access, secretIn("--token-file", tokenFile));
+      try {
+        return access.withTokenFile(tokenFile);
+      } catch (IllegalArgumentException unusable) {
+        throw refusal("--token-file: " + unusable.getMessage());
+      }
     }
     String token = environment.getOrDefault(TOKEN, "").strip();
     String name = user == null ? environment.getOrDefault(USER, "").strip() : user;
@@ -128,11 +141,13 @@ public final class AccessOptions {
       throw refusal(USER + " and " + TOKEN + " are two ways to log in; unset one");
     }
     if (!name.isEmpty()) {
-      String password = password(name, environment, person);
       try {
-        return access.withPassword(name, password);
-      } catch (IllegalArgumentException noName) {
-        throw refusal("--user: " + noName.getMessage());
+        return passwordFile == null
+            ? access.withPassword(name, password(name, environment, person))
+            : access.withPasswordFile(name, passwordFile);
+      } catch (IllegalArgumentException unusable) {
+        String option = passwordFile == null || name.contains(":") ? "--user" : "--password-file";
+        throw refusal(option + ": " + unusable.getMessage());
       }
     }
     if (passwordFile != null) {
@@ -151,9 +166,6 @@ public final class AccessOptions {
 
   private String password(
       String name, Map<String, String> environment, Supplier<char @Nullable []> person) {
-    if (passwordFile != null) {
-      return secretIn("--password-file", passwordFile);
-    }
     String known = environment.getOrDefault(PASSWORD, "");
     if (!known.isEmpty()) {
       return known;
@@ -180,14 +192,6 @@ public final class AccessOptions {
         : null;
   }
 
-  private String secretIn(String option, Path file) {
-    String secret = read(option, file).strip();
-    if (secret.isEmpty() || secret.contains("\n")) {
-      throw refusal(option + ": " + file + " has to hold one line");
-    }
-    return secret;
-  }
-
   private NodeAccess withCertificates(NodeAccess access) {
     if ((certificate == null) != (privateKey == null)) {
       throw refusal("--certificate and --private-key belong together");
@@ -196,21 +200,10 @@ public final class AccessOptions {
       return access;
     }
     try {
-      return access.withCertificates(
-          authority == null ? null : read("--certificate-authority", authority),
-          certificate == null ? null : read("--certificate", certificate),
-          privateKey == null ? null : read("--private-key", privateKey));
+      return access.withCertificateFiles(authority, certificate, privateKey);
     } catch (IllegalArgumentException unusable) {
       // It begins with the name of what is unusable, which the option has, too.
       throw refusal("--" + unusable.getMessage());
-    }
-  }
-
-  private String read(String option, Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException unreadable) {
-      throw refusal(option + ": " + file + " cannot be read; is it there, and text, and yours?");
     }
   }
 

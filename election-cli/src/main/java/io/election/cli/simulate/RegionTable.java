@@ -1,23 +1,23 @@
 package io.election.cli.simulate;
 
+import io.election.api.file.TextFile;
 import io.election.cli.option.DurationOption;
 import io.election.cli.option.PathOption;
 import io.election.simulator.study.RoundTrips;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
  * Reads round trips between regions from a file: comma-separated, a header with the names of the
  * regions, a row for each in the same order, milliseconds or durations in the cells. Empty lines
- * and lines that begin with {@code #} are passed over.
+ * and lines that begin with {@code #} are passed over. It also reads what spreadsheets save:
+ * semicolons or tabs, quoted cells, empty cells at the end of a row, and decimal commas.
  */
 final class RegionTable implements ITypeConverter<RoundTrips> {
 
@@ -54,21 +54,47 @@ final class RegionTable implements ITypeConverter<RoundTrips> {
 
   private static List<Row> rows(String file) {
     Path path = new PathOption().convert(file);
-    List<Row> rows = new ArrayList<>();
-    int number = 0;
+    List<String> lines;
     try {
-      for (String line : Files.readAllLines(path)) {
-        number++;
-        if (!line.isBlank() && !line.startsWith("#")) {
-          rows.add(new Row(number, Arrays.stream(line.split(",", -1)).map(String::strip).toList()));
-        }
+      lines = TextFile.read(path).lines(RegionTable::isSkipped);
+    } catch (IllegalArgumentException unusable) {
+      throw new TypeConversionException(unusable.getMessage());
+    }
+    String header = lines.stream().filter(line -> !isSkipped(line)).findFirst().orElse("");
+    Pattern cell = cellsLikeThoseOf(header);
+    List<Row> rows = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      if (!isSkipped(lines.get(i))) {
+        rows.add(new Row(i + 1, cells(lines.get(i), cell)));
       }
-    } catch (NoSuchFileException exception) {
-      throw new TypeConversionException("there is no file " + file);
-    } catch (IOException | RuntimeException exception) {
-      throw new TypeConversionException("cannot read " + file + ": " + exception);
     }
     return rows;
+  }
+
+  /** An empty row or a comment, or the line in which Excel names its separator. */
+  private static boolean isSkipped(String line) {
+    return line.matches("[\\h,;\"]*|\\h*\"?#.*|sep=.") || line.isBlank();
+  }
+
+  /** A cell and the separator behind it. A comma in the header wins over other separators. */
+  private static Pattern cellsLikeThoseOf(String header) {
+    String unquoted = header.replaceAll("\"[^\"]*\"", "");
+    String separator = unquoted.contains(",") ? "," : unquoted.contains(";") ? ";" : "\t";
+    return Pattern.compile(
+        "(?: *\"(?<quoted>[^\"]*)\" *|(?<plain>[^" + separator + "]*))(?:" + separator + "|$)");
+  }
+
+  private static List<String> cells(String line, Pattern cell) {
+    List<String> cells = new ArrayList<>();
+    Matcher next = cell.matcher(line);
+    while (next.find()) {
+      String text = next.group("quoted") == null ? next.group("plain") : next.group("quoted");
+      cells.add(text.replaceAll("\\h", " ").strip());
+    }
+    while (cells.size() > 1 && cells.get(cells.size() - 1).isEmpty()) {
+      cells.remove(cells.size() - 1);
+    }
+    return cells;
   }
 
   private static long[] nanos(String file, Row row, List<String> regions, String region) {
@@ -84,7 +110,9 @@ final class RegionTable implements ITypeConverter<RoundTrips> {
   }
 
   private static long nanos(String file, Row row, String cell) {
-    String duration = cell.matches("[\\d.]+") ? cell + "ms" : cell;
+    // A comma before three digits may separate thousands, and is refused.
+    String number = cell.replaceFirst("^(\\d+),(\\d{1,2})(?!\\d)", "$1.$2");
+    String duration = number.matches("[\\d.]+") ? number + "ms" : number;
     try {
       return new DurationOption().convert(duration).toNanos();
     } catch (TypeConversionException exception) {

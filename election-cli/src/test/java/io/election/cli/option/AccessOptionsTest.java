@@ -16,8 +16,10 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.util.Base64;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,8 @@ import picocli.CommandLine.ParameterException;
 class AccessOptionsTest {
 
   private static final String SECRET = "s3cret";
+
+  private static final String PEM = "../election-api/src/test/resources/pem/";
 
   @Command
   private static final class Ask {
@@ -96,6 +100,47 @@ class AccessOptionsTest {
   }
 
   @Test
+  @Timeout(60)
+  void aTokenAndAPasswordFollowTheirFile() throws IOException {
+    String file = file("old").toString();
+    NodeAccess token = access(Map.of(), "--token-file", file);
+    NodeAccess password = access(Map.of(), "--user", "ada", "--password-file", file);
+
+    file("new");
+
+    while (!header(token).equals("Bearer new") || !header(password).equals(basic("ada:new"))) {
+      assertThat(header(token)).isIn("Bearer old", "Bearer new");
+      assertThat(Thread.currentThread().isInterrupted()).as("timed out").isFalse();
+      LockSupport.parkNanos(100_000_000);
+    }
+  }
+
+  @Test
+  void certificatesAreReadAsANodeReadsThem() throws IOException {
+    String marked = file("\uFEFF" + Files.readString(Path.of(PEM, "ec.crt"))).toString();
+    String both = PEM + "from-pkcs12.pem";
+
+    assertThat(
+            access(
+                Map.of(),
+                "--certificate-authority",
+                marked,
+                "--certificate",
+                both,
+                "--private-key",
+                both))
+        .isNotNull();
+    assertRefused(
+        Map.of(),
+        "--private-key: " + PEM + "other.key is not the key of the first certificate in " + marked,
+        "--certificate",
+        marked,
+        "--private-key",
+        PEM + "other.key");
+    assertRefused(Map.of(), "and not PEM", "--certificate-authority", PEM + "ec.der");
+  }
+
+  @Test
   void whatContradictsItselfIsRefused() throws IOException {
     String file = file(SECRET).toString();
 
@@ -121,7 +166,7 @@ class AccessOptionsTest {
     String[] more =
         switch (option) {
           case "--certificate" -> new String[] {"--private-key", privateKey()};
-          case "--private-key" -> new String[] {"--certificate", file};
+          case "--private-key" -> new String[] {"--certificate", PEM + "ec.crt"};
           case "--password-file" -> new String[] {"--user", "ada"};
           default -> new String[0];
         };
@@ -130,9 +175,9 @@ class AccessOptionsTest {
     arguments[1] = file;
     System.arraycopy(more, 0, arguments, 2, more.length);
 
-    assertRefused(Map.of(), option, arguments);
+    assertRefused(Map.of(), option + ": " + file, arguments);
     arguments[1] = directory.resolve("nowhere").toString();
-    assertRefused(Map.of(), "nowhere cannot be read", arguments);
+    assertRefused(Map.of(), "nowhere does not exist", arguments);
   }
 
   private String privateKey() throws IOException, GeneralSecurityException {
@@ -154,7 +199,7 @@ class AccessOptionsTest {
   /** It would be sent as a header of its own. */
   @Test
   void aTokenThatIsNoneIsRefused() {
-    assertRefused(Map.of("ELECTION_TOKEN", SECRET + "\r\nX: y"), "what was given as a token");
+    assertRefused(Map.of("ELECTION_TOKEN", SECRET + "\r\nX: y"), "the token is not valid");
   }
 
   private static void assertRefused(
