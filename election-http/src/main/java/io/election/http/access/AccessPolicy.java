@@ -42,9 +42,6 @@ class AccessPolicy {
   /** The role of programs that take part in named elections. */
   private static final String CANDIDATE = "elect";
 
-  /** Which names the user may lead that is named behind it. */
-  private static final String NAMES_OF = "election.security.elect.";
-
   private static final String CONFIGURE_A_USER =
       "configure a user with quarkus.security.users.embedded.users.NAME and"
           + " quarkus.security.users.embedded.roles.NAME=admin on every node";
@@ -256,13 +253,10 @@ class AccessPolicy {
   /** Whoever may take names from others may lead any himself. */
   private Applicant applicant(SecurityIdentity who) {
     String name = who.getPrincipal().getName();
-    String key = NAMES_OF + (name.matches("[\\w-]+") ? name : '"' + name + '"');
     return new Applicant(
         name,
         () ->
-            who.hasRole(ADMIN)
-                ? Applicant.ALL_NAMES
-                : config.getOptionalValue(key, String.class).orElse(Applicant.ALL_NAMES));
+            who.hasRole(ADMIN) ? Applicant.ALL_NAMES : AllowedNames.of(who.getPrincipal(), config));
   }
 
   /** With a 401, the way to log in goes into the headers of the answer. */

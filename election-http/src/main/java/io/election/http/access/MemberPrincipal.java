@@ -1,12 +1,9 @@
 package io.election.http.access;
 
+import io.election.api.file.Pem;
+import io.election.api.file.TextFile;
 import io.quarkus.arc.Unremovable;
 import jakarta.inject.Singleton;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,15 +37,9 @@ public class MemberPrincipal {
   }
 
   private static String subjectOf(String pem) {
-    try {
-      X509Certificate first =
-          (X509Certificate)
-              CertificateFactory.getInstance("X.509")
-                  .generateCertificate(
-                      new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
-      return first.getSubjectX500Principal().getName();
-    } catch (CertificateException unreadable) {
-      throw new IllegalArgumentException("the client's certificate cannot be read", unreadable);
-    }
+    return Pem.certificates(TextFile.of("the client's certificate", pem))
+        .get(0)
+        .getSubjectX500Principal()
+        .getName();
   }
 }

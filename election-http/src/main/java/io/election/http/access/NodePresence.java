@@ -34,7 +34,9 @@ public class NodePresence {
 
   private static boolean isOnOtherEngine(Config config) {
     return isSet(config, "election.engine")
-        && !Engine.RAFT.name().equals(config.getConfigValue("election.engine").getValue());
+        && !Engine.RAFT
+            .name()
+            .equalsIgnoreCase(config.getConfigValue("election.engine").getValue().strip());
   }
 
   private static boolean isSet(Config config, String key) {

@@ -21,6 +21,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +124,7 @@ public final class Json {
     if (body.length > maxBytes) {
       throw UnreadableMessageException.tooLarge(maxBytes);
     }
-    try (JsonParser parser = MAPPER.createParser(body)) {
+    try (JsonParser parser = MAPPER.createParser(withoutByteOrderMark(body))) {
       JsonNode node = readTree(parser);
       if (!(node instanceof ObjectNode)) {
         throw new UnreadableMessageException("the body must be a JSON object");
@@ -150,6 +152,16 @@ public final class Json {
       // Nothing is read from outside the array: these are bytes that are no text in any encoding.
       throw new UnreadableMessageException("the body is not valid JSON: it is not UTF-8");
     }
+  }
+
+  /** Editors on Windows save one, and RFC 8259 §8.1 lets a reader ignore that of UTF-8. */
+  private static byte[] withoutByteOrderMark(byte[] body) {
+    String start = HexFormat.of().formatHex(body, 0, Math.min(4, body.length));
+    if (start.startsWith("fffe") || start.startsWith("feff") || start.equals("0000feff")) {
+      throw new UnreadableMessageException(
+          "the body is not valid JSON: it has the byte order mark of UTF-16 or UTF-32; send UTF-8");
+    }
+    return start.startsWith("efbbbf") ? Arrays.copyOfRange(body, 3, body.length) : body;
   }
 
   private static JsonNode readTree(JsonParser parser) throws IOException {

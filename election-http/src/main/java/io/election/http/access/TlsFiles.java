@@ -1,0 +1,108 @@
+package io.election.http.access;
+
+import io.election.api.file.Pem;
+import io.election.api.file.TextFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * The files of one configuration of the Quarkus TLS registry. The registry loads them, but it does
+ * not compare a key with its certificate, and does not say which file is wrong.
+ */
+public final class TlsFiles {
+
+  private static final List<String> OTHER_KEYS =
+      List.of(
+          "key-store.p12.path",
+          "key-store.jks.path",
+          "trust-store.p12.path",
+          "trust-store.jks.path",
+          "certificate-revocation-list");
+
+  private record Pair(Path certificate, Path key, boolean hasPassword) {}
+
+  private final Config config;
+  private final String prefix;
+  private final List<Pair> pairs = new ArrayList<>();
+  private final List<Path> authorities;
+
+  /** Finds the files of {@code quarkus.tls.NAME}, without those on the class path. */
+  public TlsFiles(Config config, String name) {
+    this.config = config;
+    this.prefix = "quarkus.tls." + (name.contains(".") ? '"' + name + '"' : name) + ".";
+    this.authorities = files("trust-store.pem.certs").toList();
+    Pattern certificate =
+        Pattern.compile(Pattern.quote(prefix) + "key[-.]store\\.pem\\.(.+)\\.cert");
+    TreeSet<String> ids = new TreeSet<>();
+    for (String key : config.getPropertyNames()) {
+      Matcher found = certificate.matcher(key);
+      if (found.matches()) {
+        ids.add(found.group(1));
+      }
+    }
+    ids.forEach(id -> pair("key-store.pem." + id).ifPresent(pairs::add));
+  }
+
+  private Optional<Pair> pair(String key) {
+    boolean hasPassword =
+        config.getOptionalValue(prefix + key + ".password", String.class).isPresent();
+    return file(key + ".cert")
+        .flatMap(cert -> file(key + ".key").map(own -> new Pair(cert, own, hasPassword)));
+  }
+
+  private Optional<Path> file(String key) {
+    return config.getOptionalValue(prefix + key, Path.class).filter(TlsFiles::isOnDisk);
+  }
+
+  private Stream<Path> files(String key) {
+    return config.getOptionalValues(prefix + key, Path.class).orElse(List.of()).stream()
+        .filter(TlsFiles::isOnDisk);
+  }
+
+  /** The registry prefers a resource of that name. */
+  private static boolean isOnDisk(Path path) {
+    return Thread.currentThread().getContextClassLoader().getResource(path.toString()) == null;
+  }
+
+  /** All files, also key stores and revocation lists. */
+  public List<Path> paths() {
+    return Stream.of(
+            pairs.stream().flatMap(pair -> Stream.of(pair.certificate(), pair.key())),
+            authorities.stream(),
+            OTHER_KEYS.stream().flatMap(this::files))
+        .flatMap(Function.identity())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Checks that all files can be read, and what those in PEM hold.
+   *
+   * @throws IllegalArgumentException with one line that names the file and the cause
+   */
+  public void check(Function<Path, TextFile> content) {
+    for (TextFile file : paths().stream().map(content).toList()) {
+      if (!file.encoding().equals(StandardCharsets.UTF_8)) {
+        throw file.refusal(
+            "is " + file.encoding() + ", which Quarkus does not read; save it as UTF-8");
+      }
+    }
+    for (Pair pair : pairs) {
+      if (pair.hasPassword()) {
+        Pem.certificates(content.apply(pair.certificate()));
+      } else {
+        Pem.privateKeyOf(content.apply(pair.certificate()), content.apply(pair.key()));
+      }
+    }
+    authorities.forEach(authority -> Pem.certificates(content.apply(authority)));
+  }
+}
