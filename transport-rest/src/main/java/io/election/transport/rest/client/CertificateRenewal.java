@@ -18,40 +18,54 @@ final class CertificateRenewal {
   private final MemberTls tls;
   private final RestPeerTransport transport;
   private Set<Certificate> inUse;
+  private final boolean isReportedElsewhere;
+  private String reported = "";
 
   /**
    * @param name the TLS configuration that the transport uses
+   * @param isReportedElsewhere whether a {@link TlsFileWatch} says why new files are refused
    */
-  CertificateRenewal(String name, int nodeId, MemberTls tls, RestPeerTransport transport) {
+  CertificateRenewal(
+      String name,
+      int nodeId,
+      MemberTls tls,
+      RestPeerTransport transport,
+      boolean isReportedElsewhere) {
     this.name = name;
     this.nodeId = nodeId;
     this.tls = tls;
     this.transport = transport;
-    this.inUse = tls.certificates(name);
+    this.isReportedElsewhere = isReportedElsewhere;
+    this.inUse = tls.certificates(name, nodeId);
   }
 
   /**
    * The files of a TLS configuration were read again. That happens whether or not they have
    * changed, and connections are not given up for nothing.
+   *
+   * @throws IllegalArgumentException if the new certificates cannot be used; the old ones stay
    */
   synchronized void readAgain(String configuration) {
-    Set<Certificate> now = tls.certificates(name);
-    if (!configuration.equals(name) || now.equals(inUse)) {
+    if (!configuration.equals(name)) {
       return;
     }
-    inUse = now;
     try {
+      tls.adopt(name, nodeId);
+      reported = "";
+    } catch (IllegalArgumentException unusable) {
+      String cause = String.valueOf(unusable.getMessage());
+      if (!isReportedElsewhere && !cause.equals(reported)) {
+        LOG.log(Level.WARNING, cause + "; the previous credentials stay in use");
+      }
+      reported = cause;
+      throw unusable;
+    }
+    Set<Certificate> now = tls.certificates(name, nodeId);
+    if (!now.equals(inUse)) {
+      inUse = now;
       transport.reconnect();
       LOG.log(Level.INFO, String.format(Locale.ROOT, "node %d: certificates were renewed", nodeId));
       warnIfNotValid();
-    } catch (IllegalArgumentException unusable) {
-      LOG.log(
-          Level.WARNING,
-          String.format(
-              Locale.ROOT,
-              "node %d keeps its connections to peers: %s",
-              nodeId,
-              unusable.getMessage()));
     }
   }
 

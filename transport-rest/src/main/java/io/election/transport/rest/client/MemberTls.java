@@ -1,6 +1,7 @@
 package io.election.transport.rest.client;
 
 import io.election.api.Member;
+import io.election.api.file.Pem;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.TransportSettings;
 import io.quarkus.tls.TlsConfiguration;
@@ -9,6 +10,7 @@ import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -16,8 +18,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
 /** The TLS configuration by which this node calls its peers, if there is one. */
@@ -29,13 +35,16 @@ class MemberTls {
   private final TlsConfigurationRegistry registry;
   private final Vertx vertx;
 
+  /** The latest state of each configuration that has passed the checks. */
+  private final Map<String, TlsConfiguration> inUse = new ConcurrentHashMap<>();
+
   MemberTls(TlsConfigurationRegistry registry, Vertx vertx) {
     this.registry = registry;
     this.vertx = vertx;
   }
 
   /**
-   * How to call a peer, by the certificates as they are now; empty if members do not use TLS.
+   * How to call a peer, by the certificates that are in use; empty if members do not use TLS.
    *
    * @throws IllegalArgumentException if the configuration cannot be used; one line for the operator
    */
@@ -49,21 +58,34 @@ class MemberTls {
                     usable(name, settings.nodeId()), peer.id(), settings.rpcTimeout(), vertx));
   }
 
+  /** The certificates that are in use: this node's and those that it trusts. */
+  Set<Certificate> certificates(String name, int nodeId) {
+    TlsConfiguration tls = usable(name, nodeId);
+    Set<Certificate> all = new HashSet<>(own(tls));
+    all.addAll(certificates(tls.getTrustStore()));
+    return all;
+  }
+
   /**
-   * The certificates that are in use now: this node's and those that it trusts.
+   * Uses from now on what the registry holds.
    *
-   * @param name a configuration of the registry
+   * @throws IllegalArgumentException if that cannot be used; nothing has changed then
    */
-  Set<Certificate> certificates(String name) {
-    return registry
-        .get(name)
-        .map(
-            tls -> {
-              Set<Certificate> all = new HashSet<>(own(tls));
-              all.addAll(certificates(tls.getTrustStore()));
-              return all;
-            })
-        .orElse(Set.of());
+  void adopt(String name, int nodeId) {
+    inUse.put(name, checked(name, nodeId));
+  }
+
+  /**
+   * Lets the registry read the files of a configuration again.
+   *
+   * @throws IllegalArgumentException if it could not; it does not say why
+   */
+  TlsConfiguration reload(String name) {
+    TlsConfiguration tls = registry.get(name).orElseThrow();
+    if (!tls.reload()) {
+      throw new IllegalArgumentException("Quarkus cannot load the files of quarkus.tls." + name);
+    }
+    return tls;
   }
 
   /** The certificate that says who this node is. */
@@ -72,9 +94,14 @@ class MemberTls {
   }
 
   private TlsConfiguration usable(String name, int nodeId) {
+    return inUse.computeIfAbsent(name, first -> checked(name, nodeId));
+  }
+
+  private TlsConfiguration checked(String name, int nodeId) {
     TlsConfiguration tls =
         registry
             .get(name)
+            .map(changing -> new TlsSnapshot(name, changing))
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
@@ -111,7 +138,40 @@ class MemberTls {
               MemberCertificate.nameOf(nodeId),
               MemberCertificate.nameOf(nodeId)));
     }
+    if (hasMismatchedKey(tls)) {
+      throw new IllegalArgumentException(
+          "the private key of quarkus.tls." + name + " is not the key of its certificate");
+    }
     return tls;
+  }
+
+  private boolean hasMismatchedKey(TlsConfiguration tls) {
+    try {
+      for (KeyManager manager :
+          tls.getKeyStoreOptions().getKeyManagerFactory(vertx).getKeyManagers()) {
+        if (manager instanceof X509KeyManager keys && hasMismatchedKey(keys)) {
+          return true;
+        }
+      }
+      return false;
+    } catch (Exception unusable) {
+      throw new IllegalArgumentException(
+          "the key store of " + tls.getName() + " cannot be used: " + unusable.getMessage(),
+          unusable);
+    }
+  }
+
+  private static boolean hasMismatchedKey(X509KeyManager keys) {
+    for (String algorithm : List.of("EC", "RSA", "EdDSA")) {
+      String[] aliases = keys.getServerAliases(algorithm, null);
+      for (String alias : aliases == null ? new String[0] : aliases) {
+        PrivateKey key = keys.getPrivateKey(alias);
+        if (key != null && Pem.areMismatched(keys.getCertificateChain(alias)[0], key)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static String description(X509Certificate certificate) {

@@ -1,6 +1,7 @@
 package io.election.transport.rest.client;
 
 import io.election.api.Member;
+import io.election.api.transport.SharedSecret;
 import io.election.api.transport.TransportSettings;
 import io.election.transport.rest.security.ClockReading;
 import io.election.transport.rest.security.RequestSignature;
@@ -8,6 +9,7 @@ import io.election.transport.rest.security.SigningKey;
 import jakarta.ws.rs.HttpMethod;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Signs what goes to one peer and believes only answers that are signed, if members do that. */
@@ -15,7 +17,7 @@ final class PeerSignatures {
 
   private final int self;
   private final int peer;
-  private final Optional<SigningKey> key;
+  private final Optional<SharedSecret> secret;
 
   /** The peer's clock as it read when this process' clock read zero; null before it was told. */
   private volatile @Nullable ClockReading peerClock;
@@ -23,7 +25,7 @@ final class PeerSignatures {
   PeerSignatures(Member peer, TransportSettings settings) {
     this.self = settings.nodeId();
     this.peer = peer.id();
-    this.key = settings.security().sharedSecret().map(SigningKey::new);
+    this.secret = settings.security().sharedSecret();
   }
 
   /**
@@ -32,8 +34,11 @@ final class PeerSignatures {
    * @return empty if members do not sign
    */
   Optional<RequestSignature> sign(String path, byte[] body) {
-    return key.map(
-        known -> RequestSignature.sign(known, self, peer, peerTime(), HttpMethod.POST, path, body));
+    return secret
+        .map(SigningKey::new)
+        .map(
+            known ->
+                RequestSignature.sign(known, self, peer, peerTime(), HttpMethod.POST, path, body));
   }
 
   private ClockReading peerTime() {
@@ -56,7 +61,9 @@ final class PeerSignatures {
    */
   boolean learnClock(Optional<RequestSignature> request, @Nullable String told) {
     Optional<ClockReading> reading =
-        request.flatMap(signed -> ClockReading.parse(key.orElseThrow(), signed, told));
+        request.flatMap(
+            signed ->
+                keys().flatMap(key -> ClockReading.parse(key, signed, told).stream()).findFirst());
     reading.ifPresent(now -> peerClock = new ClockReading(now.clock(), now.millis() - ownMillis()));
     return reading.isPresent();
   }
@@ -70,7 +77,12 @@ final class PeerSignatures {
   boolean isAnswered(
       Optional<RequestSignature> request, @Nullable String claimed, int status, byte[] body) {
     return request
-        .map(signed -> signed.isAnswered(key.orElseThrow(), claimed, status, body))
+        .map(signed -> keys().anyMatch(key -> signed.isAnswered(key, claimed, status, body)))
         .orElse(true);
+  }
+
+  /** An answer has the key of its request, which may no longer be the first in the file. */
+  private Stream<SigningKey> keys() {
+    return SigningKey.believed(secret.orElseThrow()).stream();
   }
 }

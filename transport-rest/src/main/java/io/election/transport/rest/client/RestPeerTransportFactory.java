@@ -3,12 +3,19 @@ package io.election.transport.rest.client;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.http.access.TlsFiles;
 import io.quarkus.tls.CertificateUpdatedEvent;
 import io.vertx.core.Vertx;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.eclipse.microprofile.config.Config;
 
 /** Opens transports over HTTP. */
 @Singleton
@@ -17,10 +24,19 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
   private final PeerEventLoop eventLoop;
   private final MemberTls tls;
   private final List<CertificateRenewal> renewals = new CopyOnWriteArrayList<>();
+  private final List<TlsFileWatch> watches = new CopyOnWriteArrayList<>();
+  private final Config config;
+  private final Event<CertificateUpdatedEvent> updates;
 
-  RestPeerTransportFactory(PeerEventLoop eventLoop, MemberTls tls) {
+  RestPeerTransportFactory(
+      PeerEventLoop eventLoop,
+      MemberTls tls,
+      Config config,
+      Event<CertificateUpdatedEvent> updates) {
     this.eventLoop = eventLoop;
     this.tls = tls;
+    this.config = config;
+    this.updates = updates;
   }
 
   @Override
@@ -37,16 +53,21 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
    */
   @Override
   public PeerTransport open(TransportSettings settings) {
+    Optional<String> configuration = settings.security().tlsConfiguration();
+    if (configuration.isEmpty()) {
+      return start(settings);
+    }
+    String name = configuration.get();
+    TlsFiles files = new TlsFiles(config, name);
+    watches.add(
+        new TlsFileWatch(
+            files, () -> updates.fire(new CertificateUpdatedEvent(name, tls.reload(name)))));
+    tls.adopt(name, settings.nodeId());
     RestPeerTransport transport = start(settings);
-    settings
-        .security()
-        .tlsConfiguration()
-        .map(name -> new CertificateRenewal(name, settings.nodeId(), tls, transport))
-        .ifPresent(
-            renewal -> {
-              renewal.warnIfNotValid();
-              renewals.add(renewal);
-            });
+    CertificateRenewal renewal =
+        new CertificateRenewal(name, settings.nodeId(), tls, transport, !files.paths().isEmpty());
+    renewal.warnIfNotValid();
+    renewals.add(renewal);
     return transport;
   }
 
@@ -60,7 +81,17 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
     }
   }
 
-  void renew(@Observes CertificateUpdatedEvent event) {
+  /**
+   * Comes before the HTTP server hears of the update. An exception ends the event, so the server
+   * never gets certificates that this node refuses, also not by {@code reload-period}.
+   */
+  void renew(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) CertificateUpdatedEvent event) {
     renewals.forEach(renewal -> renewal.readAgain(event.name()));
+  }
+
+  @PreDestroy
+  void close() {
+    watches.forEach(TlsFileWatch::close);
   }
 }

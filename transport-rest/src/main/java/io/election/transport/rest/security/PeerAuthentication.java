@@ -3,11 +3,11 @@ package io.election.transport.rest.security;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.Refusal;
+import io.election.api.transport.SharedSecret;
 import io.election.api.transport.TransportSettings;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +23,8 @@ public class PeerAuthentication {
   private final int self;
   private final boolean certificates;
 
-  /** A request may be signed with any of them; none if members do not sign. */
-  private final List<SigningKey> keys;
+  /** Follows its file; empty if members do not sign. */
+  private final Optional<SharedSecret> secret;
 
   private final InstantSource wallClock;
   private final LongSupplier clock;
@@ -51,7 +51,7 @@ public class PeerAuthentication {
   PeerAuthentication(int self, PeerSecurity security, InstantSource wallClock, LongSupplier clock) {
     this.self = self;
     this.certificates = security.tlsConfiguration().isPresent();
-    this.keys = security.sharedSecret().map(SigningKey::believed).orElse(List.of());
+    this.secret = security.sharedSecret();
     this.wallClock = wallClock;
     this.clock = clock;
   }
@@ -65,7 +65,7 @@ public class PeerAuthentication {
   public ProvenSender prove(ReceivedRequest request) {
     Optional<MemberCertificate> certificate =
         certificates ? Optional.of(certificate(request)) : Optional.empty();
-    if (keys.isEmpty()) {
+    if (secret.isEmpty()) {
       return new ProvenSender(request.address(), certificate, Optional.empty(), Optional.empty());
     }
     RequestSignature signature = signature(request);
@@ -125,7 +125,7 @@ public class PeerAuthentication {
   }
 
   private SigningKey keyOf(RequestSignature signature, ReceivedRequest request) {
-    return keys.stream()
+    return SigningKey.believed(secret.orElseThrow()).stream()
         .filter(key -> signature.covers(key, request.method(), request.path(), request.body()))
         .findFirst()
         .orElseThrow(

@@ -28,7 +28,7 @@ public final class SigningKey {
   }
 
   /** All keys that members may have signed with. */
-  static List<SigningKey> believed(SharedSecret secret) {
+  public static List<SigningKey> believed(SharedSecret secret) {
     return secret.bytes().stream().map(SigningKey::new).toList();
   }
 
