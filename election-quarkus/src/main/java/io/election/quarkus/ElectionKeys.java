@@ -229,6 +229,15 @@ public interface ElectionKeys {
     /** The password of that user. */
     ConfigValue password();
 
+    /** Instead: a file with that password. It is read again when it changes. */
+    ConfigValue passwordFile();
+
+    /**
+     * Instead of a user: a file with a bearer token, for an application that is no member. It is
+     * read again when it changes.
+     */
+    ConfigValue tokenFile();
+
     /** For {@code https}: a file with the certificates (PEM) of who vouches for the nodes. */
     ConfigValue certificateAuthority();
 
@@ -282,8 +291,8 @@ public interface ElectionKeys {
 
     /**
      * The name of a configuration of the Quarkus TLS registry ({@code quarkus.tls.NAME.key-store…},
-     * {@code .trust-store…}, {@code .reload-period}): the node speaks TLS only, and members show
-     * each other certificates that name them {@code node-ID}.
+     * {@code .trust-store…}): the node speaks TLS only, and members show each other certificates
+     * that name them {@code node-ID}.
      */
     ConfigValue tlsConfiguration();
 
@@ -301,8 +310,8 @@ public interface ElectionKeys {
 
     /**
      * Which named elections this user may win who has the role {@code elect}: names, with commas
-     * between them, or how they begin, like {@code billing,shards/*}. By default all. A user's name
-     * that has a dot stands in quotes.
+     * between them, or how they begin, like {@code billing,shards/*}. By default all. For a
+     * certificate, the user is its common name.
      */
     Map<String, ConfigValue> elect();
   }

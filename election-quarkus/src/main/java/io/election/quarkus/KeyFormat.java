@@ -2,18 +2,18 @@ package io.election.quarkus;
 
 import io.election.api.DurationFormat;
 import io.election.api.Member;
+import io.election.api.file.TextFile;
 import io.election.api.named.NamedRequest;
 import io.election.api.transport.ClusterId;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.LastWords;
-import io.election.api.transport.SharedSecret;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +24,16 @@ final class KeyFormat {
 
   private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(10);
 
+  private static final Set<String> OWN_NAMES =
+      Set.of("file", "h2", "rest", "raft", "jdbc", "etcd", "kubernetes");
+
   private KeyFormat() {}
+
+  /** The name of a store, a transport or an engine. Case does not matter for our own. */
+  static String name(String text) {
+    String lowerCase = text.toLowerCase(Locale.ROOT);
+    return OWN_NAMES.contains(lowerCase) ? lowerCase : text;
+  }
 
   static Duration shortestTimeout(String text) {
     Duration timeout = DurationFormat.parse(text);
@@ -54,12 +63,12 @@ final class KeyFormat {
 
   static List<String> addresses(String text) {
     return Stream.of(text.split(","))
-        .map(address -> Member.of(1, address.strip()).address())
+        .map(address -> Member.of(1, MemberAddresses.withoutScheme(address.strip())).address())
         .toList();
   }
 
   static int priority(String text) {
-    boolean isNumber = text.matches("[0-9]{1,9}");
+    boolean isNumber = text.matches("\\+?[0-9]{1,9}");
     require(
         isNumber && Integer.parseInt(text) <= HeartbeatResponse.HIGHEST_PRIORITY,
         "write a whole number from 0, which never leads, to " + HeartbeatResponse.HIGHEST_PRIORITY);
@@ -67,47 +76,49 @@ final class KeyFormat {
   }
 
   static boolean flag(String text) {
-    require(text.equals("true") || text.equals("false"), "write true or false");
-    return text.equals("true");
+    require(text.matches("(?i)true|false"), "write true or false");
+    return text.equalsIgnoreCase("true");
   }
 
   static LastWords lastWords(String text) {
     return Stream.of(LastWords.values())
-        .filter(choice -> choice.name().toLowerCase(Locale.ROOT).equals(text))
+        .filter(choice -> choice.name().equalsIgnoreCase(text))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("write auto, on or off"));
   }
 
   static boolean isTuned(String text) {
-    require(text.equals("auto") || text.equals("fixed"), "write fixed or auto");
-    return text.equals("auto");
+    require(text.matches("(?i)auto|fixed"), "write fixed or auto");
+    return text.equalsIgnoreCase("auto");
   }
 
   static double drift(String text) {
-    require(text.matches("[0-9]*\\.?[0-9]+"), "write a number like 0.05");
+    require(text.matches("\\+?[0-9]*\\.?[0-9]+([eE][-+]?[0-9]{1,3})?"), "write a number like 0.05");
     return Double.parseDouble(text);
   }
 
+  /** Refuses what a shell would have read otherwise: it would silently be another directory. */
   static Path path(String text) {
+    require(!TextFile.isQuoted(text), "the quotes would be part of the name; remove them");
+    require(!text.startsWith("~"), "~ is not the home directory here; write the whole path");
+    require(
+        !TextFile.isInvisible(text.charAt(0))
+            && !TextFile.isInvisible(text.charAt(text.length() - 1)),
+        "an invisible character would be part of the name; remove it");
+    Path path = representable(text);
+    require(
+        !text.matches("(?s).*\\s#.*") || Files.exists(path),
+        "the comment would be part of the name; put it on a line of its own");
+    return path;
+  }
+
+  private static Path representable(String text) {
     try {
       return Path.of(text);
     } catch (InvalidPathException unwritable) {
       throw new IllegalArgumentException(
           "the locale of this process has no such name; set LC_ALL=C.UTF-8, or write ASCII letters",
           unwritable);
-    }
-  }
-
-  static SharedSecret secret(String file) {
-    Path path = path(file);
-    try {
-      return new SharedSecret(Files.readString(path));
-    } catch (IOException | IllegalArgumentException unusable) {
-      throw new IllegalArgumentException(
-          "name a file that this node may read and that holds at least "
-              + SharedSecret.SHORTEST
-              + " characters, such as openssl rand -hex 32 makes",
-          unusable);
     }
   }
 

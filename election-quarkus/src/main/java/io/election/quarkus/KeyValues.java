@@ -7,6 +7,7 @@ import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -32,9 +33,6 @@ public final class KeyValues {
 
   private static final String ENGINE = "election.engine";
 
-  /** Looked at where requests come in. */
-  private static final String NAMES_OF_USERS = "election.security.elect.";
-
   private KeyValues() {}
 
   /**
@@ -43,7 +41,7 @@ public final class KeyValues {
    * @throws StartRefused if there is an unknown one
    */
   public static ElectionKeys keys(SmallRyeConfig config) {
-    refuseUnknownKeys(config);
+    KeyNames.refuseUnknown(config);
     ConfigMappings.registerConfigMappings(config, Set.of(MAPPING));
     return config.getConfigMapping(ElectionKeys.class);
   }
@@ -65,7 +63,7 @@ public final class KeyValues {
    * in dev mode and in tests neither.
    */
   public static Optional<String> otherEngine(Config written) {
-    return optional(look(written.unwrap(SmallRyeConfig.class), ENGINE), Function.identity())
+    return optional(look(written.unwrap(SmallRyeConfig.class), ENGINE), KeyFormat::name)
         .filter(engine -> !engine.equals(RAFT));
   }
 
@@ -82,32 +80,6 @@ public final class KeyValues {
     return config.getOptionalValue("quarkus.application.name", String.class).orElse("application");
   }
 
-  private static void refuseUnknownKeys(SmallRyeConfig config) {
-    for (String name : config.getPropertyNames()) {
-      if (name.startsWith("election.")
-          && !isEnvironmentVariable(look(config, name))
-          && !DEFAULTS.containsKey(name)
-          && !MemberAddresses.isKey(name)
-          && !name.startsWith(NAMES_OF_USERS)) {
-        throw new StartRefused(
-            "unknown key %s; the keys are %s",
-            name,
-            String.join(", ", DEFAULTS.keySet())
-                .replace(NAMES_OF_USERS + "*", NAMES_OF_USERS + "USER")
-                .replace("*", "ID"));
-      }
-    }
-  }
-
-  /**
-   * The environment is shared with other programs: {@code ELECTION_URL}, say, is not meant for a
-   * node.
-   */
-  private static boolean isEnvironmentVariable(ConfigValue value) {
-    String source = value.getSourceName();
-    return source != null && source.startsWith("EnvConfigSource");
-  }
-
   static ConfigValue look(SmallRyeConfig config, String key) {
     try {
       return config.getConfigValue(key);
@@ -119,9 +91,23 @@ public final class KeyValues {
     }
   }
 
-  /** The secret that members share, if they do. */
+  /**
+   * The file that a key names, if it names one.
+   *
+   * @throws StartRefused if the name cannot be used
+   */
+  public static Optional<Path> file(ConfigValue written) {
+    return optional(written, KeyFormat::path);
+  }
+
+  /** The secret that members share, if they do. It follows its file. */
   public static Optional<SharedSecret> sharedSecret(ElectionKeys.Security keys) {
-    return optional(keys.sharedSecretFile(), KeyFormat::secret);
+    try {
+      return file(keys.sharedSecretFile()).map(SharedSecret::inFile);
+    } catch (IllegalArgumentException unusable) {
+      throw new StartRefused(
+          unusable, "%s: %s", keys.sharedSecretFile().getName(), unusable.getMessage());
+    }
   }
 
   /** The largest relative error between two clocks' rates that leases allow for. */
@@ -167,7 +153,8 @@ public final class KeyValues {
     if (written.getRawValue() != null && written.getRawValue().contains("${")) {
       throw new StartRefused(
           "%s='%s' cannot be used: it names a variable that is not set",
-          written.getName(), written.getRawValue());
+          written.getName(),
+          written.getName().endsWith(".password") ? "..." : written.getRawValue());
     }
   }
 }

@@ -65,8 +65,13 @@ final class MemberAddresses {
     return List.copyOf(members.values());
   }
 
+  /** People paste the URL of a node where its address belongs. */
+  static String withoutScheme(String address) {
+    return address.replaceFirst("(?i)^https?://([^/]+)/?$", "$1");
+  }
+
   private static Member member(int id, String address) {
-    Matcher parts = ADDRESS.matcher(address);
+    Matcher parts = ADDRESS.matcher(withoutScheme(address));
     if (!parts.matches()) {
       throw new StartRefused(
           "%s%s is not host:port but '%s'; write it like 127.0.0.1:7101", PREFIX, id, address);

@@ -16,6 +16,7 @@ import io.election.engine.Founding;
 import io.election.engine.Timings;
 import io.election.engine.named.NamedSettings;
 import io.quarkus.runtime.LaunchMode;
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -105,6 +107,12 @@ record NodeConfiguration(
             : whereTheApplicationListens(config, configured.get(0).id());
     List<Member> members = isAlone ? List.of(self) : configured;
     PeerSecurity security = isAlone ? PeerSecurity.NONE : security(config, keys.security());
+    if (!isAlone && security.tlsConfiguration().isEmpty()) {
+      refuseHttps(keys);
+    }
+    if (!isTest) {
+      MovedDataDirectory.refuse(config, directory(keys, self.id()));
+    }
     // Looked at where requests come in; checked here, before anything else starts.
     value(keys.security().protectReads(), KeyFormat::flag);
     value(keys.security().openSteering(), KeyFormat::flag);
@@ -120,7 +128,7 @@ record NodeConfiguration(
         value(keys.releaseOnShutdown(), KeyFormat::flag),
         value(keys.resignWhenUnhealthy(), KeyFormat::flag),
         isTest ? MemoryStoreFactory.NAME : storage(keys),
-        value(keys.transport(), Function.identity()),
+        value(keys.transport(), KeyFormat::name),
         security,
         !isAlone && isDoorOpen(config, keys.security(), security, members),
         isAlone ? LastWords.OFF : value(keys.lastWords(), KeyFormat::lastWords),
@@ -136,6 +144,7 @@ record NodeConfiguration(
   static StoreLocation storeLocation(SmallRyeConfig config) {
     ElectionKeys keys = KeyValues.keys(config);
     int id = givenId(config).orElseThrow(() -> new StartRefused(StartRefused.NO_NODE_ID));
+    MovedDataDirectory.refuse(config, directory(keys, id));
     return new StoreLocation(
         value(keys.clusterId(), KeyFormat::clusterId), id, directory(keys, id));
   }
@@ -147,7 +156,19 @@ record NodeConfiguration(
 
   /** The name of the store that a node keeps its record in. */
   static String storage(ElectionKeys keys) {
-    return value(keys.storage(), Function.identity());
+    return value(keys.storage(), KeyFormat::name);
+  }
+
+  /** The scheme of an address chooses nothing, so https must not promise what is not there. */
+  private static void refuseHttps(ElectionKeys keys) {
+    for (ConfigValue written :
+        Stream.concat(keys.members().values().stream(), Stream.of(keys.join())).toList()) {
+      if (String.valueOf(written.getValue()).matches("(?is)(.*,)?\\s*https://.*")) {
+        throw new StartRefused(
+            "%s='%s' cannot be used: members speak https only with %s",
+            written.getName(), written.getValue(), keys.security().tlsConfiguration().getName());
+      }
+    }
   }
 
   private static Founding founding(ElectionKeys keys, boolean isAlone) {
@@ -188,10 +209,11 @@ record NodeConfiguration(
   /** How named elections are held. */
   NamedSettings named() {
     return new NamedSettings(
-        longestTtl,
-        timings.maxClockDrift(),
-        security.sharedSecret().map(SharedSecret::bytes).orElse(List.of()),
-        NamedSettings.Limits.DEFAULT);
+            longestTtl,
+            timings.maxClockDrift(),
+            security.sharedSecret().map(SharedSecret::bytes).orElse(List.of()),
+            NamedSettings.Limits.DEFAULT)
+        .signedWith(security.sharedSecret().orElse(null));
   }
 
   static boolean isDevMode() {

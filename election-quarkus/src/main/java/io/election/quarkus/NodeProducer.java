@@ -25,6 +25,7 @@ import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 
 /**
  * Offers the node and its parts to CDI. An application that has an {@link Election}, {@link
@@ -36,7 +37,11 @@ class NodeProducer {
   @Produces
   @Singleton
   NodeConfiguration configuration(Config config) {
-    return NodeConfiguration.read(config.unwrap(SmallRyeConfig.class));
+    SmallRyeConfig written = config.unwrap(SmallRyeConfig.class);
+    NodeConfiguration configuration = NodeConfiguration.read(written);
+    Stream.concat(UserKeys.check(written).stream(), KeyNames.warnings(written).stream())
+        .forEach(Logger.getLogger("io.election")::warn);
+    return configuration;
   }
 
   @Produces

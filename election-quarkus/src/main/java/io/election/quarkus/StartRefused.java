@@ -1,5 +1,6 @@
 package io.election.quarkus;
 
+import io.election.api.file.TextFile;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class StartRefused extends ConfigurationException {
 
   /** Keys and values are repeated as they were written, and may hold anything. */
   private static String oneLine(String message) {
-    return message
+    return TextFile.visible(message)
         .codePoints()
         .map(character -> Character.isISOControl(character) ? '?' : character)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

@@ -327,8 +327,8 @@ class NodeConfigurationTest {
     "election.timeout.min, 9ms",
     "election.release-on-shutdown, perhaps",
     "election.security.protect-reads, yes",
-    "election.security.insecure, TRUE",
-    "election.security.open-steering, TRUE"
+    "election.security.insecure, 1",
+    "election.security.open-steering, on"
   })
   void whatCannotBeReadIsNamed(String key, String value) {
     assertThatThrownBy(() -> read(nodeOneAnd(key, value)))

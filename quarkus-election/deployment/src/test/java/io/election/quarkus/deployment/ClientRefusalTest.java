@@ -48,7 +48,7 @@ class ClientRefusalTest {
           -Delection.client.ttl=500ms | election.client.ttl='500ms' cannot be used: write 1s or more
           -Delection.client.user=ada | election.client.user and election.client.password belong together
           -Delection.engine=mongo | election.engine='mongo' is not an engine on the class path; there are raft
-          -Delection.client.certificate=me.pem | election.client.certificate='me.pem' cannot be used: name a file that this application may read
+          -Delection.client.certificate-authority=ca.pem | election.client.certificate-authority: ca.pem does not exist
           """)
   void saysWhy(String setting, String line) throws Exception {
     Process process = start(setting);

@@ -15,6 +15,7 @@ import io.election.client.LeasedElections;
 import io.election.engine.loop.Container;
 import io.election.http.access.Endpoints;
 import io.election.http.access.MemberPrincipal;
+import io.election.quarkus.KeyNames;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.quarkus.arc.Arc;
@@ -23,6 +24,7 @@ import io.quarkus.arc.InjectableBean;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
+import io.smallrye.config.SmallRyeConfig;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 
 /**
  * Takes part in named elections as long as the application runs, as soon as it names one. The node
@@ -76,6 +79,10 @@ public class ClientLifecycle {
   void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup) {
     ClientSettings settings = ClientSettings.read(config);
     KeyValues.otherEngine(config).ifPresent(engine -> engine(engine, settings));
+    if (KeyValues.areOfClient(config) || KeyValues.otherEngine(config).isPresent()) {
+      KeyNames.warnings(config.unwrap(SmallRyeConfig.class))
+          .forEach(Logger.getLogger("io.election")::warn);
+    }
     if (KeyValues.areOfClient(config) && settings.tokenFloor() != TokenFloor.NONE) {
       throw new StartRefused(
           "a client of election.client.urls cannot raise the floor for tokens; set election.token-floor or election.named.token-floor on the nodes, and not here");

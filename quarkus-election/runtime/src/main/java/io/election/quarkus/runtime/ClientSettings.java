@@ -4,6 +4,7 @@ import static io.election.quarkus.KeyValues.optional;
 import static io.election.quarkus.KeyValues.value;
 
 import io.election.api.DurationFormat;
+import io.election.api.file.TextFile;
 import io.election.api.lease.TokenFloor;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
@@ -13,15 +14,14 @@ import io.election.quarkus.ElectionKeys;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.quarkus.runtime.LaunchMode;
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code election.client.*} means, checked.
@@ -61,11 +61,14 @@ record ClientSettings(
         value(keys.ttl(), ClientSettings::ttl),
         optional(keys.name(), name -> new Client(name, "").name()),
         asksOthers ? optional(keys.user(), Function.identity()).orElse("") : "",
-        asksOthers ? withCertificates(keys, withLogin(all, anonymous())) : anonymous(),
+        asksOthers ? withCertificates(keys, withLogin(config, all, anonymous())) : anonymous(),
         asksOthers
             && optional(keys.user(), Function.identity()).isEmpty()
-            && KeyValues.sharedSecret(all.security()).isPresent(),
-        asksOthers ? optional(keys.certificate(), ClientSettings::file) : Optional.empty(),
+            && KeyValues.file(keys.tokenFile()).isEmpty()
+            && KeyValues.file(all.security().sharedSecretFile()).isPresent(),
+        asksOthers
+            ? KeyValues.file(keys.certificate()).map(ClientSettings::text)
+            : Optional.empty(),
         KeyValues.maxClockDrift(all),
         KeyValues.drainTimeout(all),
         Math.max(
@@ -90,51 +93,73 @@ record ClientSettings(
   }
 
   /** Who has the secret of the members needs no other login. */
-  private static NodeAccess withLogin(ElectionKeys all, NodeAccess access) {
+  private static NodeAccess withLogin(Config config, ElectionKeys all, NodeAccess access) {
     ElectionKeys.Client keys = all.client();
+    Optional<String> user = optional(keys.user(), Function.identity());
     Optional<String> password = optional(keys.password(), Function.identity());
-    if (password.isPresent() != optional(keys.user(), Function.identity()).isPresent()) {
+    Optional<Path> passwordFile = KeyValues.file(keys.passwordFile());
+    Optional<Path> tokenFile = KeyValues.file(keys.tokenFile());
+    refuseBoth(keys.password(), keys.passwordFile());
+    refuseBoth(keys.user(), keys.tokenFile());
+    if ((password.isPresent() || passwordFile.isPresent()) != user.isPresent()) {
       throw new StartRefused(
           "%s and %s belong together; set both, or none",
-          keys.user().getName(), keys.password().getName());
+          keys.user().getName(),
+          (passwordFile.isPresent() ? keys.passwordFile() : keys.password()).getName());
     }
-    return optional(keys.user(), user -> access.withPassword(user, password.orElseThrow()))
+    if (tokenFile.isPresent()) {
+      // A member asks its own node as the same principal, and cannot tell that of a token.
+      if (!KeyValues.areOfClient(config)) {
+        throw new StartRefused(
+            "%s is for a client of election.client.urls; a member logs in with a user, a certificate or the shared secret",
+            keys.tokenFile().getName());
+      }
+      return named(keys.tokenFile().getName() + ": ", () -> access.withTokenFile(tokenFile.get()));
+    }
+    if (passwordFile.isPresent()) {
+      return named(
+          keys.passwordFile().getName() + ": ",
+          () -> access.withPasswordFile(user.orElseThrow(), passwordFile.get()));
+    }
+    return optional(keys.user(), name -> access.withPassword(name, password.orElseThrow()))
         .or(() -> KeyValues.sharedSecret(all.security()).map(access::withSharedSecret))
         .orElse(access);
   }
 
+  private static void refuseBoth(ConfigValue one, ConfigValue other) {
+    if (optional(one, Function.identity()).isPresent()
+        && optional(other, Function.identity()).isPresent()) {
+      throw new StartRefused(
+          "%s and %s are two ways to log in; choose one", one.getName(), other.getName());
+    }
+  }
+
   private static NodeAccess withCertificates(ElectionKeys.Client keys, NodeAccess access) {
-    String authority = optional(keys.certificateAuthority(), ClientSettings::file).orElse(null);
-    String certificate = optional(keys.certificate(), ClientSettings::file).orElse(null);
-    String privateKey = optional(keys.privateKey(), ClientSettings::file).orElse(null);
+    Path authority = KeyValues.file(keys.certificateAuthority()).orElse(null);
+    Path certificate = KeyValues.file(keys.certificate()).orElse(null);
+    Path privateKey = KeyValues.file(keys.privateKey()).orElse(null);
     if ((certificate == null) != (privateKey == null)) {
       throw new StartRefused(
           "%s and %s belong together; set both, or none",
           keys.certificate().getName(), keys.privateKey().getName());
     }
+    // The message begins with the name of what is unusable, which the key has, too.
     return authority == null && certificate == null
         ? access
-        : withCertificates(access, authority, certificate, privateKey);
+        : named(
+            "election.client.",
+            () -> access.withCertificateFiles(authority, certificate, privateKey));
   }
 
-  private static NodeAccess withCertificates(
-      NodeAccess access,
-      @Nullable String authority,
-      @Nullable String certificate,
-      @Nullable String privateKey) {
+  private static NodeAccess named(String prefix, Supplier<NodeAccess> reader) {
     try {
-      return access.withCertificates(authority, certificate, privateKey);
+      return reader.get();
     } catch (IllegalArgumentException unusable) {
-      // It begins with the name of what is unusable, which the key has, too.
-      throw new StartRefused(unusable, "election.client.%s", unusable.getMessage());
+      throw new StartRefused(unusable, "%s%s", prefix, unusable.getMessage());
     }
   }
 
-  private static String file(String name) {
-    try {
-      return Files.readString(Path.of(name));
-    } catch (IOException | IllegalArgumentException unreadable) {
-      throw new IllegalArgumentException("name a file that this application may read", unreadable);
-    }
+  private static String text(Path file) {
+    return String.join("\n", TextFile.read(file).lines(line -> true));
   }
 }

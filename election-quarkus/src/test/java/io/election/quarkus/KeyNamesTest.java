@@ -1,0 +1,133 @@
+package io.election.quarkus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.Member;
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Keys and values as people type them. */
+class KeyNamesTest {
+
+  private static SmallRyeConfig config(Map<String, String> keys, Map<String, String> variables) {
+    return new SmallRyeConfigBuilder()
+        .addDefaultInterceptors()
+        .withSources(
+            new PropertiesConfigSource(Map.of("node.id", "1"), "id", 400),
+            new PropertiesConfigSource(keys, "test", 400),
+            new EnvConfigSource(variables, 300))
+        .build();
+  }
+
+  private static NodeConfiguration read(String key, String value) {
+    return NodeConfiguration.read(config(Map.of(key, value), Map.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          election.hartbeat-interval | did you mean election.heartbeat-interval?
+          election.clusterId         | did you mean election.cluster-id?
+          election.protect-reads     | did you mean election.security.protect-reads?
+          election.member.1          | write election.members.ID=host:port, with an ID from 1
+          election.colour            | docs/reference/configuration.md lists the keys
+          Election.Cluster-Id        | write election.cluster-id
+          """)
+  void aMistypedKeyGetsOneSuggestion(String key, String advice) {
+    assertThatThrownBy(() -> read(key, "a"))
+        .hasMessage("election: cannot start: unknown key " + key + "; " + advice);
+  }
+
+  /** Quarkus reads the files of an application, and takes the mark for a part of the key. */
+  @Test
+  void aKeyBehindAByteOrderMarkIsRefusedUnlessItIsTheApplicationsOwn() {
+    assertThatThrownBy(() -> read("\uFEFFelection.security.protect-reads", "true"))
+        .hasMessageContaining("unknown key <U+FEFF>election.security.protect-reads")
+        .hasMessageContaining("byte order mark");
+    assertThat(read("\uFEFFshop.name", "a").nodeId()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ELECTION_MEMBERS", "ELECTION_MEMBERS_0", "ELECTION_MEMBERS_02"})
+  void aVariableThatWouldDropAMemberIsRefused(String variable) {
+    SmallRyeConfig config =
+        config(
+            Map.of(), Map.of("ELECTION_MEMBERS_1", "127.0.0.1:7101", variable, "127.0.0.1:7100"));
+
+    assertThatThrownBy(() -> NodeConfiguration.read(config))
+        .isInstanceOf(StartRefused.class)
+        .hasMessageContaining("unknown variable " + variable + ";");
+  }
+
+  @Test
+  void onlyAVariableThatIsNearlyAKeyGetsAWarning() {
+    Map<String, String> variables =
+        Map.of(
+            "ELECTION_SECURITY_PROTECT_READ", "true",
+            "ELECTION_SECURITY_INSECURE", "true",
+            "ELECTION_URL", "a",
+            "ELECTION_TOKEN", "a",
+            "ELECTION_PORT", "a",
+            "ELECTION_MEMBERS_SERVICE_HOST", "a");
+
+    assertThat(KeyNames.warnings(config(Map.of(), variables)))
+        .containsExactly(
+            "the variable ELECTION_SECURITY_PROTECT_READ is ignored; did you mean ELECTION_SECURITY_PROTECT_READS?");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "election.release-on-shutdown, FALSE, false",
+    "election.resign-when-unhealthy, True, true",
+    "election.storage, H2, h2",
+    "election.engine, RAFT, raft",
+    "election.last-words, AUTO, auto",
+    "election.timings, Auto, auto",
+    "election.timeout.min, 600 ms, 600ms",
+    "election.timeout.max, 1m30s, 90s",
+    "election.max-clock-drift, 4e-2, 0.04",
+    "election.join, 'http://127.0.0.1:1/, http://127.0.0.1:2', '127.0.0.1:1,127.0.0.1:2'"
+  })
+  void aValueMeansWhatItsCleanFormMeans(String key, String typed, String clean) {
+    assertThat(read(key, typed)).isEqualTo(read(key, clean));
+  }
+
+  @Test
+  void aMemberMayBeAUrlThatPromisesNoTls() {
+    assertThat(read("election.members.1", "http://127.0.0.1:9001/").members())
+        .containsExactly(new Member(1, "127.0.0.1", 9001));
+    assertThatThrownBy(() -> read("election.members.1", "https://127.0.0.1:9001"))
+        .hasMessageContaining("https only with election.security.tls-configuration");
+  }
+
+  @Test
+  void namesOfAUserThatComeFromAnUnsetVariableAreNotAllNames() {
+    SmallRyeConfig config = config(Map.of("election.security.elect.shop", "${UNSET}"), Map.of());
+
+    assertThatThrownBy(() -> UserKeys.check(config)).hasMessageContaining("is not set");
+  }
+
+  @Test
+  void namesOfAnUnknownUserGetAWarning() {
+    Map<String, String> keys =
+        Map.of(
+            "quarkus.security.users.embedded.users.shop", "a",
+            "election.security.elect.\"shop\"", "billing",
+            "election.security.elect.shpo", "billing");
+
+    assertThat(UserKeys.check(config(keys, Map.of())))
+        .singleElement()
+        .asString()
+        .startsWith("election.security.elect.shpo names none of the configured users");
+  }
+}
