@@ -7,6 +7,7 @@ import io.quarkus.runtime.QuarkusBindException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /** Says in one line why a node could not start. */
@@ -45,6 +46,11 @@ final class StartFailure {
     if (cause instanceof QuarkusBindException bind) {
       return Optional.of(
           StartRefused.BEGINNING + ListenAddress.inUse(bind.getHost(), bind.getPort()));
+    }
+    if (Stream.of(cause.getStackTrace())
+        .anyMatch(call -> call.getClassName().startsWith("io.quarkus.tls.runtime."))) {
+      return StartChecks.tlsTrouble(ConfigProvider.getConfig())
+          .map(trouble -> StartRefused.BEGINNING + trouble);
     }
     return Optional.empty();
   }

@@ -51,7 +51,7 @@ class StartRefusalIT {
         Arguments.of(
             "a secret that is not there",
             List.of("-Dnode.id=1", "-Delection.security.shared-secret-file=secret"),
-            "election.security.shared-secret-file='secret'"),
+            "election.security.shared-secret-file: secret does not exist"),
         Arguments.of(
             "certificates that are not there",
             List.of("-Dnode.id=1", "-Delection.security.tls-configuration=peers"),

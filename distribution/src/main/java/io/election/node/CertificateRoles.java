@@ -1,0 +1,86 @@
+package io.election.node;
+
+import io.election.api.file.Reloading;
+import io.election.api.file.TextFile;
+import io.election.quarkus.StartRefused;
+import io.quarkus.security.credential.CertificateCredential;
+import io.quarkus.security.identity.AuthenticationRequestContext;
+import io.quarkus.security.identity.SecurityIdentity;
+import io.quarkus.security.identity.SecurityIdentityAugmentor;
+import io.quarkus.security.runtime.QuarkusSecurityIdentity;
+import io.quarkus.vertx.http.runtime.security.CertificateRoleAttribute;
+import io.smallrye.mutiny.Uni;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Singleton;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javax.security.auth.x500.X500Principal;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Gives a certificate the roles that the file names now. Quarkus reads that file only once, and
+ * misreads a byte order mark.
+ */
+@Singleton
+class CertificateRoles implements SecurityIdentityAugmentor {
+
+  static final String KEY = "quarkus.http.auth.certificate-role-properties";
+
+  private final Optional<Reloading<CertificateRoleAttribute>> roles;
+
+  CertificateRoles(Config config) {
+    String attribute =
+        config
+            .getOptionalValue("quarkus.http.auth.certificate-role-attribute", String.class)
+            .orElse("CN");
+    try {
+      roles =
+          config
+              .getOptionalValue(KEY, Path.class)
+              // Quarkus has refused a missing file, unless it is on the class path.
+              .filter(Files::exists)
+              .map(path -> Reloading.of(path, file -> read(file, attribute)));
+    } catch (IllegalArgumentException unusable) {
+      throw new StartRefused(unusable, "%s: %s", KEY, unusable.getMessage());
+    }
+  }
+
+  private static CertificateRoleAttribute read(TextFile file, String attribute) {
+    Map<String, Set<String>> roles = new HashMap<>();
+    for (Map.Entry<String, String> line : PropertiesFile.plain(file).entrySet()) {
+      try {
+        roles.put(line.getKey(), Set.copyOf(RoleLists.checked(line.getValue())));
+      } catch (IllegalArgumentException unusable) {
+        throw file.refusal("cannot be used: " + unusable.getMessage());
+      }
+    }
+    return new CertificateRoleAttribute(attribute, roles);
+  }
+
+  @Override
+  public Uni<SecurityIdentity> augment(SecurityIdentity who, AuthenticationRequestContext context) {
+    return Uni.createFrom().item(withRoles(who));
+  }
+
+  SecurityIdentity withRoles(SecurityIdentity who) {
+    CertificateCredential shown = who.getCredential(CertificateCredential.class);
+    if (roles.isEmpty() || shown == null || !(who.getPrincipal() instanceof X500Principal)) {
+      return who;
+    }
+    return QuarkusSecurityIdentity.builder()
+        .setPrincipal(who.getPrincipal())
+        .addCredentials(who.getCredentials())
+        .addAttributes(who.getAttributes())
+        .addRoles(roles.get().get().rolesMapper().apply(shown.getCertificate()))
+        .build();
+  }
+
+  @PreDestroy
+  void close() {
+    roles.ifPresent(Reloading::close);
+  }
+}

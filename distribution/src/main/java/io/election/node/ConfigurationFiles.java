@@ -1,0 +1,294 @@
+package io.election.node;
+
+import io.election.api.file.TextFile;
+import io.election.quarkus.MovedDataDirectory;
+import io.election.quarkus.StartRefused;
+import io.quarkus.runtime.annotations.StaticInitSafe;
+import io.smallrye.config.AbstractLocationConfigSourceLoader;
+import io.smallrye.config.ConfigSourceContext;
+import io.smallrye.config.ConfigSourceFactory;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.Converters;
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.PropertiesConfigSourceLoader;
+import io.smallrye.config.PropertiesLocationConfigSourceFactory;
+import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
+import io.smallrye.config.SysPropConfigSource;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.StreamSupport;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+
+/**
+ * Makes {@code node.jar} read its configuration files through {@link PropertiesFile}. Their places,
+ * profiles and precedence are those of Quarkus. An application that embeds a node does not have
+ * this class.
+ */
+@StaticInitSafe
+public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer {
+
+  static final String MAIN_FILE = "config/application.properties";
+
+  private static final int DOT_ENV_ORDINAL = 295;
+  private static final int MAIN_FILE_ORDINAL = 260;
+
+  private final Path directory;
+
+  /** Reads the files in the working directory. */
+  public ConfigurationFiles() {
+    this(Path.of(System.getProperty("user.dir")));
+  }
+
+  ConfigurationFiles(Path directory) {
+    this.directory = directory;
+  }
+
+  /** After Quarkus has added the sources that this replaces. */
+  @Override
+  public int priority() {
+    return Integer.MAX_VALUE;
+  }
+
+  @Override
+  public void configBuilder(SmallRyeConfigBuilder builder) {
+    ClassLoader loader = builder.getClassLoader();
+    if (builder.isAddDefaultSources() || builder.isAddSystemSources()) {
+      builder.withSources(
+          new SysPropConfigSource(), new EnvConfigSource(System.getenv(), EnvConfigSource.ORDINAL));
+      builder.withSources(refusing(this::dotEnv));
+    }
+    if (builder.isAddDefaultSources() || builder.isAddPropertiesSources()) {
+      builder.withSources(refusing(this::mainFile));
+      builder.withSources(
+          PropertiesConfigSourceLoader.inClassPath("application.properties", 250, loader));
+      builder.withSources(
+          PropertiesConfigSourceLoader.inClassPath(
+              "META-INF/microprofile-config.properties", 100, loader));
+    }
+    builder.setAddDefaultSources(false).setAddSystemSources(false).setAddPropertiesSources(false);
+    String replaced = PropertiesLocationConfigSourceFactory.class.getName();
+    builder.getSources().removeIf(source -> replaced.equals(source.getName()));
+    builder.withSources((ConfigSourceFactory) context -> refusing(() -> locations(context)));
+    builder.withInterceptors(new RoleLists());
+  }
+
+  /** The files that were read for this configuration, in the order of their precedence. */
+  static List<String> readFor(Config config) {
+    return StreamSupport.stream(config.getConfigSources().spliterator(), false)
+        .filter(FileSource.class::isInstance)
+        .map(source -> ((FileSource) source).file())
+        .distinct()
+        .toList();
+  }
+
+  /** A directory of that name is a virtual environment of Python. */
+  private List<ConfigSource> dotEnv() {
+    Path file = directory.resolve(".env");
+    return Files.isDirectory(file) || !Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+        ? List.of()
+        : new Loader("").file(file, DOT_ENV_ORDINAL);
+  }
+
+  private List<ConfigSource> mainFile() {
+    Path file = directory.resolve(MAIN_FILE);
+    refuseYaml(file.resolveSibling("application.yaml"));
+    refuseYaml(file.resolveSibling("application.yml"));
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      return new Loader("properties").file(file, MAIN_FILE_ORDINAL);
+    }
+    Path fromNotepad = directory.resolve(MAIN_FILE + ".txt");
+    if (Files.exists(fromNotepad)) {
+      throw new IllegalArgumentException(fromNotepad + " is not read; remove .txt from its name");
+    }
+    return List.of();
+  }
+
+  /** A file without our keys belongs to another program in the same directory. */
+  private static void refuseYaml(Path file) {
+    if (Files.isRegularFile(file) && Files.isReadable(file)) {
+      TextFile yaml = TextFile.read(file);
+      if (yaml.lines(line -> true).stream()
+          .anyMatch(line -> line.matches("\\s*\"?(election|node)\\b[\\w.\"-]*:.*"))) {
+        throw yaml.refusal("is not read: a node reads no YAML; write the keys into " + MAIN_FILE);
+      }
+    }
+  }
+
+  private List<ConfigSource> locations(ConfigSourceContext context) {
+    ConfigValue written = context.getValue(SmallRyeConfig.SMALLRYE_CONFIG_LOCATIONS);
+    List<ConfigSource> sources = new ArrayList<>();
+    if (written != null && written.getValue() != null && !written.getValue().isBlank()) {
+      for (String location :
+          Converters.newArrayConverter(
+                  Converters.getImplicitConverter(String.class), String[].class)
+              .convert(written.getValue())) {
+        sources.addAll(location(location.strip(), written.getConfigSourceOrdinal()));
+      }
+    }
+    return sources;
+  }
+
+  private List<ConfigSource> location(String location, int ordinal) {
+    Loader loader = new Loader("properties");
+    URI uri = asUri(location);
+    if (uri.getScheme() != null && !uri.getScheme().equals("file")) {
+      return loader.location(uri, ordinal);
+    }
+    Path path = uri.getScheme() == null ? directory.resolve(uri.getPath()) : Path.of(uri);
+    if (Files.isDirectory(path)) {
+      return loader.location(path.toUri(), ordinal);
+    }
+    if (!Files.exists(path) && getClass().getClassLoader().getResource(uri.getPath()) != null) {
+      return loader.location(uri, ordinal);
+    }
+    try {
+      return loader.file(path, ordinal);
+    } catch (IllegalArgumentException unusable) {
+      throw new IllegalArgumentException(
+          "quarkus.config.locations: " + unusable.getMessage(), unusable);
+    }
+  }
+
+  private static URI asUri(String location) {
+    try {
+      return new URI(location);
+    } catch (URISyntaxException pathWithBlanks) {
+      return Path.of(location).toUri();
+    }
+  }
+
+  private static <T> T refusing(Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException unusable) {
+      throw new StartRefused(unusable, "%s", unusable.getMessage());
+    }
+  }
+
+  /** A source that this class has read. */
+  private interface FileSource {
+
+    String file();
+  }
+
+  /** Finds the files of a location and their profiles as Quarkus does. */
+  private static final class Loader extends AbstractLocationConfigSourceLoader {
+
+    /** Empty for {@code .env}. */
+    private final String extension;
+
+    Loader(String extension) {
+      this.extension = extension;
+    }
+
+    List<ConfigSource> location(URI location, int ordinal) {
+      return loadConfigSources(location.toString(), ordinal);
+    }
+
+    /** Quarkus would skip a file that it cannot use. */
+    List<ConfigSource> file(Path file, int ordinal) {
+      if (!Files.isRegularFile(file)) {
+        // Refuses what is missing or a directory. A pipe could not be read a second time.
+        throw Files.exists(file) && !Files.isDirectory(file)
+            ? new IllegalArgumentException(file + " is not a regular file")
+            : TextFile.read(file).refusal("is not a regular file");
+      }
+      if (!file.toString().endsWith(extension)) {
+        throw new IllegalArgumentException(
+            file + " is not read: its name must end in ." + extension);
+      }
+      return location(file.toUri(), ordinal);
+    }
+
+    @Override
+    protected String[] getFileExtensions() {
+      return new String[] {extension};
+    }
+
+    @Override
+    protected ConfigSource loadConfigSource(URL url, int ordinal) throws IOException {
+      try {
+        TextFile file = read(url);
+        return extension.isEmpty()
+            ? new DotEnvSource(file, url, ordinal)
+            : new PropertiesSource(file, url, ordinal);
+      } catch (IllegalArgumentException unusable) {
+        throw new StartRefused(unusable, "%s", unusable.getMessage());
+      }
+    }
+
+    private static TextFile read(URL url) throws IOException {
+      if (!url.getProtocol().equals("file")) {
+        try (InputStream content = url.openStream()) {
+          return TextFile.read(url.getProtocol() + ":" + url.getPath(), content);
+        }
+      }
+      Path file = Path.of(URI.create(url.toString()));
+      if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        // A profile need not have a file.
+        throw new FileNotFoundException(file.toString());
+      }
+      return TextFile.read(file);
+    }
+  }
+
+  private static Map<String, String> withFormerDirectory(TextFile file, Map<String, String> keys) {
+    return MovedDataDirectory.mark(keys, file.asPlainUtf8());
+  }
+
+  private static final class PropertiesSource extends PropertiesConfigSource implements FileSource {
+
+    private static final long serialVersionUID = 1L;
+
+    private final String file;
+
+    PropertiesSource(TextFile file, URL url, int ordinal) {
+      super(withFormerDirectory(file, PropertiesFile.configuration(file)), url.toString(), ordinal);
+      this.file = file.name();
+    }
+
+    @Override
+    public String file() {
+      return file;
+    }
+  }
+
+  private static final class DotEnvSource extends EnvConfigSource implements FileSource {
+
+    private static final long serialVersionUID = 1L;
+
+    private final String file;
+    private final String url;
+
+    DotEnvSource(TextFile file, URL url, int ordinal) {
+      super(withFormerDirectory(file, PropertiesFile.environment(file)), ordinal);
+      this.file = file.name();
+      this.url = url.toString();
+    }
+
+    @Override
+    public String getName() {
+      return super.getName() + "[source=" + url + "]";
+    }
+
+    @Override
+    public String file() {
+      return file;
+    }
+  }
+}

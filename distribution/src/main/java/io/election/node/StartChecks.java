@@ -1,0 +1,94 @@
+package io.election.node;
+
+import io.election.api.file.TextFile;
+import io.election.http.access.TlsFiles;
+import io.election.quarkus.StartRefused;
+import io.quarkus.runtime.StartupEvent;
+import io.smallrye.config.SmallRyeConfig;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+
+/** Checks the keys of Quarkus that {@code node.jar} depends on, and logs which files it read. */
+@Singleton
+class StartChecks {
+
+  /** The roles are a parameter so that their file is read now, and not on an event loop. */
+  void check(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
+      Config config,
+      CertificateRoles roles) {
+    refuseMistakes(config.unwrap(SmallRyeConfig.class));
+  }
+
+  /** After the node has started, so that a refusal stays the only line. */
+  void report(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
+      Config config) {
+    System.getLogger("io.election").log(Level.INFO, filesRead(config));
+  }
+
+  static void refuseMistakes(SmallRyeConfig config) {
+    for (String profile : config.getProfiles()) {
+      String store = profile.replaceAll("[\\h\"']|#.*", "").toLowerCase(Locale.ROOT);
+      if (store.equals("h2")
+          && !profile.equals(store)
+          && !text(config, "election.storage").orElse("").equalsIgnoreCase(store)) {
+        throw new StartRefused("quarkus.profile='%s' does not choose a store; write h2", profile);
+      }
+    }
+    for (String key : config.getPropertyNames()) {
+      if (key.startsWith(RoleLists.PREFIX)) {
+        try {
+          text(config, key).ifPresent(RoleLists::checked);
+        } catch (IllegalArgumentException unusable) {
+          throw new StartRefused(unusable, "%s cannot be used: %s", key, unusable.getMessage());
+        }
+      }
+    }
+  }
+
+  static String filesRead(Config config) {
+    List<String> settings = ConfigurationFiles.readFor(config);
+    List<String> credentials = new ArrayList<>();
+    text(config, "election.security.shared-secret-file").ifPresent(credentials::add);
+    tlsFiles(config)
+        .ifPresent(files -> files.paths().stream().map(Path::toString).forEach(credentials::add));
+    text(config, CertificateRoles.KEY).ifPresent(credentials::add);
+    return "node "
+        + text(config, "node.id").orElse("1")
+        + (settings.isEmpty()
+            ? " found no " + Path.of(ConfigurationFiles.MAIN_FILE).toAbsolutePath()
+            : " read its configuration from " + String.join(", ", settings))
+        + (credentials.isEmpty()
+            ? ""
+            : "; it read credentials from " + String.join(", ", credentials));
+  }
+
+  /** Why the members' TLS files cannot be used; empty if they can, or if there are none. */
+  static Optional<String> tlsTrouble(Config config) {
+    try {
+      tlsFiles(config).ifPresent(files -> files.check(TextFile::read));
+      return Optional.empty();
+    } catch (IllegalArgumentException unusable) {
+      return Optional.ofNullable(unusable.getMessage());
+    }
+  }
+
+  private static Optional<TlsFiles> tlsFiles(Config config) {
+    return text(config, "election.security.tls-configuration")
+        .map(name -> new TlsFiles(config, name));
+  }
+
+  private static Optional<String> text(Config config, String key) {
+    return config.getOptionalValue(key, String.class).map(String::strip);
+  }
+}

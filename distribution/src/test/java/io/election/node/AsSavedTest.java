@@ -1,0 +1,278 @@
+package io.election.node;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.file.TextFile;
+import io.election.api.transport.SharedSecret;
+import io.election.quarkus.NodeStorage;
+import io.election.quarkus.StartRefused;
+import io.election.quarkus.UserKeys;
+import io.election.storage.file.FileElectionStoreFactory;
+import io.election.storage.h2.H2ElectionStoreFactory;
+import io.quarkus.runtime.configuration.QuarkusConfigBuilderCustomizer;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files as people save them. {@code AsSavedIT} gives those about logins to real nodes. */
+class AsSavedTest {
+
+  private static final Path SAVED = Path.of("src/test/resources/as-saved");
+
+  @TempDir private Path directory;
+
+  private final Map<String, String> arguments = new HashMap<>(Map.of("node.id", "1"));
+  private Path mainFile;
+
+  @BeforeEach
+  void makeConfigDirectory() throws IOException {
+    mainFile = Files.createDirectory(directory.resolve("config")).resolve("application.properties");
+  }
+
+  private void install(String name) throws IOException {
+    Path target =
+        name.endsWith(".env")
+            ? directory.resolve(".env")
+            : name.endsWith(".yaml") ? mainFile.resolveSibling(name) : mainFile;
+    Files.copy(SAVED.resolve(name), target);
+  }
+
+  private SmallRyeConfig config() {
+    return new SmallRyeConfigBuilder()
+        .addDefaultInterceptors()
+        .addDefaultSources()
+        .withSources(new PropertiesConfigSource(arguments, "arguments", 400))
+        .withCustomizers(new QuarkusConfigBuilderCustomizer(), new ConfigurationFiles(directory))
+        .build();
+  }
+
+  /** Makes the checks of a start, and returns cluster, directory, store and number of members. */
+  private String node() {
+    SmallRyeConfig config = config();
+    StartChecks.refuseMistakes(config);
+    assertThat(UserKeys.check(config)).isEmpty();
+    NodeStorage storage =
+        NodeStorage.in(
+            config, List.of(new FileElectionStoreFactory(), new H2ElectionStoreFactory()));
+    return String.join(
+        " ",
+        storage.location().clusterId(),
+        storage.location().directory().toString(),
+        storage.stores().name(),
+        String.valueOf(NodeStorage.addressesIn(config).size()));
+  }
+
+  private void assertRefused(String cause) {
+    assertThatThrownBy(this::node).isInstanceOf(StartRefused.class).hasMessageContaining(cause);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "bom-data-dir.properties, local state/node-1 file 1",
+    "bom-member.properties, local data/node-1 file 3",
+    "utf-16.properties, orders data/node-1 file 1",
+    "bom.env, orders data/node-1 file 1",
+    "export.env, local data/node-1 h2 1",
+    "quotes.env, local state/node-1 file 1"
+  })
+  void aFileMeansWhatItsCleanFormMeans(String file, String meaning) throws IOException {
+    install(file);
+
+    assertThat(node()).isEqualTo(meaning);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          latin-1.properties            | application.properties:1: the text is not UTF-8
+          data-dir-quotes.properties    | the quotes would be part of the name
+          data-dir-comment.properties   | the comment would be part of the name
+          data-dir-tilde.properties     | ~ is not the home directory
+          elect-user-case.properties    | there is no user Shop; did you mean shop?
+          profile-upper-case.properties | quarkus.profile='H2' does not choose a store
+          application.yaml              | application.yaml is not read: a node reads no YAML
+          """)
+  void aFileThatWouldBeMisreadIsRefused(String file, String cause) throws IOException {
+    install(file);
+
+    assertRefused(cause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3})
+  void eachNearKeyIsRefused(int line) throws IOException {
+    List<String> lines = Files.readAllLines(SAVED.resolve("near-keys.properties"));
+    Files.write(mainFile, List.of(lines.get(4), lines.get(line)));
+
+    assertRefused("application.properties:2: unknown key");
+    assertRefused("did you mean election.cluster-id?");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          [election]                                         | :1: unknown key [election
+          export election.storage=h2                         | did you mean election.storage?
+          elction.storage=h2                                 | did you mean election.storage?
+          QUARKUS_PROFILE=h2                                 | :1: unknown key QUARKUS_PROFILE
+          election.data-dir=C:\\election                     | :1: a backslash begins an escape
+          election.data-dir=my\\users                        | :1: a backslash begins an escape
+          election.data-dir=“state”                          | the quotes would be part
+          election.data-dir=state\u00A0                      | state<U+00A0>
+          quarkus.security.users.embedded.roles.a=admin # me | grants nothing
+          quarkus.security.users.embedded.roles.a=Admin      | grants nothing
+          """)
+  void aLineThatWouldBeMisreadIsRefused(String line, String cause) throws IOException {
+    Files.writeString(mainFile, line + "\n");
+
+    assertRefused(cause);
+  }
+
+  @Test
+  void aCleanFileMeansWhatItMeansToJava() throws IOException {
+    String text =
+        """
+        # a comment \\
+        ! another
+        ELECTION_HOME = /srv/e\\u00e4
+        election.data-dir : ${ELECTION_HOME}
+        election.join a:1,\\
+            # b:2
+        election.client.name=C\\:\\\\x
+        election.client.password=a "b" # c\s
+        %h2.election.priority=2
+        %h2.election.priority=3
+        """;
+    Properties expected = new Properties();
+    expected.load(new StringReader(text));
+
+    assertThat(PropertiesFile.configuration(TextFile.of("file", text))).isEqualTo(expected);
+  }
+
+  @Test
+  void theEncodingOfACommentDoesNotMatter() throws IOException {
+    Files.writeString(mainFile, "# Zustände\nelection.cluster-id=orders\n", ISO_8859_1);
+
+    assertThat(node()).startsWith("orders");
+  }
+
+  @Test
+  void variablesHaveTheQuotesOfAShell() {
+    String text = "export A=\"x y\" # note\r\nB='C:\\new'\nC=it's\nD=\"a\\\"b\"\nELECTION_E=\"\"";
+
+    assertThat(PropertiesFile.environment(TextFile.of(".env", text)))
+        .isEqualTo(Map.of("A", "x y", "B", "C:\\new", "C", "it's", "D", "a\"b", "ELECTION_E", ""));
+  }
+
+  @Test
+  void everyLocationAndProfileIsReadAlikeAndNamed() throws IOException {
+    Path location = directory.resolve("my node.properties");
+    Path folder = Files.createDirectory(directory.resolve("more"));
+    Path profile = mainFile.resolveSibling("application-prod.properties");
+    Files.writeString(mainFile, "election.cluster-id=main\nelection.storage=file");
+    Files.writeString(profile, "\uFEFFelection.storage=h2 \r\n");
+    Files.writeString(location, "election.cluster-id=orders", UTF_16);
+    Path inFolder = Files.writeString(folder.resolve("a.properties"), "\uFEFFelection.data-dir=d");
+    arguments.put("quarkus.config.locations", location + "," + folder);
+
+    assertThat(node()).isEqualTo("orders d/node-1 h2 0");
+    assertThat(StartChecks.filesRead(config()))
+        .isEqualTo(
+            "node 1 read its configuration from %s, %s, %s, %s",
+            location, inFolder, profile, mainFile);
+  }
+
+  @Test
+  void aLocationThatWouldBeSkippedIsRefused() throws IOException {
+    arguments.put("quarkus.config.locations", "nope.properties");
+    assertRefused("nope.properties does not exist");
+
+    Files.writeString(directory.resolve("node.conf"), "election.storage=h2");
+    arguments.put("quarkus.config.locations", "node.conf");
+    assertRefused("node.conf is not read: its name must end in .properties");
+  }
+
+  /** Docker makes a directory where a missing file is to be mounted. */
+  @Test
+  void aDirectoryIsRefusedAsTheMainFileAndIgnoredAsDotEnv() throws IOException {
+    Files.createDirectory(directory.resolve(".env"));
+    assertThat(node()).startsWith("local");
+
+    Files.createDirectory(mainFile);
+    assertRefused("application.properties is a directory");
+  }
+
+  @Test
+  void aRecordInADirectoryThatWasMisreadIsNotLeftBehind() throws IOException {
+    Path state = directory.resolve("state");
+    Path misread = Files.createDirectories(directory.resolve("former/node-1"));
+    Files.writeString(
+        directory.resolve(".env"),
+        "ELECTION_DATA_DIR=" + misread.getParent() + "\nexport ELECTION_DATA_DIR=" + state);
+    assertRefused("record in " + misread + "; move that directory to " + state.resolve("node-1"));
+
+    Files.move(misread, Files.createDirectory(state).resolve("node-1"));
+    assertThat(node()).contains(state.toString());
+  }
+
+  private static List<String> secrets(SharedSecret secret) {
+    return secret.bytes().stream().map(bytes -> new String(bytes, UTF_8)).toList();
+  }
+
+  @Test
+  void aSecretFileSignsAsTheCleanOneDoesOrIsRefused() {
+    List<String> clean = secrets(SharedSecret.inFile(SAVED.resolve("secret-clean.txt")));
+
+    assertThat(secrets(SharedSecret.inFile(SAVED.resolve("secret-utf-16.txt")))).isEqualTo(clean);
+    assertThat(secrets(SharedSecret.inFile(SAVED.resolve("secret-bom.txt"))))
+        .as("the second is that of a peer of version 0.1.0")
+        .containsExactly(clean.get(0), "\uFEFF" + clean.get(0));
+    assertThat(secrets(SharedSecret.inFile(SAVED.resolve("secret-blank-line.txt"))))
+        .containsExactly(clean.get(0), "fedcba9876543210fedcba9876543210");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> SharedSecret.inFile(SAVED.resolve("secret-comment.txt")))
+        .withMessageContaining("secret-comment.txt:1: a comment");
+  }
+
+  @Test
+  void aRemovedSecretAdmitsNobodyButStillChecksTickets() throws IOException {
+    String old = "the old secret of the cluster";
+    String next = "the new secret of the cluster";
+    Path file = Files.writeString(directory.resolve("secret"), old);
+    SharedSecret secret = SharedSecret.inFile(file);
+
+    Files.writeString(file, next);
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> secrets(secret).equals(List.of(next)));
+    assertThat(secret.isLogin(new SharedSecret(old).login())).isFalse();
+    assertThat(secret.bytesWithRetired())
+        .containsExactly(next.getBytes(UTF_8), old.getBytes(UTF_8));
+  }
+}
