@@ -196,6 +196,11 @@ paths:
         its work has stopped: a hand-over waits for that, or else until the last lease that the node showed has run out. A connection that ends without
         stop is the same as stop with nothing left. For programs on the machine of the node, and for those that log in with the role
         worker or admin; not for pages.
+      parameters:
+        - name: leaseMs
+          in: query
+          description: While the stream is open, the node as a leader asks its followers for promises of at least this length. A fail-over then takes as long.
+          schema: {type: integer, minimum: 0, maximum: 10000}
       responses:
         "200":
           description: The stream.
@@ -211,6 +216,7 @@ paths:
                     event: stop
                     data: {"term":8,"withinMs":213}
 
+        "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/WhoAsks"}
         "403": {$ref: "#/components/responses/OtherPage"}
         "503": {$ref: "#/components/responses/TooMany"}

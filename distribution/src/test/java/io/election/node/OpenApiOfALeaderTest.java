@@ -123,6 +123,7 @@ class OpenApiOfALeaderTest {
             of("GET", "/election/members", 200),
             of("GET", "/elections", 200),
             of("GET", "/elections?limit=0", 400),
+            of("GET", "/election/work?leaseMs=10001", 400),
             json("/election/members", 400, "{\"id\":4}"),
             json("/election/members", 409, "{\"id\":1,\"address\":\"127.0.0.1:1\"}"),
             json("/election/members", 413, large),

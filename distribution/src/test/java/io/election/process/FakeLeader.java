@@ -153,7 +153,7 @@ final class FakeLeader implements AutoCloseable {
           request = line;
         }
         if (line.isEmpty()) {
-          works |= request.contains(" /election/work ");
+          works |= request.contains(" /election/work?");
           answer(connection, request);
           request = "";
         }
@@ -172,7 +172,7 @@ final class FakeLeader implements AutoCloseable {
   }
 
   private synchronized void answer(Socket connection, String request) throws InterruptedException {
-    boolean status = !request.startsWith("GET /election/work ");
+    boolean status = !request.startsWith("GET /election/work?");
     if (silent || status && System.nanoTime() - silentUntilNanos < 0) {
       return;
     }

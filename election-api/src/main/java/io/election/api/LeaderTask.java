@@ -1,5 +1,7 @@
 package io.election.api;
 
+import java.time.Duration;
+
 /** Work that one node at a time must do. */
 @FunctionalInterface
 public interface LeaderTask {
@@ -22,6 +24,17 @@ public interface LeaderTask {
    */
   default boolean outlivesThisProcess() {
     return false;
+  }
+
+  /**
+   * How long a lease the work in another process wants, so that a stall does not stop it. While the
+   * task is registered, a node that leads asks its followers for promises of at least this length,
+   * up to {@code election.timeout.ceiling}; a fail-over then takes as long (rule A4). It is read
+   * once, and only by a node of a cluster for a task that {@linkplain #outlivesThisProcess outlives
+   * this process}. The default is zero, which leaves the node's timings as they are.
+   */
+  default Duration wantedLease() {
+    return Duration.ZERO;
   }
 
   /** What becomes of a leader whose task failed. */

@@ -330,6 +330,17 @@ public final class NodeClient {
     return new WorkStream(EventReader.open(url, "/election/work", access), this::acknowledgeStop);
   }
 
+  /**
+   * The same, and asks the node for a lease of at least this length while the stream is open (rule
+   * A4). The node's status shows what it got; a node of version 0.1.0 ignores the request.
+   *
+   * @param lease 10 s at most
+   */
+  public WorkStream work(Duration lease) throws NodeException, InterruptedException {
+    String path = "/election/work?leaseMs=" + lease.toMillis();
+    return new WorkStream(EventReader.open(url, path, access), this::acknowledgeStop);
+  }
+
   private void acknowledgeStop(String workId) {
     try {
       exchange("DELETE", "/election/work/" + encoded(workId), null, timeout);

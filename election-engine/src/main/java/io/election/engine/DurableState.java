@@ -15,6 +15,7 @@ final class DurableState {
 
   private final long answerWithinNanos;
   private final long proofEveryNanos;
+  private long patienceNanos;
   private PersistentState latest;
   private PersistentState durable;
   private @Nullable PersistentState underWay;
@@ -30,6 +31,7 @@ final class DurableState {
     this.durable = restored;
     this.lowestCapMillis = restored.promiseCapMillis();
     this.answerWithinNanos = timings.timeoutMinNanos();
+    this.patienceNanos = answerWithinNanos;
     this.proofEveryNanos = timings.timeoutMaxNanos();
     this.answeredAtNanos = nowNanos;
   }
@@ -172,7 +174,12 @@ final class DurableState {
    * Whether the write under way has just become one that is not waited for any longer (rule T5).
    */
   boolean isOverdue(long nowNanos) {
-    return underWay != null && failure == null && nowNanos - startedAtNanos >= answerWithinNanos;
+    return underWay != null && failure == null && nowNanos - startedAtNanos >= patienceNanos;
+  }
+
+  /** From now on a write may take this long, or {@code timeout.min} if that is longer. */
+  void waitAtLeast(long nanos) {
+    patienceNanos = Math.max(answerWithinNanos, nanos);
   }
 
   void giveUpWaiting(long nowNanos) {
@@ -184,6 +191,6 @@ final class DurableState {
     if (underWay == null) {
       return nextWriteAtNanos(proveStore);
     }
-    return failure == null ? startedAtNanos + answerWithinNanos : Long.MAX_VALUE;
+    return failure == null ? startedAtNanos + patienceNanos : Long.MAX_VALUE;
   }
 }

@@ -197,6 +197,8 @@ public final class ElectionStateMachine {
     } else if (input instanceof Input.WorkElsewhereExpected) {
       node.pace.neverShorten(node.now());
       node.slowDown();
+    } else if (input instanceof Input.WorkLeaseWanted wish) {
+      node.wantWorkLease(wish.nanos());
     } else if (input instanceof Input.Pause) {
       node.pause();
     } else if (input instanceof Input.Resume) {
@@ -374,6 +376,8 @@ public final class ElectionStateMachine {
     heirsRule.goOn();
     if (!stopped) {
       lowerPromiseCap();
+      // A4: a stall during a write must not end a lease that would have outlasted it.
+      node.record.waitAtLeast(node.leading() == null ? 0 : node.workLeaseNanos());
       node.record.startWrite(node.now(), node.leading() != null).ifPresent(node.outbox::addFirst);
       scheduleWakeUp();
     }

@@ -140,7 +140,7 @@ final class HandOverRule {
 
   /** R3: whatever the timeout, work may rely on the lease that it was shown, by its own clock. */
   private long shownUntilNanos(LeaderState leader) {
-    long leftNanos = leader.lease().untilNanos() - node.now();
+    long leftNanos = leader.lease().latestUntilNanos() - node.now();
     return node.now() + (long) (leftNanos / (1 - node.timings.maxClockDrift()));
   }
 

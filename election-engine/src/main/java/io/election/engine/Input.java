@@ -122,6 +122,13 @@ public sealed interface Input {
    */
   record WorkElsewhereExpected() implements Input {}
 
+  /**
+   * Work in another process wants promises of at least this length from now on (rule A4).
+   *
+   * @param nanos 0 if no work does any more
+   */
+  record WorkLeaseWanted(long nanos) implements Input {}
+
   /** This node is not to stand for election. */
   record Pause() implements Input {}
 

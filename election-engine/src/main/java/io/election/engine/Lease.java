@@ -34,6 +34,9 @@ final class Lease {
   private Quorum quorum;
   private long untilNanos = View.NO_LEASE;
 
+  /** The latest end that the lease had before it became shorter. */
+  private long formerUntilNanos = View.NO_LEASE;
+
   /**
    * @param askedNanos how long a promise this leader asks for (rule D1)
    */
@@ -48,6 +51,7 @@ final class Lease {
 
   /** From now on no follower is asked for more than this. */
   void asksFor(long lengthNanos) {
+    formerUntilNanos = latestUntilNanos();
     askedNanos = lengthNanos;
   }
 
@@ -137,6 +141,7 @@ final class Lease {
    * @param same the members who are who they were: what others have promised counts for nothing
    */
   void changeVoters(Quorum voters, Set<Integer> same) {
+    formerUntilNanos = latestUntilNanos();
     endNanos.keySet().retainAll(same);
     promisedNanos.keySet().retainAll(same);
     untilNanos = untilUnder(voters);
@@ -200,6 +205,14 @@ final class Lease {
   /** The end of the lease; {@link View#NO_LEASE} before the first one. */
   long untilNanos() {
     return untilNanos;
+  }
+
+  /**
+   * The latest end that the lease ever had. Other voters can shorten it, and work in another
+   * process may not have heard of that (rule D9).
+   */
+  long latestUntilNanos() {
+    return Math.max(untilNanos, formerUntilNanos);
   }
 
   /**

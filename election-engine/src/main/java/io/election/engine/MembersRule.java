@@ -148,8 +148,8 @@ final class MembersRule {
     Configuration list = node.membership().configuration().changedTo(next);
     Quorum quorum = Membership.of(node.self.nodeId(), list).quorum();
     Lease lease = leader.lease();
-    if (lease.untilUnder(quorum)
-        < node.now() + Math.min(lease.lengthNanos(), node.pace.leaseNanos()) / 2) {
+    long wantedNanos = Math.max(node.pace.leaseNanos(), node.workLeaseNanos());
+    if (lease.untilUnder(quorum) < node.now() + Math.min(lease.lengthNanos(), wantedNanos) / 2) {
       long answering =
           quorum.voters().stream()
               .filter(id -> id == node.self.nodeId() || lease.isPromisedBy(id, node.now()))

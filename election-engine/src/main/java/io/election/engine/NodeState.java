@@ -45,6 +45,7 @@ final class NodeState {
   private final MemberList members;
   private RoleState role = FollowerState.OF_NOBODY;
   private boolean paused;
+  private long workLeaseNanos;
   private long lastRound;
   private long nowNanos;
 
@@ -332,9 +333,9 @@ final class NodeState {
 
   void sendHeartbeats(LeaderState leader) {
     long round = nextRound();
-    long longestNanos = pace.lengthNanos(self.nodeId(), nowNanos);
+    long longestNanos = promiseToAskOf(self.nodeId());
     for (int peer : membership().peers()) {
-      longestNanos = Math.max(longestNanos, pace.lengthNanos(peer, nowNanos));
+      longestNanos = Math.max(longestNanos, promiseToAskOf(peer));
     }
     long askedNanos = onRecord(longestNanos);
     leader.lease().asksFor(askedNanos);
@@ -350,9 +351,7 @@ final class NodeState {
       boolean heir = heirs.indexOf(peer) == 0;
       PromiseRequest asked =
           new PromiseRequest(
-              Math.min(askedNanos, pace.lengthNanos(peer, nowNanos)),
-              pace.spreadNanos(heir),
-              intervalNanos);
+              Math.min(askedNanos, promiseToAskOf(peer)), pace.spreadNanos(heir), intervalNanos);
       send(
           peer,
           new HeartbeatRequest(
@@ -366,6 +365,20 @@ final class NodeState {
               Recipient.UNKNOWN));
     }
     announceLeaseIfNew();
+  }
+
+  private long promiseToAskOf(int member) {
+    return Math.max(pace.lengthNanos(member, nowNanos), workLeaseNanos);
+  }
+
+  /** A4: the next heartbeats ask for at least this, as far as this node's ceiling allows. */
+  void wantWorkLease(long nanos) {
+    workLeaseNanos = timings.promisedNanos(nanos);
+  }
+
+  /** The length of promise that work in another process wants; 0 if none does. */
+  long workLeaseNanos() {
+    return workLeaseNanos;
   }
 
   /** D3: how much of this a leader may ask for now. The rest is being written. */
@@ -398,7 +411,7 @@ final class NodeState {
    * lead, as the followers do not (rules H1, P3).
    */
   void stepDown(LossReason reason) {
-    promise.keepQuietUntil(Objects.requireNonNull(leading()).lease().untilNanos());
+    promise.keepQuietUntil(Objects.requireNonNull(leading()).lease().latestUntilNanos());
     pace.steppedDown(reason);
     dropLease(reason);
   }

@@ -41,6 +41,21 @@ class LeaseTest {
     assertThat(lease.isHeldAt(1100)).isFalse();
   }
 
+  /** Rule D9: work in another process may have seen the longer one only. */
+  @Test
+  void remembersItsLatestEndWhenOtherVotersShortenIt() {
+    lease.sent(1, 1000);
+    lease.promised(4, 1, 100);
+    lease.sent(2, 1040);
+    lease.promised(2, 2, 100);
+    lease.promised(3, 2, 100);
+
+    lease.changeVoters(new Quorum(Set.of(1, 3, 4, 5)), Set.of(1, 3, 4, 5));
+
+    assertThat(lease.untilNanos()).isEqualTo(1100);
+    assertThat(lease.latestUntilNanos()).isEqualTo(1140);
+  }
+
   @Test
   void lengthAndPaceFollowThePromisesOfThoseWhoStillAnswer() {
     lease.sent(1, 1000);

@@ -67,6 +67,7 @@ public final class Campaign {
                     new SickDiskTrial(),
                     new DrainTrial(),
                     new RemoteWorkTrial(),
+                    new WorkLeaseTrial(),
                     new IsolatedMinorityTrial(),
                     new DisturbedNodeTrial(),
                     new PartialNetworkTrial(),

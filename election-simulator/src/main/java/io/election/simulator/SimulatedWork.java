@@ -46,7 +46,11 @@ final class SimulatedWork {
    */
   void seesLease(long untilNanos) {
     if (untilNanos != View.NO_LEASE && !leaseEndByTerm.isEmpty()) {
-      leaseEndByTerm.put(leaseEndByTerm.lastKey(), untilNanos);
+      // Work elsewhere may not hear that a lease became shorter.
+      leaseEndByTerm.merge(
+          leaseEndByTerm.lastKey(),
+          untilNanos,
+          (seen, present) -> elsewhere ? Math.max(seen, present) : present);
     }
   }
 

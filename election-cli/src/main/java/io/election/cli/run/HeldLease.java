@@ -10,7 +10,7 @@ final class HeldLease implements LeaseSource {
 
   private static final int LOOKS_A_LEASE = 10;
   private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
-  private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
 
   private final Leadership leadership;
   private final WorkPermit permit;

@@ -20,7 +20,7 @@ final class LeaseWatch implements LeaseSource {
   private static final Duration LONGEST_PATIENCE = Duration.ofSeconds(1);
   private static final int QUESTIONS_A_LEASE = 10;
   private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
-  private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
 
   private final URI url;
   private final NodeAccess access;

@@ -30,6 +30,7 @@ final class LedWork {
   private final NodeAccess access;
   private final WorkProgram program;
   private final List<BooleanSupplier> healthChecks;
+  private final Duration lease;
   private final double maxClockDrift;
   private final LongSupplier clock;
   private final Notices notices;
@@ -37,6 +38,7 @@ final class LedWork {
   /**
    * @param access as whom the node is asked
    * @param healthChecks each says whether the program is healthy, and may block
+   * @param lease what the node is asked for
    * @param maxClockDrift the largest relative error between this machine's clock and the node's
    * @param clock nanoseconds that go on while the machine sleeps
    */
@@ -45,6 +47,7 @@ final class LedWork {
       NodeAccess access,
       WorkProgram program,
       List<BooleanSupplier> healthChecks,
+      Duration lease,
       double maxClockDrift,
       LongSupplier clock,
       Notices notices) {
@@ -52,6 +55,7 @@ final class LedWork {
     this.access = access;
     this.program = program;
     this.healthChecks = healthChecks;
+    this.lease = lease;
     this.maxClockDrift = maxClockDrift;
     this.clock = clock;
     this.notices = notices;
@@ -65,7 +69,7 @@ final class LedWork {
    */
   int run() throws InterruptedException {
     while (true) {
-      try (WorkStream stream = NodeClient.of(url, access).work()) {
+      try (WorkStream stream = NodeClient.of(url, access).work(lease)) {
         notices.say("waiting until the node at " + url + " leads");
         // The first question loads classes for a good part of a lease.
         NodeClient.of(url, access).ask();
@@ -105,6 +109,17 @@ final class LedWork {
                 start.nodeId(),
                 supervision.whyNotCertain()));
         return OptionalInt.empty();
+      }
+      if (permit.leaseNanos() < lease.toNanos() / 2) {
+        notices.say(
+            String.format(
+                Locale.ROOT,
+                "node %d has a lease of only %d ms, not the %d ms of --lease, so a shorter stall"
+                    + " stops %s",
+                start.nodeId(),
+                permit.leaseNanos() / 1_000_000,
+                lease.toMillis(),
+                program.name()));
       }
       notices.say(
           String.format(

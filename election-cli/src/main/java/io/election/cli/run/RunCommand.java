@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.transport.PromiseRequest;
 import io.election.cli.option.AccessOptions;
 import io.election.cli.option.DurationOption;
 import io.election.cli.option.ElectionNameOption;
@@ -45,6 +46,11 @@ import picocli.CommandLine.Spec;
     })
 public final class RunCommand implements Callable<Integer> {
 
+  /** Both outlast a stall of one second; a named election may also need a new cluster leader. */
+  private static final Duration DEFAULT_LEASE = Duration.ofSeconds(4);
+
+  private static final Duration DEFAULT_TTL = Duration.ofSeconds(10);
+
   @Spec private CommandSpec spec;
 
   @Mixin private NodeAddresses addresses;
@@ -68,8 +74,17 @@ public final class RunCommand implements Callable<Integer> {
       converter = DurationOption.class,
       description =
           "With --election: after a crash of this process or machine, another one takes over when"
-              + " so long has passed; from 1s, default 5s.")
+              + " so long has passed; from 1s, default 10s.")
   private @Nullable Duration ttl;
+
+  @Option(
+      names = "--lease",
+      paramLabel = "DURATION",
+      converter = DurationOption.class,
+      description =
+          "Without --election: ask the node for a lease of this length. A fail-over takes as long,"
+              + " and CMD survives a stall of less than half of it; up to 10s, default 4s.")
+  private @Nullable Duration lease;
 
   @Option(
       names = "--max-clock-drift",
@@ -95,6 +110,12 @@ public final class RunCommand implements Callable<Integer> {
     if (ttl != null && election == null) {
       throw new ParameterException(spec.commandLine(), "--ttl belongs to --election NAME");
     }
+    if (lease != null && election != null) {
+      throw new ParameterException(spec.commandLine(), "with --election, use --ttl, not --lease");
+    }
+    if (lease != null && lease.compareTo(PromiseRequest.LONGEST) > 0) {
+      throw new ParameterException(spec.commandLine(), "--lease: the longest lease is 10s");
+    }
     List<URI> nodes = addresses.toAsk();
     List<BooleanSupplier> healthChecks = health.checks();
     WorkProgram program = WorkProgram.of(command);
@@ -109,6 +130,7 @@ public final class RunCommand implements Callable<Integer> {
               login.access(List.of(url)),
               program,
               healthChecks,
+              lease == null ? DEFAULT_LEASE : lease,
               maxClockDrift,
               new SuspensionAwareClock(),
               notices)
@@ -135,7 +157,7 @@ public final class RunCommand implements Callable<Integer> {
     try {
       ElectionClient.Builder client =
           ElectionClient.connect(nodes).access(login.access(nodes)).onTrouble(notices::say);
-      return (ttl == null ? client : client.ttl(ttl)).open();
+      return client.ttl(ttl == null ? DEFAULT_TTL : ttl).open();
     } catch (IllegalArgumentException unusable) {
       throw new ParameterException(spec.commandLine(), String.valueOf(unusable.getMessage()));
     }

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * How long the work of one leadership may go on, as far as what the node said vouches for it.
  *
  * <p>An answer vouches from the moment its question was <em>sent</em>: the node cannot have read
- * its lease earlier, so what is late only makes the permit shorter. The two clocks may differ in
- * rate, so a share of it is left out (rule L1). Nothing that fails to arrive ever prolongs it: a
- * frozen node, a cut network and a dead node all look the same, and end it in time.
+ * its lease earlier, so a late answer adds less to the permit. The two clocks may differ in rate,
+ * so a share of it is left out (rule L1). Nothing that fails to arrive ever prolongs it: a frozen
+ * node, a cut network and a dead node all look the same, and end it in time.
  *
  * <p>Once the work has been told to end, nothing prolongs what was certain then. Instants are
  * nanoseconds of one clock of the caller's. Safe for use by any thread.
@@ -125,7 +125,13 @@ final class WorkPermit {
         ofWord = new Deadline(nowNanos + share(WORD_WITHIN), nowNanos + share(WORD_WITHIN * 3 / 2));
       }
     } else {
+      Long before = certainUntilNanos;
       vouched(Duration.ofMillis(status.leaseRemainingMs()), askedNanos);
+      if (whyItEnds == null && before != null && certainUntilNanos != null) {
+        // A late answer takes away only what it contradicts: it might as well have been lost.
+        long gain = Math.max(0, Math.min(before - certainUntilNanos, nowNanos - askedNanos));
+        certainUntilNanos += gain;
+      }
     }
   }
 

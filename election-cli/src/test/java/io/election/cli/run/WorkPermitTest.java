@@ -67,6 +67,15 @@ class WorkPermitTest {
   }
 
   @Test
+  void theLateAnswerOfAStalledNodeTakesNothingAway() {
+    permit.answered(leading(1000), at(0), at(1));
+    permit.answered(leading(600), at(10), at(400));
+
+    assertThat(permit.orderAt(at(499))).isEqualTo(Order.GO_ON);
+    assertThat(permit.orderAt(at(500))).isEqualTo(Order.END);
+  }
+
+  @Test
   void everyAnswerProlongs() {
     permit.answered(leading(1000), at(0), at(1));
     permit.answered(leading(1000), at(300), at(301));

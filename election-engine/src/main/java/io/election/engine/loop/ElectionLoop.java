@@ -143,7 +143,9 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             nodeStarted(machine.view()),
             () -> driver.control().resign());
     this.addresses = new Addresses(node.members(), restored.state().configuration());
-    this.election = new LiveElection(node, addresses, driver.shown(), work, driver::admit);
+    this.election =
+        new LiveElection(
+            node, addresses, driver.shown(), work, driver::admit, new WorkLeases(driver::put));
     this.log = new ElectionLog(node.nodeId(), addresses);
     this.meter = meter;
     this.course = new ElectionCourse(meter);

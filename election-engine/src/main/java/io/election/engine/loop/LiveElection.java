@@ -29,18 +29,21 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
   private final PublishedView shown;
   private final ApplicationWork work;
   private final UnaryOperator<LeaderTask> admission;
+  private final WorkLeases workLeases;
 
   LiveElection(
       NodeDescription node,
       Addresses addresses,
       PublishedView shown,
       ApplicationWork work,
-      UnaryOperator<LeaderTask> admission) {
+      UnaryOperator<LeaderTask> admission,
+      WorkLeases workLeases) {
     this.node = node;
     this.addresses = addresses;
     this.shown = shown;
     this.work = work;
     this.admission = admission;
+    this.workLeases = workLeases;
   }
 
   @Override
@@ -70,7 +73,12 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
 
   @Override
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
-    return work.runAsLeader(admission.apply(task), onFailure);
+    Registration running = work.runAsLeader(admission.apply(task), onFailure);
+    Registration lease = workLeases.add(task);
+    return () -> {
+      running.close();
+      lease.close();
+    };
   }
 
   @Override

@@ -23,7 +23,8 @@ class LiveElectionTest {
             new Addresses(List.of(), Configuration.NONE),
             node.shown,
             null,
-            task -> task);
+            task -> task,
+            new WorkLeases(input -> {}));
 
     ElectionStatus status = election.status();
 

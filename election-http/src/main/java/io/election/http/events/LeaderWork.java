@@ -3,13 +3,16 @@ package io.election.http.events;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Registration;
+import io.election.api.transport.PromiseRequest;
 import io.election.api.work.RemoteWork;
+import io.election.http.json.Problem;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Response;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
@@ -49,13 +52,20 @@ class LeaderWork {
 
   /** Tells a program when to start and when to stop. To be called on an event loop. */
   Uni<Response> add(RoutingContext request) {
-    return open.open(request, stream -> opened(request, stream), stream -> {});
+    String millis = request.queryParams().get("leaseMs");
+    long longest = PromiseRequest.LONGEST.toMillis();
+    if (millis != null && !(millis.matches("[0-9]{1,5}") && Long.parseLong(millis) <= longest)) {
+      String detail = "leaseMs must be a whole number from 0 to " + longest;
+      return Uni.createFrom().item(new Problem(400, detail).toResponse());
+    }
+    Duration lease = Duration.ofMillis(millis == null ? 0 : Long.parseLong(millis));
+    return open.open(request, stream -> opened(request, stream, lease), stream -> {});
   }
 
-  private void opened(RoutingContext request, EventStream stream) {
+  private void opened(RoutingContext request, EventStream stream, Duration lease) {
     // So that the program knows that it is heard, however long this node does not lead.
     stream.send(EventStream.COMMENT);
-    RemoteTask task = new RemoteTask(stream, monitor, workOfTerm, running);
+    RemoteTask task = new RemoteTask(stream, lease, monitor, workOfTerm, running);
     Registration registration = election.runAsLeader(task);
     request.addEndHandler(
         ended -> {

@@ -9,6 +9,7 @@ import io.election.api.Leadership;
 import io.election.api.work.RemoteWork;
 import io.election.api.work.ShownLease;
 import io.election.http.json.Json;
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -25,8 +26,12 @@ final class RemoteTask implements LeaderTask {
   private static final int LOOKS_A_LEASE = 4;
   private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /** Followers may never promise as much as they are asked for. */
+  private static final Duration LONGEST_WAIT_FOR_LEASE = Duration.ofSeconds(2);
+
   private final String id = UUID.randomUUID().toString();
   private final EventStream program;
+  private final Duration wantedLease;
   private final ElectionMonitor monitor;
   private final LongFunction<RemoteWork> workOfTerm;
   private final Map<String, RemoteTask> running;
@@ -43,10 +48,12 @@ final class RemoteTask implements LeaderTask {
    */
   RemoteTask(
       EventStream program,
+      Duration wantedLease,
       ElectionMonitor monitor,
       LongFunction<RemoteWork> workOfTerm,
       Map<String, RemoteTask> running) {
     this.program = program;
+    this.wantedLease = wantedLease;
     this.monitor = monitor;
     this.workOfTerm = workOfTerm;
     this.running = running;
@@ -80,7 +87,8 @@ final class RemoteTask implements LeaderTask {
   }
 
   @Override
-  public void run(Leadership leadership) {
+  public void run(Leadership leadership) throws InterruptedException {
+    awaitWantedLease();
     long term = leadership.term();
     RemoteWork work = workOfTerm.apply(term);
     synchronized (running) {
@@ -110,6 +118,20 @@ final class RemoteTask implements LeaderTask {
   @Override
   public boolean outlivesThisProcess() {
     return true;
+  }
+
+  @Override
+  public Duration wantedLease() {
+    return wantedLease;
+  }
+
+  /** A longer lease takes a write on each node, and a stall before that would stop the program. */
+  private void awaitWantedLease() throws InterruptedException {
+    long deadline = System.nanoTime() + LONGEST_WAIT_FOR_LEASE.toNanos();
+    while (monitor.status().leaseRemaining().compareTo(wantedLease.multipliedBy(2).dividedBy(3)) < 0
+        && System.nanoTime() - deadline < 0) {
+      TimeUnit.NANOSECONDS.sleep(SHORTEST_PAUSE_NANOS);
+    }
   }
 
   private void stop(long term, RemoteWork work) {
