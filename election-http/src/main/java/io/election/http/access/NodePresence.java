@@ -16,8 +16,7 @@ public class NodePresence {
   static final Problem NO_NODE =
       new Problem(
           404,
-          "this application has no node: who leads is decided elsewhere, as election.client.urls or"
-              + " election.engine says");
+          "this application has no node: election.client.urls or election.engine selects another source of leadership");
 
   private final boolean isHere;
   private final boolean isReplacedByEngine;
@@ -34,7 +33,9 @@ public class NodePresence {
 
   private static boolean isOnOtherEngine(Config config) {
     return isSet(config, "election.engine")
-        && !Engine.RAFT.name().equals(config.getConfigValue("election.engine").getValue());
+        && !Engine.RAFT
+            .name()
+            .equalsIgnoreCase(config.getConfigValue("election.engine").getValue().strip());
   }
 
   private static boolean isSet(Config config, String key) {
