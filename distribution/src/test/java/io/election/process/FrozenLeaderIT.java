@@ -124,9 +124,12 @@ class FrozenLeaderIT {
         });
     String ofRun = "run-" + runs.size();
     String script = "echo $ELECTION_TERM; exec sleep 10000";
-    JavaProcess run =
-        command(
-            urls, "run", "--election", ofRun, "--ttl", TTL.toSeconds() + "s", "sh", "-c", script);
+    List<String> line = new ArrayList<>(List.of("run", "--election", ofRun));
+    if (SLOWER > 1) {
+      line.addAll(List.of("--ttl", TTL.toSeconds() + "s"));
+    }
+    line.addAll(List.of("sh", "-c", script));
+    JavaProcess run = command(urls, line.toArray(String[]::new));
     runs.put(ofRun, run);
     await(ofRun + " leads", () -> !run.output().isEmpty() && election.isLeader());
   }

@@ -42,7 +42,8 @@ public final class ClusterClient {
   /**
    * Asks nodes for their status until the leader answers.
    *
-   * @return the leader's reply alone; if none has answered, the replies from the given addresses
+   * @return the leader's reply alone; if none has answered, the other nodes' replies and the
+   *     failures at given addresses
    * @throws NodeException if a node names a leader at another address, which cannot be asked
    */
   public Survey findLeader() throws NodeException, InterruptedException {
@@ -58,11 +59,11 @@ public final class ClusterClient {
       throw result.retold(unreachable.get());
     }
     List<NodeReply> replies = new ArrayList<>();
-    for (URI url : result.given()) {
-      Outcome<NodeReply> outcome = result.outcomes().get(url);
+    for (Outcome<NodeReply> outcome : result.outcomes().values()) {
       if (outcome instanceof NotLeading<NodeReply> follower) {
         replies.add(follower.value());
-      } else if (outcome instanceof Failed<NodeReply> failed) {
+      } else if (outcome instanceof Failed<NodeReply> failed
+          && result.given().contains(failed.failure().url())) {
         replies.add(new Unanswered(failed.failure()));
       }
     }
@@ -83,11 +84,11 @@ public final class ClusterClient {
     if (new Survey(List.of(reply)).otherEngine().isPresent()) {
       return new Done<>(reply, false);
     }
-    driver.learn(url, status);
     // A leader that drains shows no lease, and neither does one that was deposed.
     if (status.isLeader()
         || status.role() == Role.LEADER
             && followed.contains(new NewLeader(status.nodeId(), status.term()))) {
+      driver.learn(url, status);
       return new Done<>(reply, true);
     }
     if (status.leaderId() == null || status.leaderAddress() == null) {
@@ -112,6 +113,8 @@ public final class ClusterClient {
    */
   public NamedElectionEvents electionEvents(String prefix)
       throws NodeException, InterruptedException {
+    // Creating it takes a while, which must not count as the silence of a node.
+    access.client();
     Opening opening =
         driver.run(0, attempt -> open(attempt.url(), prefix), Opening::close).orFollowersAnswer();
     if (opening.events() == null) {

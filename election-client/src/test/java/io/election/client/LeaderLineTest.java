@@ -234,7 +234,10 @@ class LeaderLineTest {
   @Test
   void learnedMemberIsAskedWhenTheGivenOneIsGone() throws Exception {
     first
-        .says(ScriptedNodes.leading(1, 7).replace("127.0.0.1:2", second.authority()))
+        .says(
+            ScriptedNodes.leading(1, 7)
+                .replace("127.0.0.1:2\"", second.authority() + '"')
+                .replace("127.0.0.1:1\"", first.authority() + '"'))
         .answers(SESSION + "/attach", 200, ATTACHED);
     second.answers(SESSION + "/attach", 200, ATTACHED);
     LeaderLine line = line(first.url());

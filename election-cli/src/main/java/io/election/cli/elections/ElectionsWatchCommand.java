@@ -9,9 +9,11 @@ import io.election.client.NamedElectionEvents;
 import io.election.client.NamedElectionStatus;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
+import io.election.client.NodeException.Problem;
 import io.election.client.NodeStatus;
 import java.time.Clock;
 import java.util.Locale;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -27,6 +29,7 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
 
   private static final long MILLIS_BEFORE_NEXT_TRY = 250;
   private static final long MILLIS_BETWEEN_LOOKS = 500;
+  private static final Set<Problem> PASSING = Set.of(Problem.NO_ANSWER, Problem.NOT_LEADER);
 
   private final HolderChanges changes = new HolderChanges();
 
@@ -43,14 +46,18 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
   void ask(NodeClient first) throws NodeException, InterruptedException {
     ClusterClient cluster = cluster();
     try (OutputReader reader = OutputReader.find()) {
-      boolean isRead = follow(cluster, reader);
-      while (isRead && !reader.isGone()) {
-        Thread.sleep(MILLIS_BEFORE_NEXT_TRY);
+      for (boolean isFirst = true; !reader.isGone(); isFirst = false) {
         try {
-          isRead = follow(cluster, reader);
-        } catch (NodeException betweenLeaders) {
-          // The next one tells what has changed.
+          if (!follow(cluster, reader)) {
+            return;
+          }
+        } catch (NodeException failure) {
+          // Between leaders, or on a slow machine, the next try tells what has changed.
+          if (isFirst && !PASSING.contains(failure.problem())) {
+            throw failure;
+          }
         }
+        Thread.sleep(MILLIS_BEFORE_NEXT_TRY);
       }
     }
   }

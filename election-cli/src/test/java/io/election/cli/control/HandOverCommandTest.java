@@ -57,8 +57,8 @@ class HandOverCommandTest {
 
   @Test
   void leaderThatDrainsIsAskedAmongSeveralNodes() throws Exception {
-    ScriptedNode follower = nodes.node().says(ScriptedNodes.following(1, 8, 2, "127.0.0.1:2"));
     ScriptedNode leader = answering(ScriptedNodes.draining(2, 8), "resign", 200, NODE_3_LEADS);
+    ScriptedNode follower = nodes.node().says(ScriptedNodes.following(1, 8, 2, leader.authority()));
 
     Ran ran = Ran.election("resign", "--url", follower.url(), "--url", leader.url());
 
@@ -79,8 +79,8 @@ class HandOverCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"transfer", "resign"})
   void ofSeveralNodesTheOneThatLeadsIsAsked(String command) throws Exception {
-    ScriptedNode follower = nodes.node().says(ScriptedNodes.following(1, 8, 2, "127.0.0.1:2"));
     ScriptedNode leader = answering(ScriptedNodes.leading(2, 8), command, 200, NODE_3_LEADS);
+    ScriptedNode follower = nodes.node().says(ScriptedNodes.following(1, 8, 2, leader.authority()));
 
     Ran ran =
         Ran.election(

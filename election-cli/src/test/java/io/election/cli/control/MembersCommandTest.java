@@ -214,7 +214,8 @@ class MembersCommandTest {
     ScriptedNode successor =
         nodes
             .node()
-            .says(ScriptedNodes.following(2, 8, 1, "127.0.0.1:1"))
+            .says(
+                ScriptedNodes.following(2, 8, 1, URI.create(ScriptedNodes.nobody()).getAuthority()))
             .answers("/election/members/1", 200, CHANGED);
     ScriptedNode leader =
         nodes

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.election.cli.Ran;
 import io.election.client.ScriptedNode;
 import io.election.client.ScriptedNodes;
+import java.io.IOException;
+import java.net.URI;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +31,7 @@ class WatchCommandTest {
     ScriptedNode node =
         nodes
             .node()
-            .says(ScriptedNodes.following(2, 8, 1, "127.0.0.1:1"))
+            .says(ScriptedNodes.following(2, 8, 1, nobody()))
             .streams("/election/events", FOLLOWS_NODE_1);
     try (RunningWatch watch = RunningWatch.start("--url", node.url())) {
       assertThat(watch.nextLine()).matches("[0-9:.]{12}  node 1 leads in term 8");
@@ -54,7 +56,7 @@ class WatchCommandTest {
     ScriptedNode node =
         nodes
             .node()
-            .says(ScriptedNodes.following(2, 8, 1, "127.0.0.1:1"))
+            .says(ScriptedNodes.following(2, 8, 1, nobody()))
             .streams("/election/events", FOLLOWS_NODE_1);
     try (RunningWatch watch = RunningWatch.start("--json", "--url", node.url())) {
       JsonNode connected = new ObjectMapper().readTree(watch.nextLine());
@@ -81,6 +83,38 @@ class WatchCommandTest {
 
     assertThat(ran.exitCode()).isEqualTo(5);
     assertThat(ran.err()).startsWith("election: no node answered");
+  }
+
+  @Test
+  void leaderThatNoStreamTellsOfIsListenedTo() throws Exception {
+    ScriptedNode leader =
+        nodes
+            .node()
+            .says(ScriptedNodes.leading(3, 9))
+            .streams(
+                "/election/events",
+                event("leadership-acquired", "9.1", "{\"term\":9,\"leaderId\":3,\"reason\":\"\"}"));
+    ScriptedNode node =
+        nodes
+            .node()
+            .says(ScriptedNodes.following(2, 8, 1, nobody()))
+            .streams("/election/events", FOLLOWS_NODE_1);
+    try (RunningWatch watch = RunningWatch.start("--url", node.url())) {
+      assertThat(watch.nextLine()).endsWith("  node 1 leads in term 8");
+      watch.awaitStream(node);
+
+      node.says(ScriptedNodes.following(2, 9, 3, leader.authority()));
+
+      String line = watch.nextLine();
+      while (!line.contains(" leads in term ")) {
+        line = watch.nextLine();
+      }
+      assertThat(line).endsWith("  node 3 leads in term 9");
+    }
+  }
+
+  private static String nobody() throws IOException {
+    return URI.create(ScriptedNodes.nobody()).getAuthority();
   }
 
   private static String event(String name, String id, String data) {

@@ -26,11 +26,17 @@ public final class LeaderFinder {
   private static final int TTLS_BETWEEN_LISTS = 2;
   private static final Duration SHORTEST_PATIENCE = Duration.ofMillis(250);
 
+  /** The cluster may grant a far shorter lease than the ttl that the patience follows from. */
+  private static final Duration LONGEST_STEP = Duration.ofSeconds(1);
+
   /** The longest wait for an answer that a node does not hold back on request. */
   final long patienceNanos;
 
   /** An answer that is so late is overdue. */
   final long stepNanos;
+
+  /** A silent address is left alone for so long. */
+  final long restNanos;
 
   private final List<URI> given;
 
@@ -57,7 +63,8 @@ public final class LeaderFinder {
     }
     this.given = given.stream().distinct().toList();
     this.patienceNanos = patience.toNanos();
-    this.stepNanos = patienceNanos / STEPS_IN_PATIENCE;
+    this.stepNanos = Math.min(patienceNanos / STEPS_IN_PATIENCE, LONGEST_STEP.toNanos());
+    this.restNanos = STEPS_IN_PATIENCE * stepNanos;
     this.given.forEach(url -> addresses.put(url, new Address(url, true)));
   }
 

@@ -109,7 +109,7 @@ public final class LeaderSearch {
       if (!attempt.isOverdue && nowNanos >= attempt.overdueAtNanos) {
         attempt.isOverdue = true;
         referring.remove(attempt.address);
-        finder.failed(attempt.address, nowNanos + finder.patienceNanos);
+        finder.failed(attempt.address, nowNanos + finder.restNanos);
       }
     }
   }
