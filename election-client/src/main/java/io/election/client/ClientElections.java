@@ -26,7 +26,7 @@ final class ClientElections {
   private static final Duration PATIENCE_WITH_LISTENERS = Duration.ofSeconds(5);
 
   /** How long closing waits for the server, and for a keeper that is late. */
-  private static final Duration PATIENCE_WHEN_CLOSING = Duration.ofSeconds(1);
+  private static final Duration PATIENCE_WHEN_CLOSING = Duration.ofSeconds(2);
 
   private final LookalikeWarnings lookalikes =
       new LookalikeWarnings(warning -> System.getLogger("io.election").log(Level.WARNING, warning));

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -52,6 +51,7 @@ abstract class LeaseKeeper {
 
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
+  private final LeaderLookups lookups;
   private final Thread thread;
   private volatile Consumer<? super String> troubleListener = cause -> {};
   private volatile boolean closed;
@@ -73,6 +73,7 @@ abstract class LeaseKeeper {
     this.client = client;
     this.clock = clock;
     this.asking = asking;
+    this.lookups = new LeaderLookups(asking, this::findLeader);
     this.thread = new Thread(this::run, "election-client");
     thread.setDaemon(true);
   }
@@ -128,6 +129,7 @@ abstract class LeaseKeeper {
   /** Ends the thread. Nothing is renewed any more. */
   void close() {
     closed = true;
+    lookups.clear();
     LockSupport.unpark(thread);
   }
 
@@ -212,15 +214,12 @@ abstract class LeaseKeeper {
 
   /** Finds out in the background who leads a name. */
   void lookUp(LeasedElection election) {
-    try {
-      asking.execute(
-          () -> {
-            Optional<Leader> leader = leaderOf(election.name());
-            execute(() -> election.heardOf(leader.orElse(null)));
-          });
-    } catch (RejectedExecutionException closedMeanwhile) {
-      // A closed client follows no leader.
-    }
+    lookups.add(election);
+  }
+
+  private void findLeader(LeasedElection election) {
+    Optional<Leader> leader = leaderOf(election.name());
+    execute(() -> election.heardOf(leader.orElse(null)));
   }
 
   /**

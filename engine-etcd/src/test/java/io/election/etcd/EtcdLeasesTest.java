@@ -4,25 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.google.protobuf.ByteString;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.client.servers.EtcdServers;
+import io.election.client.servers.FaultyLink;
 import io.election.client.servers.LocalHost;
 import io.election.client.servers.Wires;
-import io.etcd.jetcd.api.AuthEnableRequest;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.AuthRoleAddRequest;
-import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
-import io.etcd.jetcd.api.AuthUserAddRequest;
-import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.Permission;
-import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.quarkus.tls.BaseTlsConfiguration;
 import io.quarkus.tls.TlsConfiguration;
 import java.io.IOException;
@@ -36,7 +27,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Logger;
@@ -132,7 +122,7 @@ class EtcdLeasesTest {
 
   @Test
   void whoHasAPasswordLogsIn() throws Exception {
-    protect("election", "secret");
+    EtcdLogin.require(servers, "election", "secret");
     try (EtcdLeases stranger = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL);
         EtcdLeases wrong =
             new EtcdLeases(
@@ -155,43 +145,13 @@ class EtcdLeasesTest {
     }
   }
 
-  /** Requires a login. The user may use all our keys but those of the name {@code secret}. */
-  private void protect(String user, String password) throws InterruptedException {
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", servers.ports().get(0)).usePlaintext().build();
-    try {
-      AuthGrpc.AuthBlockingStub etcd = AuthGrpc.newBlockingStub(channel);
-      etcd.roleAdd(AuthRoleAddRequest.newBuilder().setName(user).build());
-      Map.of("/election/", "/election/leader/secret", "/election/leader/secreu", "/election0")
-          .forEach(
-              (from, to) ->
-                  etcd.roleGrantPermission(
-                      AuthRoleGrantPermissionRequest.newBuilder()
-                          .setName(user)
-                          .setPerm(
-                              Permission.newBuilder()
-                                  .setPermType(Permission.Type.READWRITE)
-                                  .setKey(ByteString.copyFromUtf8(from))
-                                  .setRangeEnd(ByteString.copyFromUtf8(to)))
-                          .build()));
-      for (String name : List.of("root", user)) {
-        etcd.userAdd(AuthUserAddRequest.newBuilder().setName(name).setPassword(password).build());
-        etcd.userGrantRole(
-            AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name).build());
-      }
-      etcd.authEnable(AuthEnableRequest.getDefaultInstance());
-    } finally {
-      channel.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
-    }
-  }
-
   private static EtcdCluster withLogin(String addresses) {
     return EtcdCluster.at(addresses).withPassword("election", "secret");
   }
 
   @Test
   void nameThatEtcdRefusesFailsAlone() throws Exception {
-    protect("election", "secret");
+    EtcdLogin.require(servers, "election", "secret");
     AtomicLong clock = new AtomicLong();
     FaultyEtcd etcd = new FaultyEtcd(withLogin(servers.addresses()));
     try (EtcdLeases leases = new EtcdLeases(etcd, clock::get, TTL)) {
@@ -219,8 +179,8 @@ class EtcdLeasesTest {
   /** The login and the first request together take longer than any one call may. */
   @Test
   void distantEtcdWithALoginIsReached() throws Exception {
-    protect("election", "secret");
-    try (DelayingProxy proxy = new DelayingProxy(servers.ports().get(0), Duration.ofMillis(440));
+    EtcdLogin.require(servers, "election", "secret");
+    try (FaultyLink proxy = new FaultyLink(servers.ports().get(0), Duration.ofMillis(440));
         EtcdLeases leases = new EtcdLeases(withLogin(proxy.address()), Duration.ofSeconds(5))) {
       LocalHost.await(() -> answers(leases));
     }

@@ -7,6 +7,7 @@ import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.client.LeasedElections;
 import io.election.client.servers.EtcdServers;
+import io.election.client.servers.FaultyLink;
 import io.election.client.servers.LocalHost;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,7 @@ class ManyNamesTest {
     assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
     Duration ttl = Duration.ofSeconds(Integer.getInteger("etcd.ttl", 5));
     try (EtcdServers servers = EtcdServers.of(1);
-        DelayingProxy proxy = new DelayingProxy(servers.ports().get(0), Duration.ofMillis(10));
+        FaultyLink proxy = new FaultyLink(servers.ports().get(0), Duration.ofMillis(10));
         LeasedElections client = EtcdElections.on(proxy.address()).ttl(ttl).open()) {
       List<Election> elections =
           IntStream.range(0, Integer.getInteger("etcd.names", 5_000))

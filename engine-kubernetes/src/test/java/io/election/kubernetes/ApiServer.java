@@ -57,6 +57,9 @@ final class ApiServer implements LeaseServer {
   volatile String message = "";
   volatile String retryAfter = "";
 
+  /** The name of a Lease that may not be written. */
+  volatile String deniedLease = "";
+
   /** Runs when a request arrives, and may delay it. */
   volatile Runnable onRequest = () -> {};
 
@@ -120,6 +123,9 @@ final class ApiServer implements LeaseServer {
   private synchronized Answer write(String method, ObjectNode sent) {
     ObjectNode metadata = sent.withObjectProperty("metadata");
     String name = metadata.get("name").asText();
+    if (name.equals(deniedLease)) {
+      return failure(403);
+    }
     ObjectNode before = leases.get(name);
     boolean isConflict =
         before == null

@@ -17,8 +17,8 @@ public final class RecordsInMemory implements LeaseRecords, LeaseServer {
 
   @Override
   public synchronized Map<String, Stored> read(Collection<String> names) {
-    Map<String, Stored> found = new HashMap<>(records);
-    found.keySet().retainAll(names);
+    Map<String, Stored> found = new HashMap<>();
+    names.stream().filter(records::containsKey).forEach(name -> found.put(name, records.get(name)));
     return found;
   }
 

@@ -20,6 +20,9 @@ final class CallSchedule {
   /** The poll interval is multiplied for each of so many names, since each poll reads them all. */
   private static final int NAMES_PER_POLL_INTERVAL = 100;
 
+  /** A failed release is repeated soon whatever the ttl, since a process that closes waits. */
+  private static final long RELEASE_PAUSE_NANOS = 100_000_000;
+
   /** The names that are wanted and not held. */
   final CallQueue<String> acquisitions;
 
@@ -44,7 +47,9 @@ final class CallSchedule {
     // Nothing is lost by waiting, and a server that starts has enough to do.
     this.acquisitions = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, ttlNanos);
     this.renewals = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, beatNanos / 2);
-    this.releases = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, beatNanos);
+    this.releases =
+        new CallQueue<>(
+            policy.namesPerCall(), Math.min(beatNanos / 2, RELEASE_PAUSE_NANOS), beatNanos);
   }
 
   /** The time between two renewals of a name. */

@@ -1,0 +1,73 @@
+package io.election.client;
+
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks up leaders on a bounded number of threads, so that an application that asks about thousands
+ * of names neither floods the server nor delays renewals. Each election waits at most once.
+ */
+final class LeaderLookups {
+
+  private static final int MOST_THREADS = 2;
+
+  private final Executor executor;
+  private final Consumer<LeasedElection> lookup;
+  private final Set<LeasedElection> waiting = new LinkedHashSet<>();
+  private int threads;
+
+  LeaderLookups(Executor executor, Consumer<LeasedElection> lookup) {
+    this.executor = executor;
+    this.lookup = lookup;
+  }
+
+  void add(LeasedElection election) {
+    synchronized (this) {
+      if (!waiting.add(election) || threads == MOST_THREADS) {
+        return;
+      }
+      threads++;
+    }
+    start();
+  }
+
+  /** Drops the lookups that have not begun. */
+  synchronized void clear() {
+    waiting.clear();
+  }
+
+  private void start() {
+    try {
+      executor.execute(this::lookUpNext);
+    } catch (RejectedExecutionException closedMeanwhile) {
+      // A closed client follows no leader.
+    }
+  }
+
+  private void lookUpNext() {
+    LeasedElection next = take();
+    if (next != null) {
+      try {
+        lookup.accept(next);
+      } finally {
+        start();
+      }
+    }
+  }
+
+  private synchronized @Nullable LeasedElection take() {
+    Iterator<LeasedElection> oldest = waiting.iterator();
+    if (!oldest.hasNext()) {
+      threads--;
+      return null;
+    }
+    LeasedElection next = oldest.next();
+    oldest.remove();
+    return next;
+  }
+}
