@@ -12,6 +12,10 @@
   <name>Election: API</name>
   <description>What an application, a store or a transport compiles against.</description>
 
+  <properties>
+    <module.name>election.api</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>jakarta.enterprise</groupId>

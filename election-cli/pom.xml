@@ -13,6 +13,7 @@
   <description>The commands that node.jar runs instead of a node.</description>
 
   <properties>
+    <module.name>election.cli</module.name>
     <contract.module>election-client</contract.module>
   </properties>
 

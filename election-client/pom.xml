@@ -13,6 +13,7 @@
   <description>Asks a cluster from outside, in plain Java: who leads, what happens, and to hand over.</description>
 
   <properties>
+    <module.name>election.client</module.name>
     <contract.module>election-client</contract.module>
   </properties>
 

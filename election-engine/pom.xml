@@ -13,6 +13,7 @@
   <description>The election state machine, pure, and the loop that drives it.</description>
 
   <properties>
+    <module.name>election.engine</module.name>
     <contract.module>election-test</contract.module>
   </properties>
 

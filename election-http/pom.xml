@@ -12,6 +12,10 @@
   <name>Election: HTTP</name>
   <description>What people, load balancers and programs ask a node, and who may.</description>
 
+  <properties>
+    <module.name>election.http</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

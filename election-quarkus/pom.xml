@@ -12,6 +12,10 @@
   <name>Election: Quarkus</name>
   <description>A node as CDI beans of a Quarkus application: configuration, life cycle, events, health.</description>
 
+  <properties>
+    <module.name>election.quarkus</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

@@ -12,6 +12,10 @@
   <name>Election: simulator</name>
   <description>A cluster around the real engine in virtual time, with seeded faults and invariants.</description>
 
+  <properties>
+    <module.name>election.simulator</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

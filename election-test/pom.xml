@@ -13,6 +13,7 @@
   <description>An election that an application's tests win and lose as they like.</description>
 
   <properties>
+    <module.name>election.test</module.name>
     <contract.module>election-test</contract.module>
   </properties>
 

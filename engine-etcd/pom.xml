@@ -13,6 +13,7 @@
   <description>Elects leaders by leases of an etcd that runs anyway.</description>
 
   <properties>
+    <module.name>engine.etcd</module.name>
     <contract.module>election-client</contract.module>
   </properties>
 

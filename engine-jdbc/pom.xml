@@ -13,6 +13,7 @@
   <description>Elects leaders by a row of a database that the application has anyway.</description>
 
   <properties>
+    <module.name>engine.jdbc</module.name>
     <contract.module>election-client</contract.module>
     <hikari.version>6.3.3</hikari.version>
     <tomcat-jdbc.version>11.0.29</tomcat-jdbc.version>

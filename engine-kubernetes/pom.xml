@@ -13,6 +13,7 @@
   <description>Elects leaders by Lease objects of the Kubernetes in which the application runs.</description>
 
   <properties>
+    <module.name>engine.kubernetes</module.name>
     <contract.module>election-client</contract.module>
   </properties>
 

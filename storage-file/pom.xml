@@ -12,6 +12,10 @@
   <name>Election: file store</name>
   <description>The record in one atomically renamed file.</description>
 
+  <properties>
+    <module.name>storage.file</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

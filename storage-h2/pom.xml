@@ -12,6 +12,10 @@
   <name>Election: H2 store</name>
   <description>The record in one row of an H2 database.</description>
 
+  <properties>
+    <module.name>storage.h2</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

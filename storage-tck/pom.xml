@@ -12,6 +12,10 @@
   <name>Election: contract of stores</name>
   <description>The tests that every store passes: what it keeps, what a crash leaves of it, what it refuses.</description>
 
+  <properties>
+    <module.name>storage.tck</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

@@ -13,6 +13,7 @@
   <description>Messages between nodes over HTTP.</description>
 
   <properties>
+    <module.name>transport.rest</module.name>
     <contract.module>transport-rest</contract.module>
   </properties>
 

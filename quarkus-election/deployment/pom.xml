@@ -13,6 +13,10 @@
   <name>Election: Quarkus extension, build time</name>
   <description>What the extension does while an application is built.</description>
 
+  <properties>
+    <module.name>quarkus.election.deployment</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

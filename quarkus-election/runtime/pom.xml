@@ -13,6 +13,10 @@
   <name>Election: Quarkus extension</name>
   <description>Elects one leader among the replicas of an application.</description>
 
+  <properties>
+    <module.name>quarkus.election</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.election</groupId>

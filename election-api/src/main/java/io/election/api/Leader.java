@@ -11,4 +11,10 @@ import java.time.Instant;
  * @param since when this node came to know it, by this node's wall clock; for people to read, never
  *     to decide by (rule M3)
  */
-public record Leader(String id, String address, long term, Instant since) {}
+public record Leader(String id, String address, long term, Instant since) {
+
+  /** Describes a member of a cluster by its node id. */
+  public Leader(int id, String address, long term, Instant since) {
+    this(Integer.toString(id), address, term, since);
+  }
+}

@@ -16,6 +16,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.Interceptor;
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class NodeLifecycle {
+
+  private static final Set<String> OWN_CHECKS =
+      Set.of(ImpedimentHealthCheck.NAME, StoreHealthCheck.NAME);
 
   private static final Logger LOG = Logger.getLogger("io.election");
 
@@ -135,7 +139,7 @@ class NodeLifecycle {
                       .stream()
                       .allMatch(
                           check ->
-                              check.getString("name").equals(ImpedimentHealthCheck.NAME)
+                              OWN_CHECKS.contains(check.getString("name"))
                                   || check.getString("status").equals(Status.UP.name())));
     } catch (RuntimeException failed) {
       LOG.debugf(failed, "the health of the application could not be checked");
