@@ -6,23 +6,17 @@ import io.agroal.api.exceptionsorter.PostgreSQLExceptionSorter;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Leadership;
-import io.election.api.lease.LeaseBackend;
 import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
-import io.election.client.lease.LeaseRecords;
-import io.election.client.lease.RecordBackend;
 import io.election.client.servers.EtcdServers;
-import io.election.etcd.EtcdCluster;
-import io.election.etcd.EtcdLeases;
-import io.election.jdbc.LeaseTable;
-import io.election.kubernetes.LeaseObjects;
+import io.election.etcd.EtcdElections;
+import io.election.jdbc.JdbcElections;
+import io.election.kubernetes.KubernetesElections;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -61,21 +55,21 @@ final class Candidate {
       Runtime.getRuntime().addShutdownHook(new Thread(client::close));
       return client;
     }
-    Function<LongSupplier, LeaseBackend> backend =
-        switch (engine) {
-          case "etcd" -> clock -> new EtcdLeases(EtcdCluster.at(urls), ttl);
-          case "jdbc" -> on(new LeaseTable(pool(urls.replace("http://", "")), ttl));
-          case "kubernetes" ->
-              on(new LeaseObjects(Kubernetes.access(ports.get(0), Kubernetes.POD), ttl));
-          default -> throw new IllegalArgumentException(engine);
-        };
-    LeasedElections elections = LeasedElections.on(backend).ttl(ttl).open();
+    LeasedElections elections = on(engine, ports).ttl(ttl).open();
     Runtime.getRuntime().addShutdownHook(new Thread(elections::close));
     return elections;
   }
 
-  private static Function<LongSupplier, LeaseBackend> on(LeaseRecords records) {
-    return clock -> new RecordBackend(records, clock);
+  /** Describes a client of the server of an engine other than {@code raft}. */
+  static LeasedElections.Builder on(String engine, List<Integer> ports) throws SQLException {
+    String urls = EtcdServers.addresses(ports);
+    return switch (engine) {
+      case "etcd" -> EtcdElections.on(urls);
+      case "jdbc" -> JdbcElections.on(pool(urls.replace("http://", "")));
+      case "kubernetes" ->
+          KubernetesElections.connect(Kubernetes.access(ports.get(0), Kubernetes.POD));
+      default -> throw new IllegalArgumentException(engine);
+    };
   }
 
   /** As Quarkus makes one. */
@@ -85,7 +79,7 @@ final class Candidate {
         new AgroalDataSourceConfigurationSupplier()
             .connectionPoolConfiguration(
                 pool ->
-                    pool.maxSize(3)
+                    pool.maxSize(20)
                         .acquisitionTimeout(Duration.ofSeconds(5))
                         .exceptionSorter(new PostgreSQLExceptionSorter())
                         .connectionFactoryConfiguration(connection -> connection.jdbcUrl(url))));

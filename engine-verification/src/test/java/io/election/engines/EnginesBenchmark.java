@@ -26,7 +26,8 @@ class EnginesBenchmark {
   void measure() throws Exception {
     List<Contestant> all = new ArrayList<>();
     try {
-      for (String engine : List.of("raft", "etcd", "jdbc", "kubernetes")) {
+      for (String engine :
+          System.getProperty("engines", "raft,etcd,jdbc,kubernetes").split(",", -1)) {
         Contestant next =
             new Contestant(
                 engine,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.election.client.servers.EtcdServers;
 import io.election.client.servers.PostgreSql;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
@@ -100,11 +101,16 @@ interface Server extends AutoCloseable {
       primary.start();
     }
 
-    /** Each statement is a transaction. */
+    /** Counts statements, {@code BEGIN} and {@code COMMIT} too, from the first call on. */
     @Override
     public long requests() {
-      return Long.parseLong(
-          primary.ask("SELECT xact_commit FROM pg_stat_database WHERE datname = 'postgres'"));
+      primary.ask("ALTER SYSTEM SET log_statement = 'all'");
+      primary.ask("SELECT pg_reload_conf()");
+      try {
+        return primary.log().stream().filter(line -> line.contains("LOG:  execute")).count();
+      } catch (IOException unreadable) {
+        throw new UncheckedIOException(unreadable);
+      }
     }
 
     @Override
