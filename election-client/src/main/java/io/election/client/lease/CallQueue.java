@@ -152,8 +152,8 @@ final class CallQueue<K> {
     return failures.size();
   }
 
-  /** The cause for the key that has been failing longest. */
-  Optional<String> failure() {
-    return failures.values().stream().findFirst();
+  /** The key that has been failing longest, with its cause. */
+  Optional<Map.Entry<K, String>> failure() {
+    return failures.entrySet().stream().findFirst();
   }
 }

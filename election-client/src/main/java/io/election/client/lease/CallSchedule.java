@@ -5,6 +5,7 @@ import io.election.api.lease.Grant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +136,16 @@ final class CallSchedule {
     return renewals
         .failure()
         .or(acquisitions::failure)
-        .or(releases::failure)
+        .map(this::describe)
+        .or(() -> releases.failure().map(Map.Entry::getValue))
         .or(() -> Optional.ofNullable(acquisitions.size() == 0 ? null : overload));
+  }
+
+  /** Names the election unless most names fail, in which case the server is the cause. */
+  private String describe(Map.Entry<String, String> failure) {
+    int failing = renewals.failing() + acquisitions.failing();
+    return 2 * failing <= renewals.size() + acquisitions.size()
+        ? RefusedNames.describe(failure.getKey(), failure.getValue())
+        : failure.getValue();
   }
 }

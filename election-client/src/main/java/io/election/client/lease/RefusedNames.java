@@ -14,8 +14,14 @@ final class RefusedNames {
   private record Failure(String cause, long atNanos, long ttlNanos) {}
 
   synchronized void add(String name, LeaseException failure, Duration ttl, long nowNanos) {
-    String cause = "election " + ElectionName.shown(name) + ": " + failure.getMessage();
+    String cause = describe(name, String.valueOf(failure.getMessage()));
     failures.put(name, new Failure(cause, nowNanos, ttl.toNanos()));
+  }
+
+  /** Puts the name in front of a cause that does not mention it. */
+  static String describe(String name, String cause) {
+    String shown = ElectionName.shown(name);
+    return cause.contains(" " + shown + " ") ? cause : "election " + shown + ": " + cause;
   }
 
   synchronized void remove(String name) {

@@ -198,6 +198,7 @@ class ManyLeasesTest {
     world.pass(SECOND / 10);
 
     assertThat(session.grant("late", world.nowNanos())).isNotNull();
+    assertThat(session.trouble(world.nowNanos())).contains("election shards/0: it is locked");
   }
 
   @Test
