@@ -47,7 +47,7 @@
 
   <properties>
     <!-- A published jar sets the name that Java derives from its artifact id, since applications already require that one. -->
-    <module.name/>
+    <module.name>election.unpublished</module.name>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
