@@ -42,6 +42,7 @@ class FrozenLeaderIT {
   private static final int FREEZES = Integer.getInteger("freezes", 30);
   private static final int SLOWER = Integer.getInteger("slower", 1);
   private static final Duration TTL = Duration.ofSeconds(5).multipliedBy(SLOWER);
+  private static final Duration TTL_OF_RUN = Duration.ofSeconds(10).multipliedBy(SLOWER);
   private static final List<List<Integer>> ORDERS =
       List.of(
           List.of(1, 2, 3),
@@ -86,7 +87,7 @@ class FrozenLeaderIT {
             : Stream.of(
                 "-Delection.timeout.min=" + 500 * SLOWER + "ms",
                 "-Delection.timeout.max=" + SLOWER + "s",
-                "-Delection.named.max-ttl=" + TTL.toSeconds() + "s");
+                "-Delection.named.max-ttl=" + TTL_OF_RUN.toSeconds() + "s");
     String[] options = Stream.concat(timings, Stream.of(more)).toArray(String[]::new);
     nodes.put(
         id, NodeJar.run(directory, NodeJar.node(id, ports.subList(0, Math.max(3, id)), options)));
@@ -126,7 +127,7 @@ class FrozenLeaderIT {
     String script = "echo $ELECTION_TERM; exec sleep 10000";
     List<String> line = new ArrayList<>(List.of("run", "--election", ofRun));
     if (SLOWER > 1) {
-      line.addAll(List.of("--ttl", TTL.toSeconds() + "s"));
+      line.addAll(List.of("--ttl", TTL_OF_RUN.toSeconds() + "s"));
     }
     line.addAll(List.of("sh", "-c", script));
     JavaProcess run = command(urls, line.toArray(String[]::new));
@@ -173,9 +174,8 @@ class FrozenLeaderIT {
   void clientsOfOneMemberSurviveTheReplacementOfAll() {
     hold(urls(List.of(1)));
     hold(urls(List.of(3, 2, 1)));
-    JavaProcess watch = command(urls(List.of(1)), "watch");
-    JavaProcess names = command(urls(List.of(1)), "elections", "watch");
-    await("both watch", () -> !watch.output().isEmpty() && !names.output().isEmpty());
+    JavaProcess watch = watching("watch");
+    JavaProcess names = watching("elections", "watch");
 
     for (int old = 1; old <= 3; old++) {
       int fresh = old + 3;
@@ -193,6 +193,18 @@ class FrozenLeaderIT {
     runs.get("run-0").close();
     nodes.get(observer.awaitAgreement(nodes.keySet()).nodeId()).signal("STOP");
     await("the holder that died is missed", () -> names.output().contains("run-0: nobody leads"));
+  }
+
+  /** Watches through node 1. On a busy machine, a command may give up at its start. */
+  private JavaProcess watching(String... arguments) {
+    for (int tries = 1; ; tries++) {
+      JavaProcess watch = command(urls(List.of(1)), arguments);
+      await("its first line", () -> !watch.output().isEmpty() || !watch.isAlive());
+      if (watch.isAlive()) {
+        return watch;
+      }
+      assertThat(tries).as(watch.errors()).isLessThan(5);
+    }
   }
 
   /** The leader stays frozen until the next one knows every holder. */

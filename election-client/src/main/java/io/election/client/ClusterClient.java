@@ -28,6 +28,8 @@ public final class ClusterClient {
   private ClusterClient(List<URI> urls, NodeAccess access) {
     this.driver = new SearchDriver(urls, NodeClient.USUAL_TIMEOUT, null);
     this.access = access.onlyAt(urls);
+    // In a new JVM this takes a while, which must not count as the silence of a node.
+    NodeJson.MAPPER.readerFor(NodeStatus.class);
   }
 
   /**

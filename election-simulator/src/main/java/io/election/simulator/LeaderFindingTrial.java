@@ -22,7 +22,6 @@ public final class LeaderFindingTrial implements Trial {
 
   private static final long MILLI = 1_000_000L;
   private static final long SECOND = 1_000 * MILLI;
-  private static final Duration TTL = Duration.ofSeconds(5);
   private static final String CONTESTED = "contested";
 
   /** One round of an election. After a split vote, a lease may be too short for any client. */
@@ -89,11 +88,19 @@ public final class LeaderFindingTrial implements Trial {
     private final ClientNetwork network;
     private final ClientWitness witness;
     private final List<Holder> holders = new ArrayList<>();
+    private final Duration ttl;
+
+    /** Work is stopped when less of the lease is left. */
+    private final long marginNanos;
 
     private Course(SimulatedCluster cluster, int founders, SplittableRandom random, Trace trace) {
       this.cluster = cluster;
       this.founders = cluster.nodes().subList(0, founders);
       this.random = random;
+      // The defaults of run --election, or those of the Java client.
+      boolean isRun = random.nextInt(4) == 0;
+      this.ttl = Duration.ofSeconds(isRun ? 10 : 5);
+      this.marginNanos = isRun ? ttl.toNanos() * 2 / 5 : ttl.toNanos() / 4;
       this.operator = new Operator(cluster);
       this.network = new ClientNetwork(cluster, random.split(), (1 + random.nextInt(5)) * MILLI);
       this.witness = new ClientWitness(cluster, trace);
@@ -103,9 +110,9 @@ public final class LeaderFindingTrial implements Trial {
     private void addHolder(Kind kind) {
       int id = holders.size() + 1;
       SimulatedClient client =
-          new SimulatedClient(id, TTL.toMillis(), cluster, network, witness, random.split());
+          new SimulatedClient(id, ttl.toMillis(), cluster, network, witness, random.split());
       ClientRoutes routes = new ClientRoutes(kind, id, founders, cluster, network, random.split());
-      client.useLine(() -> lines.of(routes, cluster.agenda(), client.clock, TTL));
+      client.useLine(() -> lines.of(routes, cluster.agenda(), client.clock, ttl));
       witness.watch(client);
       holders.add(new Holder(client, routes, "own-" + id));
       client.want("own-" + id);
@@ -133,7 +140,7 @@ public final class LeaderFindingTrial implements Trial {
     }
 
     private void awaitHolders() {
-      cluster.run(2 * TTL.toNanos() + random.nextLong(SECOND));
+      cluster.run(2 * ttl.toNanos() + random.nextLong(SECOND));
       for (Holder holder : holders) {
         require(
             holder.client.isLeader(holder.name),
@@ -158,7 +165,7 @@ public final class LeaderFindingTrial implements Trial {
       List<Long> leastLeft = new ArrayList<>(tokens.stream().map(any -> Long.MAX_VALUE).toList());
       boolean isInTime = false;
       List<Integer> requestsAfter = requestsBefore;
-      for (long passed = 0; passed < TTL.toNanos(); passed += 10 * MILLI) {
+      for (long passed = 0; passed < ttl.toNanos(); passed += 10 * MILLI) {
         cluster.run(10 * MILLI);
         if (isBusy && passed < SECOND) {
           // Each is news, and wants a request of its own.
@@ -202,8 +209,8 @@ public final class LeaderFindingTrial implements Trial {
     }
 
     /**
-     * Work is stopped when a quarter of the lease is left. A balancer that takes turns with each
-     * request makes the client search anew for each of three requests, so only the name is safe.
+     * A balancer that takes turns with each request makes the client search anew for each of three
+     * requests. Then the name is safe, but the work may be stopped.
      */
     private void requireKept(Holder holder, long token, long leastLeftNanos) {
       require(
@@ -211,7 +218,7 @@ public final class LeaderFindingTrial implements Trial {
           "K5: %s has lost its name, though a new leader was there in time",
           holder);
       require(
-          holder.routes.kind == Kind.HTTP_BALANCER || leastLeftNanos > TTL.toNanos() / 4,
+          holder.routes.kind == Kind.HTTP_BALANCER || leastLeftNanos > marginNanos,
           "K5: %s had only %d ms of its lease left",
           holder,
           leastLeftNanos / MILLI);
@@ -222,10 +229,10 @@ public final class LeaderFindingTrial implements Trial {
       holders.stream()
           .filter(holder -> holder.client.isLeader(CONTESTED))
           .forEach(holder -> network.cutOff(holder.client.id));
-      cluster.run(TTL.toNanos() + SECOND);
+      cluster.run(ttl.toNanos() + SECOND);
       Chaos chaos = new Chaos(cluster, random.split());
       chaos.begin();
-      network.disturb(random.nextDouble(0.2), random.nextDouble(0.2), 0.2, 2 * TTL.toNanos());
+      network.disturb(random.nextDouble(0.2), random.nextDouble(0.2), 0.2, 2 * ttl.toNanos());
       for (int step = 0; step < 10; step++) {
         SimulatedClient client = holders.get(random.nextInt(holders.size())).client;
         switch (random.nextInt(4)) {
@@ -234,7 +241,7 @@ public final class LeaderFindingTrial implements Trial {
           case 2 -> network.cutOff(client.id);
           default -> network.cutOff(0);
         }
-        cluster.run(random.nextLong(TTL.toNanos()));
+        cluster.run(random.nextLong(ttl.toNanos()));
       }
       chaos.end();
       network.disturb(0, 0, 0, 0);
@@ -261,7 +268,7 @@ public final class LeaderFindingTrial implements Trial {
         if (!removedGoOn) {
           old.crash();
         }
-        cluster.run(random.nextLong(random.nextBoolean() ? SECOND : 2 * TTL.toNanos()));
+        cluster.run(random.nextLong(random.nextBoolean() ? SECOND : 2 * ttl.toNanos()));
       }
       awaitHolders();
       require(tokens().equals(tokens), "K9: a name was lost while the members were replaced");
