@@ -36,7 +36,7 @@
   </Match>
   <!-- Who reads it back elsewhere has the message. -->
   <Match>
-    <Class name="io.election.api.NotLeaderException"/>
+    <Class name="~io\.election\.(api\.NotLeaderException|client\.NodeException)"/>
     <Bug pattern="SE_TRANSIENT_FIELD_NOT_RESTORED"/>
   </Match>
   <!-- A record is the same on every platform, and so is a text block. -->
