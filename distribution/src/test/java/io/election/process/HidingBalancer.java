@@ -21,7 +21,7 @@ final class HidingBalancer implements AutoCloseable {
   /** Of the same length, so that every Content-Length stays true. */
   static final String HIDDEN_HOST = "127.0.0.2";
 
-  private final ServerSocket port = new ServerSocket(0, 200, InetAddress.getByName(HOST));
+  private final ServerSocket port = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
   private final List<ServerSocket> silent = new ArrayList<>();
 
   HidingBalancer(List<Integer> nodes) throws IOException {
@@ -49,7 +49,7 @@ final class HidingBalancer implements AutoCloseable {
 
   private static void connect(Socket client, int nodePort) {
     try (client;
-        Socket node = new Socket(InetAddress.getByName(HOST), nodePort)) {
+        Socket node = new Socket(InetAddress.getLoopbackAddress(), nodePort)) {
       client.setTcpNoDelay(true);
       node.setTcpNoDelay(true);
       start(() -> copy(client, node, text -> text));

@@ -88,8 +88,8 @@ public final class ClusterClient {
     }
     // A leader that drains shows no lease, and neither does one that was deposed.
     if (status.isLeader()
-        || status.role() == Role.LEADER
-            && followed.contains(new NewLeader(status.nodeId(), status.term()))) {
+        || (status.role() == Role.LEADER
+            && followed.contains(new NewLeader(status.nodeId(), status.term())))) {
       driver.learn(url, status);
       return new Done<>(reply, true);
     }

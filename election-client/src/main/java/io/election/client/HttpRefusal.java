@@ -33,7 +33,7 @@ record HttpRefusal(URI url, String path, int httpStatus, ObjectNode problem) {
   boolean isOfFollower() {
     return httpStatus == ASK_ANOTHER
         || reason().equals("NOT_LEADING")
-        || httpStatus == HttpURLConnection.HTTP_CONFLICT && reason().isEmpty();
+        || (httpStatus == HttpURLConnection.HTTP_CONFLICT && reason().isEmpty());
   }
 
   /** The leader that the node names; null if it names none. */

@@ -151,7 +151,7 @@ final class ClientRoutes {
   private @Nullable URI leaderNamedBy(SimulatedNode node, URI url) {
     Integer leader = node.runs() ? cluster.viewOf(node).leaderId() : null;
     // A member follows only what its own node says.
-    return leader == null || leader == node.id() || kind == Kind.MEMBER && !url.equals(OWN_NODE)
+    return leader == null || leader == node.id() || (kind == Kind.MEMBER && !url.equals(OWN_NODE))
         ? null
         : ofMember(leader);
   }

@@ -59,7 +59,7 @@ final class SimulatedClient implements Contender {
   private boolean isMended;
 
   /** Without a line, requests go to nodes by chance. Each process has a new one. */
-  private Supplier<@Nullable ClientLine> lines = () -> null;
+  private @Nullable Supplier<ClientLine> lines;
 
   private @Nullable ClientLine line;
 
@@ -104,13 +104,13 @@ final class SimulatedClient implements Contender {
 
   /** From now on such lines choose its nodes. */
   void useLine(Supplier<ClientLine> newLines) {
-    lines = newLines::get;
+    lines = newLines;
     line = newLines.get();
   }
 
   private void startProcess() {
     process++;
-    line = lines.get();
+    line = lines == null ? null : lines.get();
     standsStill = false;
     isClosing = false;
     entries.clear();

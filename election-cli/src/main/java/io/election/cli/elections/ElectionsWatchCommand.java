@@ -12,6 +12,7 @@ import io.election.client.NodeException;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeStatus;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -120,7 +121,7 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
 
   private static String sentence(NamedElectionStatus election) {
     Leader leader = election.holder();
-    return TimeText.ofDay(Clock.systemDefaultZone())
+    return TimeText.ofDay(Clock.system(ZoneId.systemDefault()))
         + "  "
         + ElectionName.shown(election.name())
         + ": "

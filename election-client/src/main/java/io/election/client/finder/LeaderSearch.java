@@ -94,7 +94,7 @@ public final class LeaderSearch {
             waitNanos,
             nowNanos + waitNanos + finder.stepNanos,
             // K8: an address that may be unreachable delays no other.
-            !address.isDoubtful || isRepeat && address.isGiven && areAllDoubtful());
+            !address.isDoubtful || (isRepeat && address.isGiven && areAllDoubtful()));
     open.add(attempt);
     finder.asked(address);
     if (address == named) {
@@ -155,7 +155,7 @@ public final class LeaderSearch {
   /** K7: behind a given address that has failed, a balancer may have other nodes. */
   private boolean isUsable(Address address, long nowNanos) {
     return open.stream().noneMatch(attempt -> attempt.address == address && !attempt.isOverdue)
-        && (nowNanos >= address.restsUntilNanos || address.isGiven && areAllDoubtful());
+        && (nowNanos >= address.restsUntilNanos || (address.isGiven && areAllDoubtful()));
   }
 
   private boolean areAllDoubtful() {
@@ -203,11 +203,11 @@ public final class LeaderSearch {
   /** Whether the time is up, or every address was tried and no node knows of a leader. */
   public boolean isOver(long nowNanos) {
     return nowNanos >= deadlineNanos
-        || !asked.isEmpty()
+        || (!asked.isEmpty()
             && open.isEmpty()
             && referring.isEmpty()
             && finder.leader() == null
-            && notAskedYet(nowNanos) == null;
+            && notAskedYet(nowNanos) == null);
   }
 
   /** When {@link #next} is to be called again, after it has returned null at this time. */

@@ -182,7 +182,7 @@ public final class ClientSession implements Leases {
   }
 
   private boolean hasRequest() {
-    return underWay == 0 || underWay < MOST_UNDER_WAY && incarnation != 0 && mail.hasNews();
+    return underWay == 0 || (underWay < MOST_UNDER_WAY && incarnation != 0 && mail.hasNews());
   }
 
   /** There was no answer in time, and there will be none. */
