@@ -39,7 +39,7 @@ final class CountingElectionMeter implements ElectionMeter {
             ElectionOutcome.class,
             meters,
             "election.elections",
-            "Elections in which this node stood, by what came of them",
+            "Elections in which this node was a candidate, by outcome",
             "outcome");
     refusals =
         counters(

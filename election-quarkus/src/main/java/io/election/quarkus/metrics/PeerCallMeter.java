@@ -43,9 +43,7 @@ final class PeerCallMeter {
         timers.put(
             new Call(peer, rpc, outcome),
             meters.timer(
-                "election.peer.rpc",
-                "Calls of this node to a peer, by what was asked and what came of it",
-                tags));
+                "election.peer.rpc", "Calls of this node to a peer, by request and outcome", tags));
       }
     }
   }

@@ -58,7 +58,7 @@ final class StateMeters {
         listenerFailures);
     meters.gauge(
         "election.tasks.missing",
-        "How many tasks of the leader this node leads without, because they fail or ignore an interrupt",
+        "Leader tasks that do not run although this node leads, because they fail or ignore an interrupt",
         Tags.empty(),
         missingTasks::getAsLong);
   }
@@ -78,7 +78,7 @@ final class StateMeters {
         "election.named.grants", "How often this node gave a name to a client", named::grants);
     meters.count(
         "election.named.keepalives",
-        "How often a client kept all that it leads, by one request",
+        "Keep-alive requests that renewed a client's session",
         named::keepAlives);
     meters.count(
         "election.named.conflicts",
