@@ -69,6 +69,35 @@ class SessionKeeperTest {
     threads.close();
   }
 
+  @Test
+  void aTtlThatTheClusterShortensIsReportedOnce() {
+    assertThat(warningsFor(LEASE.multipliedBy(2)))
+        .singleElement()
+        .asString()
+        .contains("60000 ms instead of 120000 ms", "election.named.max-ttl");
+    assertThat(warningsFor(LEASE.plusSeconds(3))).as("the allowance for drift").isEmpty();
+  }
+
+  private List<String> warningsFor(Duration ttl) {
+    SessionKeeper asking =
+        new SessionKeeper(
+            new ClientSession(UUID.randomUUID(), client, ttl.toMillis()),
+            client,
+            ttl.toNanos(),
+            Timings.DEFAULT_DRAIN_TIMEOUT,
+            clock::get,
+            new ScriptedLeader(false),
+            network::add);
+    List<String> warnings = new ArrayList<>();
+    asking.onTrouble(warnings::add);
+    asking.enter("billing", () -> new LeasedElection("billing", client, asking, threads));
+    for (int round = 0; round < 4; round++) {
+      asking.turn();
+      deliver();
+    }
+    return warnings;
+  }
+
   /** Everything is said that there is to say at this instant, and one renewal. */
   private void exchange() {
     for (int round = 0; round < 4; round++) {
