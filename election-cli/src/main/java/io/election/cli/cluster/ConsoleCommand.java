@@ -97,7 +97,10 @@ sealed interface ConsoleCommand {
     }
     if (SHELL_ONLY.contains(first)) {
       throw refusal(
-          "run './election " + line.strip() + "' in another terminal; here there are " + known());
+          "run './election "
+              + line.strip()
+              + "' in another terminal; this console takes "
+              + known());
     }
     for (Verb verb : Verb.values()) {
       if (word(verb).equals(first)) {

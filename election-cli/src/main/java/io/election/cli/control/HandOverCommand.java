@@ -62,21 +62,32 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
         arity = "0..1",
         paramLabel = "ID",
         description = "The node that is to lead. Default: the best follower.")
-    private void setPositionalTarget(int id) {
-      setTarget(id);
+    private void setPositionalTarget(String word) {
+      setTarget(word);
     }
 
     @Option(names = "--to", paramLabel = "ID", description = "The same as ID.")
-    private void setTarget(int id) {
+    private void setTarget(String word) {
+      int id = parse(word);
       if (id < 1) {
         throw new ParameterException(
-            super.spec.commandLine(), "a node id must be a whole number from 1, not " + id);
+            super.spec.commandLine(),
+            "a node id must be a whole number from 1, not '" + word + "'");
       }
       if (target != null && target != id) {
         throw new ParameterException(
             super.spec.commandLine(), "name one node, not both " + target + " and " + id);
       }
       target = id;
+    }
+
+    /** Returns 0 for what is not a number. */
+    private static int parse(String word) {
+      try {
+        return Integer.parseInt(word);
+      } catch (NumberFormatException notANumber) {
+        return 0;
+      }
     }
 
     @Override
