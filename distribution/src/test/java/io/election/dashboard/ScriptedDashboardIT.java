@@ -89,7 +89,7 @@ class ScriptedDashboardIT {
     page.await("who leads", page::headline, "Node 3 leads"::equals);
     page.await("all answer", page::summary, "Term 10 · 5 of 5 members answer"::equals);
     page.await("its history", page::history, text -> text.contains("Node 4 leads"));
-    page.awaitRow(3, "Leader", " s");
+    page.awaitRow(3, "Leader", "just now");
     for (int follower : List.of(1, 2, 4, 5)) {
       page.await("a follower", () -> page.drawnAs(follower), "follower"::equals);
     }
