@@ -157,6 +157,43 @@ tests:
         alertname: ElectionUnstable
         exp_alerts: []
 
+  - name: On etcd a token leaps with each hand-over, and a replica that starts shows 0
+    interval: 1m
+    input_series:
+      - series: 'election_term{job="election", instance="a", node="0"}'
+        values: "7x20 0 950x20 1200 1300 1400 1500 1600 1700x5"
+      - series: 'election_term{job="election", instance="b", node="0"}'
+        values: "7x20 950 0 950 0 950 0 950x30"
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: ElectionUnstable
+        exp_alerts: []
+      - eval_time: 50m
+        alertname: ElectionUnstable
+        exp_alerts:
+          - exp_labels: {job: election, severity: warning}
+            exp_annotations:
+              summary: 6 new terms in election within 15 minutes
+              description: Leaders are replaced again and again.
+              runbook: docs/howto/monitor.md#electionunstable
+
+  - name: Among nodes, terms count that pass between two scrapes
+    interval: 1m
+    input_series:
+      - series: 'election_term{job="election", instance="a", node="1"}'
+        values: "7x20 11 15x10"
+      - series: 'election_peer_reachable{job="election", instance="a", node="1", peer="2"}'
+        values: "1x32"
+    alert_rule_test:
+      - eval_time: 25m
+        alertname: ElectionUnstable
+        exp_alerts:
+          - exp_labels: {job: election, severity: warning}
+            exp_annotations:
+              summary: 8 new terms in election within 15 minutes
+              description: Leaders are replaced again and again.
+              runbook: docs/howto/monitor.md#electionunstable
+
   - name: A slow fail-over, and a usual one
     interval: 5s
     input_series:

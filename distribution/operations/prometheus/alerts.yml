@@ -44,7 +44,10 @@ groups:
       # Led, but not well
 
       - alert: ElectionUnstable
-        expr: max by (job) (election_term) - max by (job) (election_term offset 15m) > 5
+        # Terms of nodes rise by one. Tokens of other engines leap, so only their changes are counted.
+        expr: >-
+          (max by (job) (election_term) - max by (job) (election_term offset 15m) > 5 and on (job) election_peer_reachable)
+          or changes(max by (job) (election_term > 0)[15m:15s]) > 5
         labels:
           severity: warning
         annotations:
