@@ -1,0 +1,90 @@
+package io.election.engines;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.client.servers.LocalHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each engine works from its own POM, in a project without our BOM and without Quarkus. */
+@Timeout(180)
+class ConsumerTest {
+
+  @TempDir private static Path directory;
+  private static ConsumerBuild build;
+
+  @BeforeAll
+  @Timeout(600)
+  static void buildProjects() throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost my_etcd\n");
+    build = new ConsumerBuild(directory);
+  }
+
+  /** The host name has an underscore, as those of Docker Compose do. */
+  @Test
+  void onEtcd() throws Exception {
+    try (Server etcd = new Server.Etcd(Server.Etcd.started(1))) {
+      electsAndExits("etcd", "OnEtcd", "http://my_etcd:" + etcd.ports().get(0));
+    }
+    List<String> jars = build.thirdParties("etcd");
+    assertThat(versions(jars, "io/grpc/")).hasSize(1);
+    assertThat(versions(jars, "io/netty/")).hasSize(1);
+    assertThat(jars).hasSizeLessThanOrEqualTo(24).noneMatch(jar -> jar.contains("jackson"));
+  }
+
+  @Test
+  void onJdbc() throws Exception {
+    try (Server.Database database = new Server.Database()) {
+      electsAndExits("jdbc", "OnJdbc", database.primary().url("postgres"));
+    }
+    assertThat(build.thirdParties("jdbc")).singleElement().asString().startsWith("org/postgresql/");
+  }
+
+  @Test
+  void onKubernetes() throws Exception {
+    try (LeaseApi kubernetes = new LeaseApi()) {
+      electsAndExits("kubernetes", "OnKubernetes", kubernetes.address());
+    }
+    List<String> jars = build.thirdParties("kubernetes");
+    assertThat(versions(jars, "io/fabric8/kubernetes-")).hasSize(1);
+    assertThat(versions(jars, "com/fasterxml/jackson/(?!core/jackson-annotations)")).hasSize(1);
+  }
+
+  private static List<String> versions(List<String> jars, String beginning) {
+    return jars.stream()
+        .filter(jar -> jar.matches(beginning + ".*"))
+        .map(jar -> jar.substring(jar.lastIndexOf('/') + 1))
+        .distinct()
+        .toList();
+  }
+
+  private static void electsAndExits(String engine, String main, String server) throws Exception {
+    assertThat(build.thirdParties(engine)).noneMatch(jar -> jar.contains("quarkus"));
+    Path log = directory.resolve(engine + ".txt");
+    Process program =
+        LocalHost.start(
+            LocalHost.java(
+                "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
+                "-cp",
+                build.classPath(engine),
+                "org.acme." + main,
+                server),
+            log);
+    try {
+      boolean hasEnded = program.waitFor(100, SECONDS);
+      String output = Files.readString(log);
+      assertThat(output).contains("won with token ").doesNotContain("\tat ");
+      assertThat(hasEnded).as("the JVM ends by itself:%n%s", output).isTrue();
+      assertThat(program.exitValue()).as("its exit code:%n%s", output).isZero();
+    } finally {
+      program.destroyForcibly();
+    }
+  }
+}
