@@ -15,6 +15,7 @@ import io.election.client.LeasedElections;
 import io.election.engine.loop.Container;
 import io.election.http.access.Endpoints;
 import io.election.http.access.MemberPrincipal;
+import io.election.quarkus.KeyNames;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.quarkus.arc.Arc;
@@ -23,6 +24,7 @@ import io.quarkus.arc.InjectableBean;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
+import io.smallrye.config.SmallRyeConfig;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 
 /**
  * Takes part in named elections as long as the application runs, as soon as it names one. The node
@@ -76,13 +79,17 @@ public class ClientLifecycle {
   void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup) {
     ClientSettings settings = ClientSettings.read(config);
     KeyValues.otherEngine(config).ifPresent(engine -> engine(engine, settings));
+    if (KeyValues.areOfClient(config) || KeyValues.otherEngine(config).isPresent()) {
+      KeyNames.warnings(config.unwrap(SmallRyeConfig.class))
+          .forEach(Logger.getLogger("io.election")::warn);
+    }
     if (KeyValues.areOfClient(config) && settings.tokenFloor() != TokenFloor.NONE) {
       throw new StartRefused(
           "a client of election.client.urls cannot raise the floor for tokens; set election.token-floor or election.named.token-floor on the nodes, and not here");
     }
     if (KeyValues.areOfClient(config) && isOfNode() && !uses.ofOwnElection().isEmpty()) {
       throw new StartRefused(
-          "%s asks for the election between the members, and this application is none, but a client of election.client.urls; name an election there, like @Named(\"billing\") or @LeaderOnly(\"billing\"), or say which member this is with node.id",
+          "%s asks for the election between the members, but this application is not a member, only a client of election.client.urls; name an election there, like @Named(\"billing\") or @LeaderOnly(\"billing\"), or say which member this is with node.id",
           uses.ofOwnElection().get(0));
     }
   }
@@ -124,7 +131,7 @@ public class ClientLifecycle {
   private LeaseBackendFactory engine(String name, ClientSettings settings) {
     if (settings.cluster().isPresent()) {
       throw new StartRefused(
-          "election.engine='%s' and election.client.urls name two that decide who leads; leave one of them out",
+          "election.engine='%s' and election.client.urls cannot be used together; remove one of them",
           name);
     }
     return engines.stream()
@@ -160,7 +167,7 @@ public class ClientLifecycle {
   private ElectionClient.Builder besideNode(ClientSettings settings) {
     if (!isOfNode()) {
       throw new StartRefused(
-          "the application brings an Election of its own and names others, which nobody decides; bring Elections, too (in tests: a @Mock that extends FakeElections)");
+          "the application provides its own Election and also uses named elections; provide Elections, too (in tests: a @Mock that extends FakeElections)");
     }
     NamedRequestHandler handler = node.get();
     String principal =
