@@ -19,9 +19,21 @@
   </properties>
 
   <dependencies>
+    <!-- Only the compiler needs it, so a user gets no jar but ours. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The rule for servers that only store records. Only the client of a cluster reads JSON. -->
     <dependency>
@@ -31,6 +43,10 @@
         <exclusion>
           <groupId>com.fasterxml.jackson.core</groupId>
           <artifactId>jackson-databind</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
