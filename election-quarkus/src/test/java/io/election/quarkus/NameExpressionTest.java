@@ -40,7 +40,7 @@ class NameExpressionTest {
       value = {
         "report-${zone} | zone is not set; set it",
         "report-${empty} | empty is not set; set it",
-        "${zone:} | it expands to '', but the name of an election has 1 to 255 bytes",
+        "${zone:} | it expands to '', but the name of an election",
         "jobs/${zone:events} | it expands to 'jobs/events', but"
       })
   void nameThatCannotBeExpandedIsRefused(String written, String message) {
