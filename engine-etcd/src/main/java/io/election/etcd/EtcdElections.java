@@ -44,6 +44,6 @@ public final class EtcdElections {
    *     files. If it throws, the client reports that and tries again
    */
   public static LeasedElections.Builder on(EtcdCluster cluster, Supplier<SSLContext> tls) {
-    return LeasedElections.using((clock, ttl) -> new EtcdLeases(cluster, tls::get, clock, ttl));
+    return LeasedElections.using((clock, ttl) -> new EtcdLeases(cluster, tls, clock, ttl));
   }
 }
