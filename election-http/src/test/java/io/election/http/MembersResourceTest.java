@@ -82,7 +82,7 @@ class MembersResourceTest {
     return List.of(
         arguments(new MembersResult.NotLeading(), 409, "does not lead"),
         arguments(new MembersResult.ChangeInProgress(), 409, "CHANGE_IN_PROGRESS"),
-        arguments(new MembersResult.WouldLoseMajority(1, 3), 412, "only 1 of the 3 members"),
+        arguments(new MembersResult.WouldLoseMajority(1, 3), 412, "only 1 of the 3 voters"),
         arguments(new MembersResult.Impossible("node 4 is a member already"), 409, "already"),
         arguments(new MembersResult.Unknown(), 504, "ceased to lead"));
   }
