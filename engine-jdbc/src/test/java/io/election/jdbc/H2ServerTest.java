@@ -8,15 +8,21 @@ import io.election.client.servers.Wires;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The table in an H2 that is a process of its own. */
-class H2ServerTest extends DatabaseTestBase {
+class H2ServerTest extends LeaseTableContract {
 
-  private final int port = LocalHost.freePorts(1).get(0);
+  private static final int PORT = LocalHost.freePorts(1).get(0);
 
-  private Process start(Path directory) throws IOException {
+  @TempDir static Path directory;
+  private static Process server;
+
+  @BeforeAll
+  static void start() throws IOException {
     List<String> command =
         LocalHost.java(
             "-Dh2.bindAddress=127.0.0.1",
@@ -25,38 +31,52 @@ class H2ServerTest extends DatabaseTestBase {
             "org.h2.tools.Server",
             "-tcp",
             "-tcpPort",
-            Integer.toString(port),
+            Integer.toString(PORT),
             "-baseDir",
             directory.toString(),
             "-ifNotExists");
-    Process server = ServerPrograms.start(command, directory.resolve("log"), "running");
-    closedLater(() -> server.destroyForcibly().waitFor());
-    return server;
+    server = ServerPrograms.start(command, directory.resolve("log"), "running");
   }
 
-  private static String url(int port) {
-    // So late that only a checkpoint writes a commit.
-    return "jdbc:h2:tcp://127.0.0.1:" + port + "/leases;WRITE_DELAY=600000";
-  }
-
-  @Test
-  void grantAndRenewalOutlastAKill(@TempDir Path directory) throws Exception {
-    Process server = start(directory);
-    assertLeads(table(url(port)));
-
+  @AfterAll
+  static void kill() throws InterruptedException {
     server.destroyForcibly().waitFor();
+  }
 
-    start(directory);
-    assertThat(column(url(port), "SELECT beat FROM election_lease")).containsExactly("2");
+  @Override
+  String newDatabase() {
+    return "jdbc:h2:tcp://127.0.0.1:" + PORT + "/mem:" + Servers.newName() + ";DB_CLOSE_DELAY=-1";
+  }
+
+  @Override
+  String scriptName() {
+    return "schema/h2.sql";
+  }
+
+  @Override
+  String useSchema(String name) {
+    return "SET SCHEMA " + name;
   }
 
   @Test
-  void callEndsWithItsThreadWhenTheConnectionDiesSilently(@TempDir Path directory)
-      throws Exception {
-    start(directory);
-    Wires wires = closedLater(new Wires(List.of(port)));
+  void grantAndRenewalOutlastAKill() throws Exception {
+    // So late that only a checkpoint writes a commit.
+    String file = "jdbc:h2:tcp://127.0.0.1:" + PORT + "/leases;WRITE_DELAY=600000";
+    assertLeads(table(file));
+
+    kill();
+
+    start();
+    assertThat(column(file, "SELECT beat FROM election_lease")).containsExactly("2");
+  }
+
+  @Test
+  void callEndsWithItsThreadWhenTheConnectionDiesSilently() throws Exception {
+    Wires wires = closedLater(new Wires(List.of(PORT)));
     // This pool does not validate a connection, so the statement finds it dead.
-    LeaseTable table = table(pool(Pool.TOMCAT, url(wires.ports().get(0)), 1, true), HASTY);
+    LeaseTable table =
+        table(
+            pool(Pool.TOMCAT, url.replace(":" + PORT, ":" + wires.ports().get(0)), 1, true), HASTY);
     eventually(() -> renew(table));
 
     wires.cut();

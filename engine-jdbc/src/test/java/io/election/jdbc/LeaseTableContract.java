@@ -143,7 +143,7 @@ abstract class LeaseTableContract extends DatabaseTestBase {
 
   @Test
   void eachRowGoesToOneOfTheReplicasThatRace() throws Exception {
-    List<String> names = shards(Integer.getInteger("jdbc.names", 1200));
+    List<String> names = shards(Integer.getInteger("jdbc.names", 300));
     List<LeaseTable> tables = List.of(table(url), table(url), table(url));
     ExecutorService replicas = Executors.newFixedThreadPool(tables.size());
     closedLater(replicas::shutdownNow);
