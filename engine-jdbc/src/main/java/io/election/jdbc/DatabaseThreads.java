@@ -99,11 +99,26 @@ final class DatabaseThreads {
     watchers.execute(new FutureTask<>(() -> await(call, task)));
   }
 
-  private <T> FutureTask<T> submit(DatabaseCall call, Work<T> work) {
+  private synchronized <T> FutureTask<T> submit(DatabaseCall call, Work<T> work) {
     FutureTask<T> task = new FutureTask<>(() -> run(call, work));
     calls.put(call, task);
+    resize(Math.max(1, Math.min(calls.size(), MOST_CALLS)));
     workers.execute(task);
     return task;
+  }
+
+  /**
+   * Keeps only as many threads as there are calls. A pool gives each thread the connection that it
+   * had last, so threads that took turns would keep several in use, each validated anew.
+   */
+  private void resize(int size) {
+    if (size > workers.getMaximumPoolSize()) {
+      workers.setMaximumPoolSize(size);
+      workers.setCorePoolSize(size);
+    } else if (size < workers.getMaximumPoolSize()) {
+      workers.setCorePoolSize(size);
+      workers.setMaximumPoolSize(size);
+    }
   }
 
   private <T> T run(DatabaseCall call, Work<T> work) throws SQLException {
