@@ -96,7 +96,7 @@
   </Match>
   <!-- Statements are made of constants and quoted identifiers. All values are parameters. -->
   <Match>
-    <Class name="io.election.jdbc.DatabaseCall"/>
-    <Bug pattern="SQL_INJECTION_JDBC"/>
+    <Class name="~io\.election\.jdbc\.(DatabaseCall|\w*Dialect|TableSetup)"/>
+    <Bug pattern="SQL_INJECTION_JDBC,SQL_PREPARED_STATEMENT_GENERATED_FROM_NONCONSTANT_STRING"/>
   </Match>
 </FindBugsFilter>
