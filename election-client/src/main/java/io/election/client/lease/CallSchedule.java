@@ -5,6 +5,7 @@ import io.election.api.lease.Grant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ final class CallSchedule {
 
   /** The poll interval is multiplied for each of so many names, since each poll reads them all. */
   private static final int NAMES_PER_POLL_INTERVAL = 100;
+
+  /** A failed release is repeated soon whatever the ttl, since a process that closes waits. */
+  private static final long RELEASE_PAUSE_NANOS = 100_000_000;
 
   /** The names that are wanted and not held. */
   final CallQueue<String> acquisitions;
@@ -44,7 +48,9 @@ final class CallSchedule {
     // Nothing is lost by waiting, and a server that starts has enough to do.
     this.acquisitions = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, ttlNanos);
     this.renewals = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, beatNanos / 2);
-    this.releases = new CallQueue<>(policy.namesPerCall(), beatNanos / 2, beatNanos);
+    this.releases =
+        new CallQueue<>(
+            policy.namesPerCall(), Math.min(beatNanos / 2, RELEASE_PAUSE_NANOS), beatNanos);
   }
 
   /** The time between two renewals of a name. */
@@ -130,7 +136,16 @@ final class CallSchedule {
     return renewals
         .failure()
         .or(acquisitions::failure)
-        .or(releases::failure)
+        .map(this::describe)
+        .or(() -> releases.failure().map(Map.Entry::getValue))
         .or(() -> Optional.ofNullable(acquisitions.size() == 0 ? null : overload));
+  }
+
+  /** Names the election unless most names fail, in which case the server is the cause. */
+  private String describe(Map.Entry<String, String> failure) {
+    int failing = renewals.failing() + acquisitions.failing();
+    return 2 * failing <= renewals.size() + acquisitions.size()
+        ? RefusedNames.describe(failure.getKey(), failure.getValue())
+        : failure.getValue();
   }
 }
