@@ -268,8 +268,9 @@ abstract class LeaseTableContract extends DatabaseTestBase {
     LeaseTable table = table(database, PATIENT);
     String direct = directUrl();
     table.read(BILLING);
+    Servers.execute(direct, useSchema(tenant), script(scriptName()));
     try (Connection connection = database.getConnection()) {
-      Servers.execute(connection, useSchema(tenant), script(scriptName()));
+      Servers.execute(connection, useSchema(tenant));
     }
 
     assertLeads(table);
