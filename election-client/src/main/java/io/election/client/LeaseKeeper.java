@@ -311,7 +311,7 @@ abstract class LeaseKeeper {
   /** Something keeps the client from taking part. On the keeper's thread. */
   final void hasTrouble(String cause) {
     if (troubles.add(cause)) {
-      warn(cause + "; trying on");
+      warn(cause + "; retrying");
     }
   }
 

@@ -85,7 +85,7 @@ class FailOverTest {
 
       Reign last = candidates.latest();
       assertThat(last.untilNanos()).isLessThan(goneNanos + TTL.toNanos());
-      assertThat(logs(candidates)).contains("trying on").isEqualTo(said);
+      assertThat(logs(candidates)).contains("retrying").isEqualTo(said);
       server.start();
       candidates.awaitLaterThan(last.token());
       candidates.requireNeverTwo();
