@@ -19,6 +19,7 @@ public final class MutantClassLoader extends ClassLoader {
           "io.election.api.work.RemoteWork",
           "io.election.engine.",
           "io.election.simulator.",
+          "io.election.client.finder.",
           "io.election.client.named.",
           "io.election.client.participation.",
           "io.election.client.lease.");
