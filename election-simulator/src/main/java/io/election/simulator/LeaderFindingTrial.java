@@ -247,6 +247,8 @@ public final class LeaderFindingTrial implements Trial {
       network.disturb(0, 0, 0, 0);
       network.cutOff(0);
       Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+      // A late request may still renew the session of a process that has crashed.
+      cluster.run(2 * ttl.toNanos());
     }
 
     /** K9: in the end, no address that a client was given belongs to a member. */
