@@ -255,6 +255,12 @@ class AccessIT {
             Map.of("ELECTION_USER", "ada", "ELECTION_PASSWORD", "wrong-s3cret"), "status" + leader);
     assertThat(wrong.exitCode()).isEqualTo(1);
     assertThat(wrong.errors()).contains("is wrong").hasLineCount(1);
+    JavaProcess named =
+        command(
+            Map.of("ELECTION_USER", "ada", "ELECTION_PASSWORD", "wrong-s3cret"),
+            "run --election report" + leader + " -- true");
+    assertThat(named.exitCode()).isEqualTo(1);
+    assertThat(named.errors()).containsOnlyOnce("is wrong");
     JavaProcess token = command(Map.of("ELECTION_TOKEN", "to.ken.s3cret"), "resign" + leader);
     assertThat(token.exitCode()).isEqualTo(1);
     JavaProcess nobody = command(Map.of(), "status" + leader);

@@ -1,107 +1,174 @@
 package io.election.cli.run;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the signals that ask this process to end on to another one, and goes on itself: the other
- * one decides what they mean.
+ * Passes the signals that this process gets on to the program, once each, and goes on itself.
  *
- * <p>A terminal sends what is typed (Ctrl-C) to all processes of its foreground group; those then
- * have it already, and it is not sent to them twice.
+ * <p>A signal to the process group, such as Ctrl-C, has reached the program already. Java does not
+ * say how a signal was sent, so a shell in the same group passes on only those that it did not get
+ * itself.
  */
-final class ForwardedSignals {
+final class ForwardedSignals implements AutoCloseable {
 
-  private static final String TERMINATE = "TERM";
+  /** Those that ask a process to end. */
+  private static final List<String> ENDING = List.of("HUP", "INT", "TERM");
 
-  /** What a terminal itself sends to all: when a key is typed, and when it is closed. */
-  private static final List<String> FROM_TERMINAL = List.of("INT", "HUP");
+  /** The JVM keeps the signals of faults, SIGQUIT, SIGPIPE and SIGXFSZ for itself. */
+  private static final List<String> ALL =
+      List.of(
+          "HUP", "INT", "TERM", "USR1", "USR2", "ALRM", "VTALRM", "PROF", "WINCH", "URG", "IO",
+          "PWR", "XCPU", "SYS", "TRAP", "ABRT");
 
-  private final CompletableFuture<Process> receiver = new CompletableFuture<>();
+  /** A line names a signal, the program, and whether signals to this group reach it. */
+  private static final String RELAY =
+      Guard.IGNORE_SIGNALS
+          + """
+          for signal; do
+            command trap "got_$signal=yes interrupted=yes" "$signal"
+          done
+          while interrupted=; read -r signal program in_group || [ -n "$interrupted" ]; do
+            [ -n "$program" ] || continue
+            eval "got=\\$got_$signal got_$signal="
+            [ "$got$in_group" = yesyes ] || kill -s "$signal" "$program"
+          done
+          """;
 
-  private ForwardedSignals() {}
+  private final @Nullable Process relay;
+  private final Set<String> early = new LinkedHashSet<>();
+  private @Nullable Process program;
+  private volatile boolean askedToEnd;
+
+  private ForwardedSignals(@Nullable Process relay) {
+    this.relay = relay;
+  }
+
+  /** Until there is a program, SIGUSR2 ends this process like any other, and is no JVM crash. */
+  static void prepare() {
+    install("USR2", number -> exit(128 + number));
+  }
+
+  /** Ends this process because of a signal; its shutdown hooks run. */
+  @SuppressWarnings("SystemExitOutsideMain")
+  static void exit(int exitCode) {
+    System.exit(exitCode);
+  }
 
   /** From now on no signal ends this process; each waits until there is one to pass it on to. */
   static ForwardedSignals collect() {
-    ForwardedSignals signals = new ForwardedSignals();
-    signals.handle(TERMINATE);
-    if (!isForeground()) {
-      FROM_TERMINAL.forEach(signals::handle);
-    } else {
-      FROM_TERMINAL.forEach(ForwardedSignals::ignore);
-    }
+    List<String> command = new ArrayList<>(List.of("sh", "-c", RELAY, "election-signals"));
+    command.addAll(ALL);
+    ForwardedSignals signals = new ForwardedSignals(Guard.startShell(command));
+    ALL.forEach(name -> install(name, number -> signals.received(name)));
     return signals;
   }
 
-  void passTo(Process process) {
-    receiver.complete(process);
+  synchronized void passTo(Process process) {
+    program = process;
+    early.forEach(name -> send(name, process, false));
   }
 
-  private void handle(String name) {
-    install(name, () -> receiver.thenAccept(process -> send(name, process)));
+  /** Whether SIGHUP, SIGINT or SIGTERM has come. */
+  boolean isAskedToEnd() {
+    return askedToEnd;
   }
 
-  private static void ignore(String name) {
-    install(name, () -> {});
+  private synchronized void received(String name) {
+    if (ENDING.contains(name)) {
+      askedToEnd = true;
+    }
+    if (program == null) {
+      early.add(name);
+    } else if (program.isAlive()) {
+      send(name, program, group(program.pid()).equals(group(ProcessHandle.current().pid())));
+    }
   }
 
-  private static void send(String name, Process process) {
-    if (name.equals(TERMINATE)) {
+  private void send(String name, Process process, boolean inGroup) {
+    if (!tellRelay(name + " " + process.pid() + (inGroup ? " yes\n" : " no\n"))
+        && ENDING.contains(name)) {
+      // Without a shell, Java can send nothing but SIGTERM.
       process.destroy();
-      return;
+    }
+  }
+
+  private boolean tellRelay(String line) {
+    if (relay == null) {
+      return false;
     }
     try {
-      new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start();
-    } catch (IOException noShell) {
-      process.destroy();
+      OutputStream input = relay.getOutputStream();
+      input.write(line.getBytes(StandardCharsets.US_ASCII));
+      input.flush();
+      return true;
+    } catch (IOException ended) {
+      return false;
     }
   }
 
   /**
    * The platform's only way to handle a signal without ending is not part of the standard library,
-   * so the compiler is not told of it.
+   * so the compiler is not told of it. A signal that was ignored stays so, as under {@code nohup}.
    */
-  private static void install(String name, Runnable action) {
+  private static void install(String name, IntConsumer action) {
     try {
-      Class<?> signal = Class.forName("sun.misc.Signal");
+      Class<?> type = Class.forName("sun.misc.Signal");
       Class<?> handler = Class.forName("sun.misc.SignalHandler");
+      Object signal = type.getConstructor(String.class).newInstance(name);
+      int number = (Integer) type.getMethod("getNumber").invoke(signal);
       Object proxy =
           Proxy.newProxyInstance(
               handler.getClassLoader(),
               new Class<?>[] {handler},
               (self, method, arguments) -> {
-                action.run();
+                action.accept(number);
                 return null;
               });
-      signal
-          .getMethod("handle", signal, handler)
-          .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
+      Method handle = type.getMethod("handle", type, handler);
+      Object ignore = handler.getField("SIG_IGN").get(null);
+      if (ignore.equals(handle.invoke(null, signal, proxy))) {
+        handle.invoke(null, signal, ignore);
+      }
     } catch (ReflectiveOperationException exception) {
       // A platform without this signal: it cannot come, or ends this process as ever.
     }
   }
 
-  private static boolean isForeground() {
+  /** The process group; without {@code /proc}, all processes count as one group. */
+  private static String group(long processId) {
     try {
-      return isForeground(Files.readString(Path.of("/proc/self/stat"), StandardCharsets.US_ASCII));
+      return group(
+          Files.readString(Path.of("/proc/" + processId + "/stat"), StandardCharsets.ISO_8859_1));
     } catch (IOException notOnThisPlatform) {
-      return System.console() != null;
+      return "";
     }
   }
 
   /**
-   * Whether the process is in the group that its terminal sends signals to.
+   * Reads the process group.
    *
-   * @param stat its {@code /proc/PID/stat}: behind the name come state, parent, group, session,
-   *     terminal, and the terminal's foreground group
+   * @param stat a {@code /proc/PID/stat}: behind the name come state, parent and group
    */
-  static boolean isForeground(String stat) {
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-    return fields[2].equals(fields[5]);
+  static String group(String stat) {
+    return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[2];
+  }
+
+  @Override
+  public void close() {
+    if (relay != null) {
+      relay.destroyForcibly();
+    }
   }
 }

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A second process that kills the work if this one no longer can: because it was killed itself, or,
- * where there is a {@code bash}, because it stands still.
+ * where the shell's {@code read} has a time limit, because it stands still.
  *
  * <p>It is a shell that waits for the next line from this process. Each says how long to wait at
  * most for the one after it, and whom to kill if that does not come. If the time is over before the
@@ -23,18 +24,39 @@ import org.jspecify.annotations.Nullable;
  */
 final class Guard implements AutoCloseable {
 
-  private static final String SCRIPT =
+  /** A signal to the process group is meant for the program. */
+  static final String IGNORE_SIGNALS =
       """
-      trap '' HUP INT QUIT TERM TSTP
+      number=1
+      while [ $number -le 64 ]; do
+        command trap '' $number
+        number=$((number + 1))
+      done
+      trap - CHLD
+      """;
+
+  /** Bash 4 and BusyBox wait for fractions of a second, bash 3 for whole ones, dash not at all. */
+  static final String SCRIPT =
+      IGNORE_SIGNALS
+          + """
+      timed=
+      echo | read -r -t 9 line && timed=whole
+      echo | read -r -t 9.5 line && timed=exact
       limit=
       tree=
       while read -r $limit seconds tree_now; do
         tree=$tree_now
-        [ -z "$2" ] || limit="-t $seconds"
+        case $timed,$seconds in
+        exact,*) limit="-t $seconds" ;;
+        whole,0.*) limit="-t 1" ;;
+        whole,*) limit="-t ${seconds%.*}" ;;
+        esac
       done
       # Without a tree the program may be about to start: wait for its id, or for the end of input.
-      while [ -z "$tree" ] && [ -n "$2" ]; do
-        read -r -t 0.05 seconds tree
+      limit=
+      [ "$timed${BASH_VERSION:+ bash}" != "exact bash" ] || limit="-t 0.05"
+      while [ -z "$tree" ]; do
+        read -r $limit seconds tree
         [ $? -ne 1 ] || break
         [ -n "$tree" ] || tree=$(grep -las "$1" /proc/[0-9]*/environ | while IFS=/ read -r _ _ id _; do echo "$id"; done)
       done
@@ -63,24 +85,23 @@ final class Guard implements AutoCloseable {
    * @param mark of the work, see {@link WorkTree}
    */
   static Guard start(String mark) {
-    boolean bash = isInstalled("bash");
+    String shell = isInstalled("bash") ? "bash" : "sh";
+    return new Guard(startShell(List.of(shell, "-c", SCRIPT, "election-guard", mark(mark))));
+  }
+
+  /** Starts a shell that reads from this process and prints nothing; null if there is none. */
+  static @Nullable Process startShell(List<String> command) {
     ProcessBuilder builder =
-        new ProcessBuilder(
-                bash ? "bash" : "sh",
-                "-c",
-                SCRIPT,
-                "election-guard",
-                mark(mark),
-                bash ? "timed" : "")
+        new ProcessBuilder(command)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     // Nothing that was meant for the work shall change what the shell does.
     Map<String, String> environment = builder.environment();
     environment.keySet().removeIf(name -> !name.equals("PATH"));
     try {
-      return new Guard(builder.start());
+      return builder.start();
     } catch (IOException noShell) {
-      return new Guard(null);
+      return null;
     }
   }
 

@@ -9,8 +9,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,8 +31,8 @@ final class HealthOptions {
       names = "--health-cmd",
       paramLabel = "SHELL-COMMAND",
       description =
-          "Run this each second while CMD runs. If it fails three times in a row, the node hands"
-              + " leadership over.")
+          "Run this each second while CMD runs. If it fails three times in a row, leadership is"
+              + " handed over, if another can take it.")
   private @Nullable String shellCommand;
 
   @Option(
@@ -41,15 +42,16 @@ final class HealthOptions {
   private @Nullable URI url;
 
   /**
-   * Each blocks for a few seconds at most, and says whether the work is healthy.
+   * Each is given the variables of the leadership, blocks for a few seconds at most, and says
+   * whether the work is healthy.
    *
    * @throws ParameterException if the URL is none that can be asked
    */
-  List<BooleanSupplier> checks() {
-    List<BooleanSupplier> checks = new ArrayList<>();
+  List<Predicate<Map<String, String>>> checks() {
+    List<Predicate<Map<String, String>>> checks = new ArrayList<>();
     if (shellCommand != null) {
       String script = shellCommand;
-      checks.add(() -> succeeds(script));
+      checks.add(leadership -> succeeds(script, leadership));
     }
     if (url != null) {
       URI asked = url;
@@ -61,17 +63,18 @@ final class HealthOptions {
                 "--health-url: '%s' is no URL like http://127.0.0.1:8080/health",
                 asked));
       }
-      checks.add(() -> answersWell(asked));
+      checks.add(leadership -> answersWell(asked));
     }
     return List.copyOf(checks);
   }
 
-  private static boolean succeeds(String script) {
+  private static boolean succeeds(String script, Map<String, String> leadership) {
     ProcessBuilder builder =
         new ProcessBuilder("sh", "-c", script)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.environment().keySet().removeAll(AccessOptions.SECRETS);
+    builder.environment().putAll(leadership);
     try {
       Process process = builder.start();
       try {

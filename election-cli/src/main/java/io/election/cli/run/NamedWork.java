@@ -1,17 +1,20 @@
 package io.election.cli.run;
 
 import io.election.api.Leadership;
+import io.election.cli.output.CommandFailure;
 import io.election.client.ElectionClient;
+import io.election.client.NodeException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leadership of a named election and the work in it. This process takes part itself, so it
@@ -22,10 +25,15 @@ final class NamedWork {
   /** A name that is taken away is waited for a quarter of its lease: the work gets half of that. */
   private static final int PART_OF_LEASE_TO_STOP_IN = 4;
 
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+
   private final String name;
+  private final NameProbe probe;
+  private final AtomicReference<@Nullable CommandFailure> givenUp;
   private final ElectionClient client;
   private final WorkProgram program;
-  private final List<BooleanSupplier> healthChecks;
+  private final Job job;
+  private final WaitLimit limit;
   private final LongSupplier clock;
   private final Notices notices;
 
@@ -34,20 +42,25 @@ final class NamedWork {
 
   /**
    * @param client stays the caller's to close: then the next one leads
-   * @param healthChecks each says whether the program is healthy, and may block
+   * @param givenUp why to wait no longer; it does not stop a program that runs
    * @param clock nanoseconds that go on while the machine sleeps
    */
   NamedWork(
       String name,
       ElectionClient client,
-      WorkProgram program,
-      List<BooleanSupplier> healthChecks,
+      NameProbe probe,
+      AtomicReference<@Nullable CommandFailure> givenUp,
+      Job job,
+      WaitLimit limit,
       LongSupplier clock,
       Notices notices) {
     this.name = name;
     this.client = client;
-    this.program = program;
-    this.healthChecks = healthChecks;
+    this.program = job.program();
+    this.probe = probe;
+    this.givenUp = givenUp;
+    this.job = job;
+    this.limit = limit;
     this.clock = clock;
     this.notices = notices;
   }
@@ -56,23 +69,45 @@ final class NamedWork {
    * Blocks until this process leads, and then until the program has ended.
    *
    * @return the program's exit code, or 128 and the number of the signal that ended it
-   * @throws io.election.cli.output.CommandFailure if the program cannot be started
+   * @throws CommandFailure if the wait is given up, or the program cannot be started
    */
   int run() throws InterruptedException {
-    notices.say("waiting until " + name + " can be led");
+    notices.say("waiting to become the leader of " + name);
     client.election(name).runAsLeader(this::lead);
-    while (true) {
-      Term term = terms.take();
-      try {
-        OptionalInt exitCode = term.work();
-        term.isToBeRepeated = exitCode.isEmpty();
+    Runnable endWatch = limit.watch(probe, failure -> givenUp.compareAndSet(null, failure));
+    try {
+      while (true) {
+        Term term = terms.poll(BETWEEN_LOOKS.toNanos(), TimeUnit.NANOSECONDS);
+        CommandFailure failure = givenUp.get();
+        OptionalInt exitCode = term == null ? OptionalInt.empty() : workIn(term, endWatch);
         if (exitCode.isPresent()) {
           return exitCode.getAsInt();
         }
-      } finally {
-        term.over.countDown();
+        if (failure != null) {
+          throw failure;
+        }
       }
+    } finally {
+      endWatch.run();
     }
+  }
+
+  private OptionalInt workIn(Term term, Runnable endWatch) throws InterruptedException {
+    try {
+      OptionalInt exitCode = term.work(endWatch);
+      term.isToBeRepeated = exitCode.isEmpty();
+      return exitCode;
+    } finally {
+      term.over.countDown();
+    }
+  }
+
+  /** Without another candidate, leaving would only stop the program. */
+  private void handOver() throws NodeException, InterruptedException {
+    if (!probe.hasOtherCandidate()) {
+      throw new IllegalStateException("no other process waits for " + name);
+    }
+    client.leave(name);
   }
 
   /** A task that returns is not run again in its leadership, and the name would stay held. */
@@ -94,6 +129,7 @@ final class NamedWork {
     private final Supervision supervision;
     private final CountDownLatch over = new CountDownLatch(1);
     private volatile boolean isToBeRepeated;
+    private volatile boolean wanted = true;
 
     private Term(Leadership leadership) {
       this.leadership = leadership;
@@ -109,7 +145,6 @@ final class NamedWork {
      * @return whether the program was not started and is still wanted
      */
     private boolean standBy() {
-      boolean wanted = true;
       terms.add(this);
       while (true) {
         try {
@@ -132,7 +167,7 @@ final class NamedWork {
     /**
      * @return empty if leadership was lost before there was any work
      */
-    private OptionalInt work() throws InterruptedException {
+    private OptionalInt work(Runnable endWatch) throws InterruptedException {
       try (supervision) {
         if (!supervision.awaitCertainty()) {
           notices.say(
@@ -140,7 +175,7 @@ final class NamedWork {
                   + name
                   + " is not certain ("
                   + supervision.whyNotCertain()
-                  + "); trying on");
+                  + "); trying again");
           return OptionalInt.empty();
         }
         notices.say(
@@ -150,13 +185,11 @@ final class NamedWork {
                 name,
                 leadership.term(),
                 program.name()));
-        try (WorkHealth health = new WorkHealth(healthChecks, () -> client.leave(name), notices)) {
-          health.start();
-          return OptionalInt.of(
-              supervision.work(
-                  Map.of(
-                      "ELECTION_NAME", name, "ELECTION_TERM", String.valueOf(leadership.term()))));
-        }
+        endWatch.run();
+        Map<String, String> variables =
+            Map.of("ELECTION_NAME", name, "ELECTION_TERM", String.valueOf(leadership.term()));
+        return OptionalInt.of(
+            job.run(supervision, variables, NamedWork.this::handOver, () -> wanted, notices));
       }
     }
   }

@@ -1,21 +1,38 @@
 package io.election.cli.run;
 
-import io.election.cli.output.TerminalText;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Says on standard error what happens. Writes on a thread of its own: a reader who is slow must not
- * keep work from being stopped in time.
+ * keep work from being stopped in time, or a lease from being renewed. Lines that do not fit into
+ * its queue are dropped and counted.
  */
 final class Notices implements AutoCloseable {
 
+  static final int MOST_WAITING = 1000;
+
   private final PrintWriter err;
-  private final ExecutorService writer = Executors.newSingleThreadExecutor(Notices::daemon);
+  private final AtomicLong dropped = new AtomicLong();
+  private final ExecutorService writer =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(MOST_WAITING),
+          Notices::daemon,
+          (line, full) -> dropped.incrementAndGet());
   private @Nullable String latest;
+  private @Nullable PrintStream systemErr;
 
   Notices(PrintWriter err) {
     this.err = err;
@@ -27,15 +44,40 @@ final class Notices implements AutoCloseable {
     return thread;
   }
 
+  /** Until this is closed, it also writes what libraries log to {@link System#err}. */
+  void takeOverSystemErr() {
+    systemErr = System.err;
+    OutputStream queued =
+        new OutputStream() {
+          @Override
+          public void write(int oneByte) {
+            write(new byte[] {(byte) oneByte}, 0, 1);
+          }
+
+          @Override
+          public void write(byte[] bytes, int offset, int length) {
+            enqueue(new String(bytes, offset, length, StandardCharsets.UTF_8));
+          }
+        };
+    System.setErr(new PrintStream(queued, true, StandardCharsets.UTF_8));
+  }
+
   /** Says something once; said again right after, it is no news. */
   synchronized void say(String notice) {
-    if (notice.equals(latest)) {
-      return;
+    if (!notice.equals(latest)) {
+      latest = notice;
+      enqueue("election: " + notice + System.lineSeparator());
     }
-    latest = notice;
+  }
+
+  private void enqueue(String text) {
     writer.execute(
         () -> {
-          err.println("election: " + TerminalText.printable(notice));
+          err.print(text);
+          long lost = dropped.getAndSet(0);
+          if (lost > 0) {
+            err.println("election: standard error was full, so " + lost + " lines are missing");
+          }
           err.flush();
         });
   }
@@ -44,6 +86,8 @@ final class Notices implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     writer.shutdown();
-    writer.awaitTermination(1, TimeUnit.SECONDS);
+    if (writer.awaitTermination(1, TimeUnit.SECONDS) && systemErr != null) {
+      System.setErr(systemErr);
+    }
   }
 }

@@ -6,13 +6,18 @@ import io.election.cli.option.DurationOption;
 import io.election.cli.option.ElectionNameOption;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.option.ShareOption;
+import io.election.cli.output.CommandFailure;
+import io.election.cli.output.ExitCode;
+import io.election.client.ClusterClient;
 import io.election.client.ElectionClient;
+import io.election.client.NodeAccess;
 import io.election.engine.loop.SuspensionAwareClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,23 +31,26 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "run",
     description = {
-      "Wait until the node at the first --url leads, then run CMD. Before the node's lease ends, CMD"
-          + " and all that it started are gone: SIGTERM when less than two fifths of the lease are"
-          + " certain, or the node asks for it; SIGKILL when less than one fifth is.",
+      "Run a program while a node leads, or under a name with --election.",
       "",
-      "With --election, no node has to run on this machine: of all that run with the same NAME, one"
-          + " runs CMD. It finds NAME in ELECTION_NAME, and in ELECTION_TERM the fencing token.",
+      "Wait until the node at the first --url leads, then run CMD. With --election, no node has to"
+          + " run on this machine: of all processes that run with the same NAME, one runs CMD.",
       "",
-      "CMD finds ELECTION_TERM, ELECTION_NODE_ID and ELECTION_LEADER (host:port) in its"
-          + " environment. It has to stay in the foreground: when it ends, what it left behind is"
-          + " stopped. SIGTERM, SIGINT and SIGHUP are passed on to it."
+      "Before the lease ends, CMD and all that it started are gone: SIGTERM when less than two"
+          + " fifths of the lease are certain, or the node asks for it; SIGKILL when less than one"
+          + " fifth is.",
+      "",
+      "CMD finds the fencing token in ELECTION_TERM, and either ELECTION_NAME or ELECTION_NODE_ID"
+          + " and ELECTION_LEADER (host:port). It has to stay in the foreground: when it ends, what"
+          + " it left behind is stopped. Signals are passed on to it."
     },
     customSynopsis =
         "election run [--url=URL]... [--election=NAME [--ttl=TTL]] [OPTIONS] [--] CMD [ARGUMENT]...",
     footer = {
       "",
       "Exit code: that of CMD, or 128 and the number of the signal that ended it;",
-      "before CMD was started 1 error, 2 usage."
+      "before CMD was started 1 error, 2 usage; with --no-wait or --wait also",
+      "3 another leads, 4 nobody leads, 5 no node answered."
     })
 public final class RunCommand implements Callable<Integer> {
 
@@ -86,6 +94,25 @@ public final class RunCommand implements Callable<Integer> {
               + " and CMD survives a stall of less than half of it; up to 10s, default 4s.")
   private @Nullable Duration lease;
 
+  @Option(names = "--no-wait", description = "Exit with 3 at once if another leads.")
+  private boolean noWait;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "DURATION",
+      converter = DurationOption.class,
+      description = "Exit with 3 if another still leads after this time; by default wait for ever.")
+  private @Nullable Duration wait;
+
+  @Option(
+      names = "--hold-at-least",
+      paramLabel = "DURATION",
+      converter = DurationOption.class,
+      description =
+          "If CMD ends sooner, keep leading until this time has passed since its start, so that a"
+              + " machine that comes late does not run it again.")
+  private Duration holdAtLeast = Duration.ZERO;
+
   @Option(
       names = "--max-clock-drift",
       paramLabel = "SHARE",
@@ -116,48 +143,59 @@ public final class RunCommand implements Callable<Integer> {
     if (lease != null && lease.compareTo(PromiseRequest.LONGEST) > 0) {
       throw new ParameterException(spec.commandLine(), "--lease: the longest lease is 10s");
     }
+    if (noWait && wait != null) {
+      throw new ParameterException(spec.commandLine(), "give --no-wait or --wait, not both");
+    }
     List<URI> nodes = addresses.toAsk();
-    List<BooleanSupplier> healthChecks = health.checks();
-    WorkProgram program = WorkProgram.of(command);
-    program.requireInstalled();
+    Job job = new Job(WorkProgram.of(command), health.checks(), holdAtLeast);
+    job.program().requireInstalled();
+    ForwardedSignals.prepare();
+    Reaper.reapOrphansIfInit();
+    LongSupplier clock = new SuspensionAwareClock();
+    WaitLimit limit = new WaitLimit(noWait ? Duration.ZERO : wait, clock);
     try (Notices notices = new Notices(spec.commandLine().getErr())) {
+      notices.takeOverSystemErr();
       if (election != null) {
-        return underName(election, nodes, program, healthChecks, notices);
+        return underName(election, nodes, job, limit, clock, notices);
       }
       URI url = nodes.get(0);
-      return new LedWork(
-              url,
-              login.access(List.of(url)),
-              program,
-              healthChecks,
-              lease == null ? DEFAULT_LEASE : lease,
-              maxClockDrift,
-              new SuspensionAwareClock(),
-              notices)
-          .run();
+      Duration wanted = lease == null ? DEFAULT_LEASE : lease;
+      NodeAccess access = login.access(List.of(url));
+      return new LedWork(url, access, job, limit, wanted, maxClockDrift, clock, notices).run();
     }
   }
 
   private int underName(
-      String name,
-      List<URI> nodes,
-      WorkProgram program,
-      List<BooleanSupplier> healthChecks,
-      Notices notices)
+      String name, List<URI> nodes, Job job, WaitLimit limit, LongSupplier clock, Notices notices)
       throws InterruptedException {
-    try (ElectionClient client = open(nodes, notices)) {
+    NodeAccess access = login.access(nodes);
+    String self = NameProbe.nameOfProcess();
+    AtomicReference<@Nullable CommandFailure> givenUp = new AtomicReference<>();
+    ElectionClient.Builder builder =
+        ElectionClient.connect(nodes)
+            .access(access)
+            .name(self)
+            .ttl(ttl == null ? DEFAULT_TTL : ttl)
+            .onRefusal(
+                reason -> givenUp.compareAndSet(null, new CommandFailure(ExitCode.ERROR, reason)))
+            .onTrouble(
+                trouble -> {
+                  // A refusal that ends the wait is told once, as the error.
+                  if (givenUp.get() == null || job.program().hasStarted()) {
+                    notices.say(trouble);
+                  }
+                });
+    try (ElectionClient client = open(builder)) {
       // Who is stopped while he waits must not be given what nobody then leads.
       Runtime.getRuntime().addShutdownHook(new Thread(client::close));
-      return new NamedWork(name, client, program, healthChecks, new SuspensionAwareClock(), notices)
-          .run();
+      NameProbe probe = new NameProbe(name, ClusterClient.of(nodes, access), self);
+      return new NamedWork(name, client, probe, givenUp, job, limit, clock, notices).run();
     }
   }
 
-  private ElectionClient open(List<URI> nodes, Notices notices) {
+  private ElectionClient open(ElectionClient.Builder builder) {
     try {
-      ElectionClient.Builder client =
-          ElectionClient.connect(nodes).access(login.access(nodes)).onTrouble(notices::say);
-      return client.ttl(ttl == null ? DEFAULT_TTL : ttl).open();
+      return builder.open();
     } catch (IllegalArgumentException unusable) {
       throw new ParameterException(spec.commandLine(), String.valueOf(unusable.getMessage()));
     }

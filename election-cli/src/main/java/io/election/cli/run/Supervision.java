@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,9 @@ final class Supervision implements AutoCloseable {
   private final Semaphore events = new Semaphore(0);
 
   private volatile @Nullable WorkTree tree;
+  private volatile @Nullable ForwardedSignals signals;
+  private long startedNanos;
+  private boolean wasStopped;
 
   private Supervision(
       LeaseSource lease,
@@ -78,7 +82,7 @@ final class Supervision implements AutoCloseable {
    */
   private void afterAnswer() {
     WorkTree present = tree;
-    if (present != null) {
+    if (present != null && !present.isGone()) {
       renewGuard(present.processIds());
     }
     lookUp();
@@ -88,6 +92,10 @@ final class Supervision implements AutoCloseable {
     // When the work ends, so does its guard.
     if (guard.renew(permit.nanosToLastResort(clock.getAsLong()), processIds)
         || permit.whyItEnds().isPresent()) {
+      return;
+    }
+    WorkTree present = tree;
+    if (present != null && present.isGone()) {
       return;
     }
     if (guard.isPossible()) {
@@ -135,18 +143,20 @@ final class Supervision implements AutoCloseable {
    * @throws CommandFailure if it cannot be started
    */
   int work(Map<String, String> leadership) throws InterruptedException {
-    ForwardedSignals signals = ForwardedSignals.collect();
-    renewGuard(Stream.empty());
+    ForwardedSignals collected = ForwardedSignals.collect();
+    signals = collected;
+    renewGuard(program.knownProcessId());
     // This process may have been paused since the lease was certain.
     if (permit.orderAt(clock.getAsLong()) != Order.GO_ON) {
       throw new CommandFailure(
           ExitCode.ERROR, whyNotCertain() + ": " + program.name() + " is not started");
     }
+    startedNanos = clock.getAsLong();
     Process process = program.start(leadership);
     WorkTree all = new WorkTree(process, program.mark(), this::lookUp);
     tree = all;
     try {
-      return supervise(process, all, signals);
+      return supervise(process, all, collected);
     } finally {
       // After a failure too, the caller gives leadership back only when the work is gone.
       while (!all.isGone()) {
@@ -156,16 +166,36 @@ final class Supervision implements AutoCloseable {
     }
   }
 
-  private int supervise(Process process, WorkTree all, ForwardedSignals signals)
+  /**
+   * After the work, waits until so long has passed since its start. A signal that asks to end cuts
+   * that short.
+   *
+   * @param leads whether the leadership goes on; not the permit, which also ends when the program
+   *     leaves processes behind
+   */
+  void holdAtLeast(Duration duration, BooleanSupplier leads) throws InterruptedException {
+    // The ids that it knows may soon be those of other processes.
+    guard.close();
+    while (Duration.ofNanos(clock.getAsLong() - startedNanos).compareTo(duration) < 0
+        && !wasStopped
+        && signals != null
+        && !signals.isAskedToEnd()
+        && leads.getAsBoolean()) {
+      await(LONGEST_BLINK.toNanos());
+    }
+  }
+
+  private int supervise(Process process, WorkTree all, ForwardedSignals collected)
       throws InterruptedException {
     all.search();
     renewGuard(all.processIds());
-    signals.passTo(process);
+    collected.passTo(process);
     process.onExit().thenRun(this::lookUp);
     boolean toldToEnd = false;
     boolean toldToDie = false;
     while (!all.isGone()) {
-      if (!process.isAlive()) {
+      boolean wasAlive = process.isAlive();
+      if (!wasAlive) {
         refuseToLeave(all.others());
       }
       Order order = permit.orderAt(clock.getAsLong());
@@ -177,6 +207,7 @@ final class Supervision implements AutoCloseable {
       }
       if (order != Order.GO_ON && !toldToEnd) {
         toldToEnd = true;
+        wasStopped = wasAlive;
         notices.say(permit.whyItEnds().orElseThrow() + ": " + program.name() + " is stopped");
       }
       await(toldToDie ? LONGEST_BLINK.toNanos() : permit.nanosToNextOrder(clock.getAsLong()));
@@ -206,5 +237,8 @@ final class Supervision implements AutoCloseable {
     permit.end(clock.getAsLong(), "the work is over");
     lease.close();
     guard.close();
+    if (signals != null) {
+      signals.close();
+    }
   }
 }

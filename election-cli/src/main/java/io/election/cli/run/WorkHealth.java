@@ -37,8 +37,12 @@ final class WorkHealth implements AutoCloseable {
   @FunctionalInterface
   interface Leadership {
 
-    /** Blocks until another node leads. */
-    void handOver() throws NodeException;
+    /**
+     * Hands leadership over, and may block.
+     *
+     * @throws IllegalStateException if nobody else could take it
+     */
+    void handOver() throws NodeException, InterruptedException;
   }
 
   /**
@@ -68,11 +72,13 @@ final class WorkHealth implements AutoCloseable {
       return;
     }
     badLooks = 0;
-    notices.say("the work is not healthy: the node is asked to hand leadership over");
+    notices.say("the work is not healthy: trying to hand leadership over");
     try {
       leadership.handOver();
     } catch (NodeException | RuntimeException failure) {
       notices.say("the work is not healthy, but leadership stays here: " + failure.getMessage());
+    } catch (InterruptedException over) {
+      Thread.currentThread().interrupt();
     }
   }
 

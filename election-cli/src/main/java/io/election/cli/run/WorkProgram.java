@@ -3,25 +3,65 @@ package io.election.cli.run;
 import io.election.cli.option.AccessOptions;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The program that is the leader's work.
  *
  * @param command its name and arguments
  * @param mark by which everything that it starts is found again
+ * @param forked the process that is to become it; null if Java has to start one
+ * @param prefix what Java starts it through
+ * @param started set when it is started
  */
-record WorkProgram(List<String> command, String mark) {
+record WorkProgram(
+    List<String> command,
+    String mark,
+    @Nullable ForkedProgram forked,
+    List<String> prefix,
+    AtomicBoolean started) {
 
-  static WorkProgram of(List<String> command) {
-    return new WorkProgram(List.copyOf(command), UUID.randomUUID().toString());
+  /** Before version 20, Java leaves SIGQUIT blocked in its children. GNU's env unblocks it. */
+  private static final List<String> UNBLOCKING = List.of("env", "--default-signal=QUIT", "--");
+
+  static WorkProgram of(List<String> command) throws InterruptedException {
+    ForkedProgram forked = ForkedProgram.find();
+    boolean unblocks =
+        forked == null
+            && Runtime.version().feature() < 20
+            && !command.get(0).contains("=")
+            && canUnblock();
+    return new WorkProgram(
+        List.copyOf(command),
+        UUID.randomUUID().toString(),
+        forked,
+        unblocks ? UNBLOCKING : List.of(),
+        new AtomicBoolean());
+  }
+
+  private static boolean canUnblock() throws InterruptedException {
+    Process trial = Guard.startShell(UNBLOCKING);
+    return trial != null && trial.waitFor() == 0;
+  }
+
+  /** The id of its process, if that is known before it starts. */
+  Stream<Long> knownProcessId() {
+    return Stream.ofNullable(forked).map(Process::pid);
+  }
+
+  boolean hasStarted() {
+    return started.get();
   }
 
   String name() {
@@ -60,17 +100,36 @@ record WorkProgram(List<String> command, String mark) {
    * @throws CommandFailure if it cannot be started
    */
   Process start(Map<String, String> leadership) {
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    Map<String, String> environment = builder.environment();
+    started.set(true);
+    Map<String, String> variables = new HashMap<>(leadership);
+    variables.put(WorkTree.MARK, mark);
     // What this process logs in with is not the work's.
-    environment.keySet().removeAll(AccessOptions.SECRETS);
-    environment.putAll(leadership);
-    environment.put(WorkTree.MARK, mark);
+    if (forked != null) {
+      forked.start(command.size(), variables, AccessOptions.SECRETS);
+      return forked;
+    }
+    ProcessBuilder builder =
+        new ProcessBuilder(Stream.concat(prefix.stream(), command.stream()).toList()).inheritIO();
+    if (wasInputClosed()) {
+      builder.redirectInput(new File("/dev/null"));
+    }
+    builder.environment().keySet().removeAll(AccessOptions.SECRETS);
+    builder.environment().putAll(variables);
     try {
       return builder.start();
     } catch (IOException exception) {
       throw new CommandFailure(
           ExitCode.ERROR, "'" + name() + "' cannot be started: " + exception.getMessage());
+    }
+  }
+
+  /** Then the first file that the JVM keeps open has taken its place. */
+  private static boolean wasInputClosed() {
+    try {
+      Path modules = Path.of(System.getProperty("java.home"), "lib", "modules");
+      return Files.isSameFile(Path.of("/dev/stdin"), modules);
+    } catch (IOException unknown) {
+      return false;
     }
   }
 }

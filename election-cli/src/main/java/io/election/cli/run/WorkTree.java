@@ -167,7 +167,7 @@ final class WorkTree {
   }
 
   /** A process that has ended and that nobody has asked about runs no more, but still has an id. */
-  private static boolean runs(ProcessHandle process) {
+  static boolean runs(ProcessHandle process) {
     return process.isAlive() && state(process.pid()).filter("ZX"::contains).isEmpty();
   }
 
