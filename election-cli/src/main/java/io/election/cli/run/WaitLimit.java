@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitLimit {
 
-  /** An election takes a second or two. */
+  /** An election takes a second or two, and so may the first request of a JVM. */
   private static final Duration GRACE_WITHOUT_LEADER = Duration.ofSeconds(5);
 
   /** After a fail-over, names are granted when the longest ttl has passed: 15 s by default. */
@@ -25,6 +25,9 @@ final class WaitLimit {
   private final @Nullable Duration limit;
   private final LongSupplier clock;
   private final long startNanos;
+
+  /** The grace counts from here, so that a slow first request does not use it up. */
+  private @Nullable Long firstFindingNanos;
 
   /** Why the program has not started. */
   enum Obstacle {
@@ -73,7 +76,7 @@ final class WaitLimit {
   private void lookUntilDecided(Probe probe, Consumer<CommandFailure> givenUp) {
     try {
       while (true) {
-        CommandFailure failure = isOverdueBy(Duration.ZERO) ? verdict(probe.look()) : null;
+        CommandFailure failure = isOver() ? verdict(probe.look()) : null;
         if (failure != null) {
           givenUp.accept(failure);
           return;
@@ -89,20 +92,26 @@ final class WaitLimit {
   @Nullable CommandFailure verdict(Finding finding) {
     return switch (finding.obstacle()) {
       case ANOTHER_LEADS -> after(Duration.ZERO, ExitCode.NOT_LEADER, finding);
-      case NO_ANSWER -> after(Duration.ZERO, ExitCode.NO_ANSWER, finding);
+      case NO_ANSWER -> after(GRACE_WITHOUT_LEADER, ExitCode.NO_ANSWER, finding);
       case NO_LEADER -> after(GRACE_WITHOUT_LEADER, ExitCode.NO_LEADER, finding);
       case NONE_KNOWN -> after(GRACE_WHILE_OPEN, ExitCode.NO_LEADER, finding);
     };
   }
 
   private @Nullable CommandFailure after(Duration grace, ExitCode exitCode, Finding finding) {
-    return isOverdueBy(grace)
+    if (!isOver()) {
+      return null;
+    }
+    long now = clock.getAsLong();
+    if (firstFindingNanos == null) {
+      firstFindingNanos = now;
+    }
+    return now - firstFindingNanos >= grace.toNanos()
         ? new CommandFailure(exitCode, finding.text() + "; the program is not started")
         : null;
   }
 
-  private boolean isOverdueBy(Duration grace) {
-    return limit != null
-        && Duration.ofNanos(clock.getAsLong() - startNanos).minus(grace).compareTo(limit) >= 0;
+  private boolean isOver() {
+    return limit != null && Duration.ofNanos(clock.getAsLong() - startNanos).compareTo(limit) >= 0;
   }
 }
