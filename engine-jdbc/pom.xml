@@ -13,15 +13,28 @@
   <description>Elects leaders by a row of a database that the application has anyway.</description>
 
   <properties>
+    <module.name>engine.jdbc</module.name>
     <contract.module>election-client</contract.module>
     <hikari.version>6.3.3</hikari.version>
     <tomcat-jdbc.version>11.0.29</tomcat-jdbc.version>
   </properties>
 
   <dependencies>
+    <!-- Only the compiler needs it, so a user gets no jar but ours. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The rule for servers that only store records. Only the client of a cluster reads JSON. -->
     <dependency>
@@ -31,6 +44,10 @@
         <exclusion>
           <groupId>com.fasterxml.jackson.core</groupId>
           <artifactId>jackson-databind</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
