@@ -14,9 +14,6 @@ spec:
     start: 1
   # After a power cut all come back together, not one after the other. An update still takes one at a time.
   podManagementPolicy: Parallel
-  # An update takes the next pod down only when the others have found the new address of the last one. The cluster's DNS
-  # may remember the old one for 30 s, the nodes for 5 s (below).
-  minReadySeconds: 45
   selector:
     matchLabels:
       app.kubernetes.io/name: election
@@ -98,6 +95,9 @@ spec:
             # would not be heard for so long.
             - name: QUARKUS_VERTX_RESOLVER_CACHE_MAX_TIME_TO_LIVE
               value: "5"
+            # The heap is half of the memory limit below. 256 MiB have room for 100,000 named elections.
+            - name: JAVA_TOOL_OPTIONS
+              value: -XX:MaxRAMPercentage=50
           # Who leads has no part in any of these: a leader-only readiness would stop every rolling update.
           startupProbe:
             httpGet:
@@ -109,6 +109,10 @@ spec:
             httpGet:
               path: /q/health/ready
               port: http
+            # An update or a drain takes the next pod down as soon as this one is ready. The others must have found its
+            # new address by then: the cluster's DNS may remember the old one for 30 s, the nodes for 5 s (above).
+            # minReadySeconds cannot do this: drains ignore it, and so do many versions of Kubernetes under Parallel.
+            initialDelaySeconds: 45
             periodSeconds: 5
             timeoutSeconds: 2
           livenessProbe:
@@ -121,9 +125,9 @@ spec:
           resources:
             requests:
               cpu: 100m
-              memory: 256Mi
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -140,6 +140,27 @@ class KubernetesManifestsTest {
     assertThat(path(node.getStartupProbe())).isEqualTo("/q/health/started");
   }
 
+  /** The controller may ignore minReadySeconds, so the probe itself has to wait. */
+  @Test
+  void aPodIsReadyOnlyWhenTheOthersHaveFoundItsNewAddress() {
+    int inClusterDns = 30;
+    int inNodes =
+        Integer.parseInt(variable("QUARKUS_VERTX_RESOLVER_CACHE_MAX_TIME_TO_LIVE").getValue());
+
+    assertThat(node.getReadinessProbe().getInitialDelaySeconds())
+        .isGreaterThan(inClusterDns + inNodes);
+  }
+
+  @Test
+  void aPodHasTheHeapOfTheSystemdUnit() {
+    long limitMiB =
+        node.getResources().getLimits().get("memory").getNumericalAmount().longValue() >> 20;
+
+    assertThat(variable("JAVA_TOOL_OPTIONS").getValue()).isEqualTo("-XX:MaxRAMPercentage=50");
+    assertThat(OperationsFiles.read("systemd/election@.service"))
+        .contains("-Xmx" + limitMiB / 2 + "m ");
+  }
+
   private static String path(Probe probe) {
     assertThat(probe.getHttpGet().getPort().getStrVal()).isEqualTo("http");
     return probe.getHttpGet().getPath();

@@ -55,6 +55,14 @@ class SystemdUnitIT {
     assertThat(OperationsFiles.read("systemd/" + UNIT)).doesNotContain("\nProcSubset=");
   }
 
+  /** Before systemd 251, a unit with this specifier does not load. */
+  @Test
+  void findsItsCredentialsOnSystemd247() {
+    assertThat(OperationsFiles.read("systemd/" + UNIT))
+        .doesNotContain("%d")
+        .contains("=${CREDENTIALS_DIRECTORY}/secret");
+  }
+
   @Test
   void namesThePageThatTellsHowToInstallIt() {
     assertThat(OperationsFiles.read("systemd/" + UNIT)).contains("docs/howto/deploy-on-systemd.md");
