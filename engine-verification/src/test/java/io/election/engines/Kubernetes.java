@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
@@ -33,6 +34,7 @@ final class Kubernetes implements Server {
   private final EtcdServers etcd;
   private final int port;
   private final KubernetesClient administrator;
+  private final List<Process> controllers = new ArrayList<>();
   private Process process;
 
   Kubernetes() throws IOException, GeneralSecurityException {
@@ -101,6 +103,30 @@ final class Kubernetes implements Server {
     LocalHost.await(this::isReady);
   }
 
+  /** Starts one of the controllers of Kubernetes, which runs until this is closed. */
+  void startController(String name) throws IOException {
+    Path kubeconfig =
+        Files.writeString(
+            directory.resolve("kubeconfig"),
+            """
+            current-context: test
+            contexts: [{name: test, context: {cluster: test, user: test}}]
+            clusters:
+              - {name: test, cluster: {server: "https://127.0.0.1:%d", insecure-skip-tls-verify: true}}
+            users: [{name: test, user: {token: %s}}]
+            """
+                .formatted(port, ADMINISTRATOR));
+    controllers.add(
+        LocalHost.start(
+            List.of(
+                "kube-controller-manager",
+                "--kubeconfig=" + kubeconfig,
+                "--controllers=" + name,
+                "--leader-elect=false",
+                "--secure-port=0"),
+            Path.of("target", "kube-controller-manager.txt")));
+  }
+
   private boolean isReady() {
     assertThat(process.isAlive()).as("it runs; see target/kube-apiserver.txt").isTrue();
     try {
@@ -126,6 +152,7 @@ final class Kubernetes implements Server {
   @Override
   public void close() {
     administrator.close();
+    controllers.forEach(controller -> controller.destroyForcibly().onExit().join());
     kill();
     etcd.close();
     LocalHost.delete(directory);
