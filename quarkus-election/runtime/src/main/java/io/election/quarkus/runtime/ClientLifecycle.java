@@ -20,6 +20,7 @@ import io.election.quarkus.StartRefused;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.arc.InjectableBean;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -30,6 +31,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
+import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -76,6 +78,10 @@ public class ClientLifecycle {
   void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup) {
     ClientSettings settings = ClientSettings.read(config);
     KeyValues.otherEngine(config).ifPresent(engine -> engine(engine, settings));
+    config
+        .getOptionalValue(EngineOfTests.REPLACED, String.class)
+        .filter(replaced -> KeyValues.otherEngine(config).isEmpty())
+        .ifPresent(replaced -> tellOfOwnNode(engine(replaced, settings).name()));
     if (KeyValues.areOfClient(config) && settings.tokenFloor() != TokenFloor.NONE) {
       throw new StartRefused(
           "a client of election.client.urls cannot raise the floor for tokens; set election.token-floor or election.named.token-floor on the nodes, and not here");
@@ -85,6 +91,15 @@ public class ClientLifecycle {
           "%s asks for the election between the members, and this application is none, but a client of election.client.urls; name an election there, like @Named(\"billing\") or @LeaderOnly(\"billing\"), or say which member this is with node.id",
           uses.ofOwnElection().get(0));
     }
+  }
+
+  private static void tellOfOwnNode(String engine) {
+    System.getLogger("io.election")
+        .log(
+            Level.INFO,
+            "in tests and dev mode a node of this application decides who leads, and not {0}; to use that server, write %{1}.election.engine={0}",
+            engine,
+            LaunchMode.current().getDefaultProfile());
   }
 
   /** The application's own, as its tests may bring one, is no default. */
@@ -106,7 +121,7 @@ public class ClientLifecycle {
   private Elections onEngine(LeaseBackendFactory engine, ClientSettings settings) {
     try {
       LeasedElections.Builder builder =
-          LeasedElections.on(clock -> engine.open(clock, settings.ttl()))
+          LeasedElections.using(engine::open)
               .ttl(settings.ttl())
               .maxClockDrift(settings.maxClockDrift())
               .drainTimeout(settings.drainTimeout())
