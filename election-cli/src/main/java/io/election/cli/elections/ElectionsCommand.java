@@ -7,22 +7,19 @@ import io.election.cli.option.ElectionNameOption;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
-import io.election.cli.output.OutputReader;
-import io.election.cli.output.TimeText;
-import io.election.client.NamedElectionEvents;
+import io.election.cli.output.Palette;
+import io.election.cli.output.TerminalText;
+import io.election.cli.output.TextTable;
+import io.election.cli.output.TextTable.Column;
+import io.election.client.ClusterClient;
 import io.election.client.NamedElectionStatus;
-import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
-import io.election.client.Survey;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,16 +31,16 @@ import picocli.CommandLine.Spec;
 /** {@code election elections}: who leads what, and to take it away. The leader is asked. */
 @Command(
     name = "elections",
-    description = "Show who leads which named election, or take one away.",
+    description = "List, watch or release named elections.",
     subcommands = {
       ElectionsCommand.Browse.class,
       ElectionsCommand.Show.class,
-      ElectionsCommand.Watch.class,
+      ElectionsWatchCommand.class,
       ElectionsCommand.Release.class
     })
 public final class ElectionsCommand implements Runnable {
 
-  private static final String EXIT_CODES =
+  static final String EXIT_CODES =
       "Exit codes: 0 done, 1 error, 2 usage, 4 no leader, 5 no node answered.";
 
   @Spec private CommandSpec spec;
@@ -59,16 +56,23 @@ public final class ElectionsCommand implements Runnable {
   /** What they have in common: the leader is asked, wherever it is. */
   abstract static class Question implements Callable<Integer> {
 
-    private static final Pattern UNPRINTABLE =
-        Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+    /** A long list is printed in parts, so that it need not fit into memory. */
+    private static final int ROWS_AT_ONCE = 1_000;
 
-    private static final String ROW = "%-30s %-8s %-30s %20s %8s";
+    private final TextTable table =
+        new TextTable(
+            Palette.ofStandardOutput(),
+            Column.text("ELECTION"),
+            Column.text("STATE"),
+            Column.text("LEADER"),
+            Column.number("TOKEN"),
+            Column.number("WAITING"));
 
     @Spec private CommandSpec spec;
     @Mixin private NodeAddresses addresses;
     @Mixin private AccessOptions login;
 
-    @Option(names = "--json", description = "Print one JSON object a line.")
+    @Option(names = "--json", description = "Print one JSON object per line.")
     boolean asJson;
 
     abstract void ask(NodeClient leader) throws NodeException, InterruptedException;
@@ -83,52 +87,59 @@ public final class ElectionsCommand implements Runnable {
       return ExitCode.DONE.number();
     }
 
-    NodeClient leader() throws InterruptedException {
-      List<URI> nodes = addresses.toAsk();
-      NodeAccess access = login.access(nodes);
-      return NodeClient.of(CommandFailure.requireLeader(Survey.of(nodes, access)), access);
+    NodeClient leader() throws NodeException, InterruptedException {
+      ClusterClient cluster = cluster();
+      return cluster.at(CommandFailure.requireLeader(cluster.findLeader()));
     }
 
-    void tellTitles() {
-      if (!asJson) {
-        say(row("ELECTION", "STATE", "LEADER", "TOKEN", "WAITING"));
-      }
+    ClusterClient cluster() {
+      List<URI> nodes = addresses.toAsk();
+      return ClusterClient.of(nodes, login.access(nodes));
     }
 
     void tell(NamedElectionStatus election) {
+      if (asJson) {
+        say(json(election));
+        return;
+      }
       Leader leader = election.holder();
-      say(
-          asJson
-              ? json(election)
-              : row(
-                  ElectionName.shown(election.name()),
-                  election.state().toLowerCase(Locale.ROOT),
-                  leader == null ? "-" : leader.id(),
-                  leader == null ? "-" : String.valueOf(leader.term()),
-                  String.valueOf(election.waiting())));
+      table.add(
+          null,
+          ElectionName.shown(election.name()),
+          election.state().toLowerCase(Locale.ROOT),
+          leader == null ? "-" : leader.id(),
+          leader == null ? "-" : String.valueOf(leader.term()),
+          election.waiting());
+      if (table.pendingRows() == ROWS_AT_ONCE) {
+        flush();
+      }
     }
 
-    /** JSON keeps the value of a name; characters that could steer a terminal are escaped. */
+    /** Prints the rows that {@link #tell} has collected. */
+    void flush() {
+      if (!asJson) {
+        table.flush().forEach(this::print);
+      }
+    }
+
     static String json(NamedElectionStatus election) {
-      return UNPRINTABLE
-          .matcher(election.json().toString())
-          .replaceAll(
-              found ->
-                  found
-                      .group()
-                      .chars()
-                      .mapToObj(unit -> String.format(Locale.ROOT, "\\\\u%04x", unit))
-                      .collect(Collectors.joining()));
+      return TerminalText.json(election.json());
     }
 
-    private static String row(String... values) {
-      return String.format(Locale.ROOT, ROW, (Object[]) values);
+    void warn(String line) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.println("election: " + TerminalText.printable(line));
+      err.flush();
     }
 
     /**
      * @return whether somebody still reads it
      */
     boolean say(String line) {
+      return print(TerminalText.printable(line));
+    }
+
+    private boolean print(String line) {
       PrintWriter out = spec.commandLine().getOut();
       out.println(line);
       // It flushes.
@@ -139,7 +150,7 @@ public final class ElectionsCommand implements Runnable {
   /** {@code election elections list}. */
   @Command(
       name = "list",
-      description = "Show all that somebody leads or wants to lead.",
+      description = "List the names that have a holder or a candidate.",
       footer = {"", EXIT_CODES})
   static final class Browse extends Question {
 
@@ -147,29 +158,29 @@ public final class ElectionsCommand implements Runnable {
         arity = "0..1",
         paramLabel = "PREFIX",
         defaultValue = "",
-        description = "Only those whose names begin so.")
+        description = "List only names with this prefix.")
     private String prefix;
 
     Browse() {}
 
     @Override
     void ask(NodeClient leader) throws NodeException {
-      tellTitles();
       leader.elections(prefix, this::tell);
+      flush();
     }
   }
 
   /** {@code election elections show}. */
   @Command(
       name = "show",
-      description = "Show who leads one.",
+      description = "Show the holder of one name.",
       footer = {"", EXIT_CODES})
   static final class Show extends Question {
 
     @Parameters(
         paramLabel = "NAME",
         converter = ElectionNameOption.class,
-        description = "The election.")
+        description = "The name of the election.")
     private String name;
 
     Show() {}
@@ -177,93 +188,25 @@ public final class ElectionsCommand implements Runnable {
     @Override
     void ask(NodeClient leader) throws NodeException {
       NamedElectionStatus election = leader.election(name);
-      tellTitles();
       tell(election);
-    }
-  }
-
-  /** {@code election elections watch}. */
-  @Command(
-      name = "watch",
-      description =
-          "Say who leads what, and then every change as it happens, one line each, until it is"
-              + " stopped. Follows the cluster's leader.",
-      footer = {"", EXIT_CODES})
-  static final class Watch extends Question {
-
-    private static final long MILLIS_BEFORE_NEXT_TRY = 250;
-
-    @Parameters(
-        arity = "0..1",
-        paramLabel = "PREFIX",
-        defaultValue = "",
-        description = "Only those whose names begin so.")
-    private String prefix;
-
-    Watch() {}
-
-    @Override
-    void ask(NodeClient first) throws NodeException, InterruptedException {
-      try (OutputReader reader = OutputReader.find()) {
-        boolean isRead;
-        try (NamedElectionEvents events = first.electionEvents(prefix)) {
-          isRead = tellAll(events, reader);
-        }
-        while (isRead && !reader.isGone()) {
-          Thread.sleep(MILLIS_BEFORE_NEXT_TRY);
-          try (NamedElectionEvents events = leader().electionEvents(prefix)) {
-            isRead = tellAll(events, reader);
-          } catch (NodeException | CommandFailure betweenLeaders) {
-            // The next one tells it all again.
-          }
-        }
-      }
-    }
-
-    /**
-     * @return false if nobody reads it any more
-     */
-    private boolean tellAll(NamedElectionEvents events, OutputReader reader) {
-      // There may be nothing to tell him for a long time.
-      reader.whenGone(events::close);
-      try {
-        NamedElectionStatus election;
-        while ((election = events.next()) != null) {
-          if (!say(asJson ? json(election) : sentence(election))) {
-            return false;
-          }
-        }
-      } catch (NodeException brokenOff) {
-        // As at the end.
-      }
-      return true;
-    }
-
-    private static String sentence(NamedElectionStatus election) {
-      Leader leader = election.holder();
-      return TimeText.ofDay(Clock.systemDefaultZone())
-          + "  "
-          + ElectionName.shown(election.name())
-          + ": "
-          + (leader == null
-              ? "nobody leads"
-              : String.format(Locale.ROOT, "%s leads with token %d", leader.id(), leader.term()));
+      flush();
     }
   }
 
   /** {@code election elections release}. */
   @Command(
       name = "release",
-      description =
-          "Take one from whoever leads it. The next one leads as soon as that one has stopped, or"
-              + " its lease is over.",
+      description = {
+        "Tell the holder of a name to give it up.",
+        "The next candidate gets the name when the holder has stopped or its lease has expired."
+      },
       footer = {"", EXIT_CODES})
   static final class Release extends Question {
 
     @Parameters(
         paramLabel = "NAME",
         converter = ElectionNameOption.class,
-        description = "The election.")
+        description = "The name of the election.")
     private String name;
 
     Release() {}
@@ -271,10 +214,22 @@ public final class ElectionsCommand implements Runnable {
     @Override
     void ask(NodeClient leader) throws NodeException {
       NamedElectionStatus election = leader.releaseElection(name);
-      say(
-          asJson
-              ? json(election)
-              : ElectionName.shown(election.name()) + " was taken from whoever led it");
+      String shown = ElectionName.shown(election.name());
+      // The holder keeps the name until it has stopped, so the answer still names it.
+      Leader holder = election.holder();
+      if (asJson) {
+        say(json(election));
+      } else if (holder != null) {
+        say(holder.id() + " was told to release " + shown);
+      }
+      if (holder == null) {
+        warn(
+            "nothing was released: "
+                + shown
+                + (election.state().equals("UNKNOWN")
+                    ? " may have a holder that has not reached the new leader yet; try again"
+                    : " has no holder"));
+      }
     }
   }
 }

@@ -54,7 +54,7 @@ final class Reign {
     this.settings = settings;
     this.mandate = mandate;
     this.term = mandate.term();
-    this.tickets = new Tickets(settings.secrets(), mandate.birth());
+    this.tickets = new Tickets(settings::ticketSecrets, mandate.birth());
     this.nowNanos = mandate.sinceNanos();
     long longestNanos = mandate.inheritedLeaseCapMillis() * 1_000_000;
     long toldNanos = table == null ? longestNanos : settings.atLeastNanos(table.inheritingNanos());
@@ -111,7 +111,7 @@ final class Reign {
   NamedResponse wrongTerm() {
     return new NamedResponse.Refused(
         NamedResponse.Reason.WRONG_TERM,
-        "this is the leader of term " + term + "; repeat, addressed to it",
+        "this is the leader of term " + term + "; repeat the request with that term",
         term,
         0);
   }
