@@ -103,8 +103,7 @@ public class ClientLifecycle {
     Logger.getLogger("io.election")
         .infov(
             "in tests and dev mode a node of this application decides who leads, and not {0}; to use that server, write %{1}.election.engine={0}",
-            engine,
-            LaunchMode.current().getDefaultProfile());
+            engine, LaunchMode.current().getDefaultProfile());
   }
 
   /** The application's own, as its tests may bring one, is no default. */
