@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,6 +44,7 @@ final class ApiServer implements LeaseServer {
 
   private final Map<String, ObjectNode> leases = new HashMap<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Set<InetSocketAddress> clients = ConcurrentHashMap.newKeySet();
   private long versions;
   private HttpServer server;
 
@@ -59,6 +62,9 @@ final class ApiServer implements LeaseServer {
 
   /** Runs when a request arrives, and may delay it. */
   volatile Runnable onRequest = () -> {};
+
+  /** Runs before that, for the first request of a connection. */
+  volatile Runnable onConnection = () -> {};
 
   /** Changes a Lease before it is stored. */
   volatile Consumer<ObjectNode> admission = lease -> {};
@@ -87,6 +93,9 @@ final class ApiServer implements LeaseServer {
     String name = exchange.getRequestURI().getPath().substring(LEASES.length()).replace("/", "");
     JsonNode sent = JSON.readTree(exchange.getRequestBody());
     requests.add(method);
+    if (clients.add(exchange.getRemoteAddress())) {
+      onConnection.run();
+    }
     onRequest.run();
     Answer answer;
     if (refusal != 0) {

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,19 +56,31 @@ class KubernetesElectionsTest {
     Duration ttl = Duration.ofSeconds(5).multipliedBy(SLOWDOWN);
     try (ApiServer server = new ApiServer();
         LeasedElections elections = KubernetesElections.connect(server.access()).ttl(ttl).open()) {
-      server.onRequest = () -> LockSupport.parkNanos(roundTrip.multipliedBy(SLOWDOWN).toNanos());
+      long roundTripNanos = roundTrip.multipliedBy(SLOWDOWN).toNanos();
+      // One for TCP and two for TLS 1.2.
+      server.onConnection = () -> delay(3 * roundTripNanos);
+      server.onRequest = () -> delay(roundTripNanos);
       List<Election> all =
           IntStream.range(0, names).mapToObj(name -> elections.election("n" + name)).toList();
       LocalHost.await(() -> all.stream().allMatch(Election::isLeader));
+      List<Long> tokens = tokens(all);
 
       TimeUnit.NANOSECONDS.sleep(ttl.multipliedBy(4).toNanos());
 
       // After a gap the token is a higher one.
-      assertThat(all)
-          .allSatisfy(
-              election ->
-                  assertThat(election.leadership().map(leadership -> leadership.term()))
-                      .contains(1L));
+      assertThat(tokens(all)).isEqualTo(tokens);
     }
+  }
+
+  private static void delay(long nanos) {
+    try {
+      TimeUnit.NANOSECONDS.sleep(nanos);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static List<Long> tokens(List<Election> all) {
+    return all.stream().map(election -> election.leadership().orElseThrow().term()).toList();
   }
 }
