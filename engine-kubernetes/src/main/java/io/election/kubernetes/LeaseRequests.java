@@ -142,7 +142,7 @@ final class LeaseRequests implements AutoCloseable {
       if (!permits.tryAcquire(patienceNanos, NANOSECONDS)) {
         throw unanswered(null);
       }
-      Pause wanted = pause.get();
+      Pause wanted = Objects.requireNonNull(pause.get());
       if (wanted.endNanos() - clock.getAsLong() > 0) {
         permits.release();
         throw new LeaseException(wanted.cause(), null);
