@@ -52,7 +52,7 @@ final class LeaseRequests implements AutoCloseable {
   private static final int MOST_BYTES = 3 << 20;
 
   private static final String JSON = "application/json";
-  private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
+  private static final Pattern NAMESPACE = Pattern.compile("[-a-z0-9]{1,63}");
 
   private final HttpClient http;
   private final String namespace;
