@@ -60,8 +60,8 @@ public final class KeyValues {
   }
 
   /**
-   * Which engine of others decides who leads; empty if nodes do. An application has no node then,
-   * in dev mode and in tests neither.
+   * Which engine of others decides who leads; empty if nodes do. An application has no node then.
+   * In dev mode and in tests, the extension hides an engine that is set only for production.
    */
   public static Optional<String> otherEngine(Config written) {
     return optional(look(written.unwrap(SmallRyeConfig.class), ENGINE), KeyFormat::name)
