@@ -5,6 +5,7 @@ import io.election.api.Elections;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
+import io.election.client.finder.LeaderFinder;
 import io.election.client.named.ClientSession;
 import io.election.engine.Timings;
 import io.election.engine.loop.Container;
@@ -37,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>One request to the cluster's leader renews everything that the client leads. It follows the
- * leader, asks the next node after a failure, and never gives up. If nothing renews its lease in
- * time, {@link Election#isLeader} is false before anybody else leads, and its tasks are interrupted
- * before that. It has connections and threads of its own, which keep no process alive. Safe for use
- * by any thread.
+ * leader, asks another node as soon as an answer is overdue, and never gives up. If nothing renews
+ * its lease in time, {@link Election#isLeader} is false before anybody else leads, and its tasks
+ * are interrupted before that. It has connections and threads of its own, which keep no process
+ * alive. Safe for use by any thread.
  */
 public final class ElectionClient implements Elections, AutoCloseable {
 
@@ -58,6 +59,18 @@ public final class ElectionClient implements Elections, AutoCloseable {
       SessionKeeper.Line line,
       Container container,
       Consumer<? super String> troubleListener) {
+    this(client, ttlMillis, drainTimeout, clock, line, container, troubleListener, reason -> {});
+  }
+
+  private ElectionClient(
+      Client client,
+      long ttlMillis,
+      Duration drainTimeout,
+      LongSupplier clock,
+      SessionKeeper.Line line,
+      Container container,
+      Consumer<? super String> troubleListener,
+      Consumer<? super String> refusalListener) {
     this.id = UUID.randomUUID();
     this.line = line;
     this.keeper =
@@ -70,6 +83,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
             line,
             asking);
     keeper.onTrouble(troubleListener);
+    keeper.onRefusal(refusalListener);
     this.participation = new ClientElections(client, keeper, drainTimeout, container);
   }
 
@@ -77,7 +91,8 @@ public final class ElectionClient implements Elections, AutoCloseable {
    * Begins to describe a client.
    *
    * @param urls of the cluster's nodes, with commas between them: as many as may be needed to find
-   *     one that answers. A login goes to their hosts only, so name all if there is one
+   *     one that answers, or of a balancer in front of them. A login goes to their hosts only, so
+   *     name all if there is one
    * @throws IllegalArgumentException if one is not the URL of a node
    */
   public static Builder connect(String urls) {
@@ -107,12 +122,11 @@ public final class ElectionClient implements Elections, AutoCloseable {
   /** What a client is to be like. */
   public static final class Builder {
 
-    private static final Duration SHORTEST_PATIENCE = Duration.ofMillis(250);
-
     private final BiFunction<NodeAccess, Duration, SessionKeeper.Line> line;
     private NodeAccess access = NodeAccess.ANONYMOUS;
     private Container container = Container.NONE;
     private Consumer<? super String> troubleListener = cause -> {};
+    private Consumer<? super String> refusalListener = reason -> {};
     private Duration ttl = Duration.ofSeconds(5);
     private Duration drainTimeout = Timings.DEFAULT_DRAIN_TIMEOUT;
     private @Nullable String name;
@@ -192,6 +206,19 @@ public final class ElectionClient implements Elections, AutoCloseable {
     }
 
     /**
+     * Sets the listener for trouble that waiting does not cure: the cluster refuses the login, its
+     * role, or a name that it may not lead. The client keeps trying, because credentials can be
+     * renewed; a program that would rather end can do so from here.
+     *
+     * <p>The listener gets one line for people at each refusal, before the {@linkplain #onTrouble
+     * listener for trouble} does. It runs on the client's thread, which must not be blocked.
+     */
+    public Builder onRefusal(Consumer<? super String> listener) {
+      this.refusalListener = listener;
+      return this;
+    }
+
+    /**
      * Sets the client going. It returns at once, whether a node answers or not.
      *
      * @throws IllegalArgumentException if the ttl is shorter than a second, or a name is too long
@@ -200,16 +227,15 @@ public final class ElectionClient implements Elections, AutoCloseable {
       Client client = new Client(name == null ? ClientElections.nameOfProcess() : name, address);
       // Refuses what the cluster would refuse.
       new NamedRequest.Attach(UUID.randomUUID(), 1, ttl.toMillis(), client);
-      Duration patience = ttl.dividedBy(5);
       return new ElectionClient(
           client,
           ttl.toMillis(),
           drainTimeout,
           new SuspensionAwareClock(),
-          line.apply(
-              access, patience.compareTo(SHORTEST_PATIENCE) < 0 ? SHORTEST_PATIENCE : patience),
+          line.apply(access, LeaderFinder.patienceFor(ttl)),
           container,
-          troubleListener);
+          troubleListener,
+          refusalListener);
     }
   }
 
