@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.security.auth.x500.X500Principal;
 import org.eclipse.microprofile.config.Config;
 
@@ -37,19 +38,25 @@ class CertificateRoles implements SecurityIdentityAugmentor {
         config
             .getOptionalValue("quarkus.http.auth.certificate-role-attribute", String.class)
             .orElse("CN");
+    AtomicBoolean isChange = new AtomicBoolean();
     try {
       roles =
           config
               .getOptionalValue(KEY, Path.class)
               // Quarkus has refused a missing file, unless it is on the class path.
               .filter(Files::exists)
-              .map(path -> Reloading.of(path, file -> read(file, attribute)));
+              .map(
+                  path ->
+                      Reloading.of(path, file -> read(file, attribute, isChange.getAndSet(true))));
     } catch (IllegalArgumentException unusable) {
       throw new StartRefused(unusable, "%s: %s", KEY, unusable.getMessage());
     }
   }
 
-  private static CertificateRoleAttribute read(TextFile file, String attribute) {
+  private static CertificateRoleAttribute read(TextFile file, String attribute, boolean isChange) {
+    if (isChange && file.asPlainUtf8().isBlank()) {
+      throw file.refusal("is empty (to take all roles away, leave a comment in it)");
+    }
     Map<String, Set<String>> roles = new HashMap<>();
     for (Map.Entry<String, String> line : PropertiesFile.plain(file).entrySet()) {
       try {

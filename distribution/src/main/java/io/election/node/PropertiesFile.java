@@ -7,10 +7,13 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads the files that have a key and a value on each line. A clean file means what it means to
@@ -19,7 +22,7 @@ import java.util.regex.Pattern;
 final class PropertiesFile {
 
   /** The last two are no comments to Java, but people use them as such, and they set nothing. */
-  private static final Pattern COMMENT = Pattern.compile("[\\h\\f\\p{Cf}]*((#|!|;|//).*)?");
+  private static final Pattern COMMENT = Pattern.compile("(?s)[\\h\\f\\p{Cf}]*((#|!|;|//).*)?");
 
   private static final Pattern OUR_KEY =
       Pattern.compile("(%[^.]+\\.)?((election|quarkus)\\..+|node\\.id)");
@@ -38,6 +41,11 @@ final class PropertiesFile {
 
   private static final Pattern WINDOWS_PATH = Pattern.compile("[^=]*=\\s*[A-Za-z]:\\\\[^\\\\].*");
 
+  private static final Pattern EXPRESSION = Pattern.compile("\\$\\{([^:${}]+)");
+
+  private static final Pattern DECORATED_TRUE =
+      Pattern.compile("(?i)[\"'“„]true[\"'”“].*|true *([#;,\\u00A0]|//).*");
+
   /** A blank at the end of these may be meant. */
   private static final Pattern EXACT_VALUE = Pattern.compile("(?i).*(password|secret|format)$");
 
@@ -50,15 +58,20 @@ final class PropertiesFile {
   static Map<String, String> configuration(TextFile file) {
     Map<String, String> values = new LinkedHashMap<>();
     List<Line> lines = lines(file);
+    Set<String> referredTo =
+        lines.stream()
+            .flatMap(line -> EXPRESSION.matcher(line.text()).results())
+            .map(found -> found.group(1))
+            .collect(Collectors.toSet());
     for (Line line : lines) {
       parse(file, line)
           .forEach(
               (key, value) -> {
                 // Other keys may be there for expressions to refer to.
-                if (lines.stream().noneMatch(other -> other.text().contains("${" + key))) {
+                if (!referredTo.contains(key)) {
                   refuseNearKey(file, line, key);
                 }
-                values.put(key, withoutBlanksAtEnd(key, value));
+                values.put(key, checked(file, line, key, value));
               });
     }
     return values;
@@ -77,10 +90,13 @@ final class PropertiesFile {
       }
       for (Map.Entry<String, String> variable :
           parse(file, new Line(line.number(), text)).entrySet()) {
-        if (!variable.getKey().matches("(?i)_\\w+|(%[^.]+\\.)?(election|quarkus|node)[\\w.\"-]+")) {
+        if (!variable
+            .getKey()
+            .matches("(?i)_\\w+|(%[^.]+\\.)?(export|election|quarkus|node)[\\w.\"-]*")) {
           refuseNearKey(file, line, variable.getKey());
         }
-        values.put(variable.getKey(), variable.getValue());
+        String key = variable.getKey().toLowerCase(Locale.ROOT).replace('_', '.');
+        values.put(variable.getKey(), checked(file, line, key, variable.getValue()));
       }
     }
     return values;
@@ -125,7 +141,8 @@ final class PropertiesFile {
 
   private static Map<String, String> parse(TextFile file, Line line) {
     String advice = "a backslash begins an escape here; write / or \\\\";
-    if (WINDOWS_PATH.matcher(line.text()).matches()) {
+    if (WINDOWS_PATH.matcher(line.text()).matches()
+        && MEANT_FOR_US.matcher(line.text()).lookingAt()) {
       throw file.refusal(line.number(), advice);
     }
     Properties parsed = new Properties();
@@ -158,7 +175,13 @@ final class PropertiesFile {
     }
   }
 
-  private static String withoutBlanksAtEnd(String key, String value) {
+  /** The value without blanks at its end, unless they may be meant. */
+  private static String checked(TextFile file, Line line, String key, String value) {
+    if (key.contains("quarkus.") && DECORATED_TRUE.matcher(value).matches()) {
+      throw file.refusal(
+          line.number(),
+          "Quarkus would read this as false; write true without quotes or a comment");
+    }
     boolean isHash = value.matches("\\p{XDigit}{32,}\\s+");
     boolean mayBeMeant =
         !OUR_KEY.matcher(key).matches()

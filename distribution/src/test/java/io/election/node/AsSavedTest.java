@@ -145,6 +145,8 @@ class AsSavedTest {
           election.data-dir=“state”                          | the quotes would be part
           election.data-dir=state\u00A0                      | state<U+00A0>
           quarkus.security.users.embedded.roles.a=admin # me | grants nothing
+          quarkus.oidc.tenant-enabled=true # since May       | would read this as false
+          quarkus.oidc.tenant-enabled="true"                 | would read this as false
           quarkus.security.users.embedded.roles.a=Admin      | grants nothing
           """)
   void aLineThatWouldBeMisreadIsRefused(String line, String cause) throws IOException {
@@ -187,6 +189,15 @@ class AsSavedTest {
 
     assertThat(PropertiesFile.environment(TextFile.of(".env", text)))
         .isEqualTo(Map.of("A", "x y", "B", "C:\\new", "C", "it's", "D", "a\"b", "ELECTION_E", ""));
+  }
+
+  @Test
+  void variablesOfOtherProgramsAreLeftAlone() throws IOException {
+    Files.writeString(
+        directory.resolve(".env"),
+        "ELECTION=report\nNODE_ENV=test\nTOOLS=C:\\bin\nELECTION_STORAGE=h2\nexport ELECTION_STORAGE");
+
+    assertThat(node()).isEqualTo("local data/node-1 h2 0");
   }
 
   @Test

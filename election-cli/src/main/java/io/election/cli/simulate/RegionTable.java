@@ -33,7 +33,10 @@ final class RegionTable implements ITypeConverter<RoundTrips> {
     }
     Row header = rows.get(0);
     List<String> regions = header.cells().subList(1, header.cells().size());
-    if (regions.isEmpty() || regions.size() > MOST_REGIONS) {
+    if (regions.isEmpty()) {
+      throw wrong(file, header, "the header must list the regions; begin a title with #");
+    }
+    if (regions.size() > MOST_REGIONS) {
       throw wrong(file, header, "1 to " + MOST_REGIONS + " regions are wanted");
     }
     if (new HashSet<>(regions).size() < regions.size() || regions.contains("")) {
@@ -98,7 +101,7 @@ final class RegionTable implements ITypeConverter<RoundTrips> {
   }
 
   private static long[] nanos(String file, Row row, List<String> regions, String region) {
-    if (!row.cells().get(0).equals(region)) {
+    if (!row.cells().get(0).equalsIgnoreCase(region)) {
       throw wrong(
           file, row, "the row of " + region + " is wanted here, not of " + row.cells().get(0));
     }
