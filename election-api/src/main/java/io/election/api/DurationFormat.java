@@ -44,7 +44,7 @@ public final class DurationFormat {
     String lowerCase = text.toLowerCase(Locale.ROOT);
     Duration duration = WITH_UNITS.matcher(lowerCase).matches() ? sum(lowerCase) : iso(text);
     if (duration.compareTo(LONGEST) > 0) {
-      throw new IllegalArgumentException("write a day at most");
+      throw new IllegalArgumentException("write at most one day");
     }
     return duration;
   }

@@ -142,7 +142,7 @@ public final class NodeClient {
     }
     try {
       NodeStatus status = NodeJson.MAPPER.treeToValue(json, NodeStatus.class);
-      return new Answered(url, status, json, answer.uptimeNanos());
+      return new Answered(url, status, NodeJson.withNames(answer.body()), answer.uptimeNanos());
     } catch (JsonProcessingException noStatus) {
       throw noAnswer(NO_NODE);
     }
@@ -334,7 +334,7 @@ public final class NodeClient {
       throws NodeException {
     Answer answer = askLeader(method, path, order, timeout);
     ObjectNode json =
-        path.startsWith("/elections")
+        path.startsWith("/elections") && answer.isDone()
             ? NodeJson.withNames(answer.body())
             : NodeJson.object(answer.body());
     if (!answer.isDone()) {
@@ -355,6 +355,17 @@ public final class NodeClient {
    */
   public WorkStream work() throws NodeException, InterruptedException {
     return new WorkStream(EventReader.open(url, "/election/work", access), this::acknowledgeStop);
+  }
+
+  /**
+   * The same, and asks the node for a lease of at least this length while the stream is open (rule
+   * A4). The node's status shows what it got; a node of version 0.1.0 ignores the request.
+   *
+   * @param lease 10 s at most
+   */
+  public WorkStream work(Duration lease) throws NodeException, InterruptedException {
+    String path = "/election/work?leaseMs=" + lease.toMillis();
+    return new WorkStream(EventReader.open(url, path, access), this::acknowledgeStop);
   }
 
   private void acknowledgeStop(String workId) {
