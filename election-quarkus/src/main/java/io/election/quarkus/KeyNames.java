@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.spi.ConfigSource;
@@ -25,6 +26,8 @@ public final class KeyNames {
 
   /** The most letters by which a mistyped key differs from the right one. */
   private static final int MOST_EDITS = 2;
+
+  private static final Pattern DISGUISE = Pattern.compile("^[\\h\\p{Cf}]*(-D)?");
 
   private static final List<String> KEYS =
       KeyValues.DEFAULTS.keySet().stream().filter(key -> !key.endsWith("*")).toList();
@@ -61,7 +64,7 @@ public final class KeyNames {
 
   /** Quarkus takes a byte order mark for a part of the first key of an application's file. */
   private static void refuseDisguised(SmallRyeConfig config, String name) {
-    String meant = name.replaceFirst("^([\\h\\p{Cf}]|-D)+", "").toLowerCase(Locale.ROOT);
+    String meant = DISGUISE.matcher(name).replaceFirst("").toLowerCase(Locale.ROOT);
     if (isKnown(meant)
         && sources(config)
             .filter(source -> !(source instanceof DefaultValuesConfigSource))
