@@ -99,4 +99,9 @@
     <Class name="io.election.jdbc.DatabaseCall"/>
     <Bug pattern="SQL_INJECTION_JDBC"/>
   </Match>
+  <!-- It reads the locations that the operator names, as Quarkus would. -->
+  <Match>
+    <Class name="io.election.node.ConfigurationFiles$Loader"/>
+    <Bug pattern="URLCONNECTION_SSRF_FD"/>
+  </Match>
 </FindBugsFilter>

@@ -205,7 +205,7 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
     }
 
     boolean isSameAs(Reading other) {
-      return file == null || other.file == null
+      return (file == null || other.file == null)
           ? failure.equals(other.failure)
           : file.hasContentOf(other.file);
     }
