@@ -25,12 +25,12 @@ final class PropertiesFile {
   private static final Pattern COMMENT = Pattern.compile("(?s)[\\h\\f\\p{Cf}]*((#|!|;|//).*)?");
 
   private static final Pattern OUR_KEY =
-      Pattern.compile("(%[^.]+\\.)?((election|quarkus)\\..+|node\\.id)");
+      Pattern.compile("(%[^.]+\\.|)((election|quarkus)\\..+|node\\.id)");
 
   /** The start of a line that is meant to set one of our keys. */
   private static final Pattern MEANT_FOR_US =
       Pattern.compile(
-          "(?i)[^a-z0-9%]*((export|set) +|(?<=-)D)?(%[^.]+\\.)?"
+          "(?i)[^a-z0-9%]*((export|set) +|(?<=-)D|)(%[^.]+\\.|)"
               + "(?<key>(election|quarkus)(?![a-z])[\\w.-]*|node[._-]?id\\b)");
 
   private static final Pattern EXPORT = Pattern.compile("^\\s*export\\s+(?=\\w+=)");
@@ -92,7 +92,7 @@ final class PropertiesFile {
           parse(file, new Line(line.number(), text)).entrySet()) {
         if (!variable
             .getKey()
-            .matches("(?i)_\\w+|(%[^.]+\\.)?(export|election|quarkus|node)[\\w.\"-]*")) {
+            .matches("(?i)_\\w+|(%[^.]+\\.|)(export|election|quarkus|node)[\\w.\"-]*")) {
           refuseNearKey(file, line, variable.getKey());
         }
         String key = variable.getKey().toLowerCase(Locale.ROOT).replace('_', '.');
@@ -136,7 +136,7 @@ final class PropertiesFile {
     while (end > 0 && line.charAt(end - 1) == '\\') {
       end--;
     }
-    return (line.length() - end) % 2 == 1;
+    return (line.length() - end) % 2 != 0;
   }
 
   private static Map<String, String> parse(TextFile file, Line line) {

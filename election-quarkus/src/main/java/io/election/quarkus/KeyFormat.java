@@ -93,7 +93,7 @@ final class KeyFormat {
   }
 
   static double drift(String text) {
-    require(text.matches("\\+?[0-9]*\\.?[0-9]+([eE][-+]?[0-9]{1,3})?"), "write a number like 0.05");
+    require(text.matches("\\+?[0-9]*\\.?[0-9]+(|[eE][-+]?[0-9]{1,3})"), "write a number like 0.05");
     return Double.parseDouble(text);
   }
 

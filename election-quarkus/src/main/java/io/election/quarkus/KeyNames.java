@@ -50,7 +50,7 @@ public final class KeyNames {
       }
     }
     for (String variable : variables(config)) {
-      if (variable.matches("ELECTION_MEMBERS(_0[0-9]*|_[0-9]{10,})?")) {
+      if (variable.matches("ELECTION_MEMBERS(|_0[0-9]*|_[0-9]{10,})")) {
         throw new StartRefused(
             "unknown variable %s; give each member one like ELECTION_MEMBERS_1=host:port, with an ID from 1",
             variable);
