@@ -18,6 +18,7 @@ import io.quarkus.runtime.configuration.QuarkusConfigBuilderCustomizer;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SysPropConfigSource;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -59,12 +60,16 @@ class AsSavedTest {
   }
 
   private SmallRyeConfig config() {
-    return new SmallRyeConfigBuilder()
-        .addDefaultInterceptors()
-        .addDefaultSources()
-        .withSources(new PropertiesConfigSource(arguments, "arguments", 400))
-        .withCustomizers(new QuarkusConfigBuilderCustomizer(), new ConfigurationFiles(directory))
-        .build();
+    SmallRyeConfigBuilder builder =
+        new SmallRyeConfigBuilder()
+            .addDefaultInterceptors()
+            .addDefaultSources()
+            .withSources(new PropertiesConfigSource(arguments, "arguments", 400))
+            .withCustomizers(new QuarkusConfigBuilderCustomizer());
+    new ConfigurationFiles(directory).configBuilder(builder);
+    // Quarkus tests in this JVM leave their settings there.
+    builder.getSources().removeIf(SysPropConfigSource.class::isInstance);
+    return builder.build();
   }
 
   /** Makes the checks of a start, and returns cluster, directory, store and number of members. */
