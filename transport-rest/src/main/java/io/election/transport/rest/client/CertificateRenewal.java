@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.cert.Certificate;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -17,7 +18,7 @@ final class CertificateRenewal {
   private final int nodeId;
   private final MemberTls tls;
   private final RestPeerTransport transport;
-  private Set<Certificate> inUse;
+  private List<Set<Certificate>> inUse;
   private final boolean isReportedElsewhere;
   private String reported = "";
 
@@ -60,7 +61,7 @@ final class CertificateRenewal {
       reported = cause;
       throw unusable;
     }
-    Set<Certificate> now = tls.certificates(name, nodeId);
+    List<Set<Certificate>> now = tls.certificates(name, nodeId);
     if (!now.equals(inUse)) {
       inUse = now;
       transport.reconnect();

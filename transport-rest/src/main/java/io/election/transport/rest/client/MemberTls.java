@@ -58,12 +58,10 @@ class MemberTls {
                     usable(name, settings.nodeId()), peer.id(), settings.rpcTimeout(), vertx));
   }
 
-  /** The certificates that are in use: this node's and those that it trusts. */
-  Set<Certificate> certificates(String name, int nodeId) {
+  /** The certificates that are in use: this node's, then those that it trusts. */
+  List<Set<Certificate>> certificates(String name, int nodeId) {
     TlsConfiguration tls = usable(name, nodeId);
-    Set<Certificate> all = new HashSet<>(own(tls));
-    all.addAll(certificates(tls.getTrustStore()));
-    return all;
+    return List.of(new HashSet<>(own(tls)), certificates(tls.getTrustStore()));
   }
 
   /**
