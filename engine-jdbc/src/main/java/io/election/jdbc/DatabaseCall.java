@@ -29,7 +29,7 @@ final class DatabaseCall {
   /** How long the server has to end a statement after it was told to. */
   private static final long GRACE_NANOS = 250_000_000;
 
-  private final Deadlines deadlines;
+  private final JdbcTimeouts deadlines;
 
   /** For the running thread only. */
   private @Nullable Connection connection;
@@ -56,7 +56,7 @@ final class DatabaseCall {
     T apply(A argument) throws SQLException;
   }
 
-  DatabaseCall(Deadlines deadlines) {
+  DatabaseCall(JdbcTimeouts deadlines) {
     this.deadlines = deadlines;
     this.limit = deadlines.connection();
     this.deadlineNanos = System.nanoTime() + limit.toNanos();

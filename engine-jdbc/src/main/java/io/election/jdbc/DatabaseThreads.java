@@ -34,7 +34,7 @@ final class DatabaseThreads {
   private static final long CLOSE_POLL_NANOS = 1_000_000;
 
   private final DataSource database;
-  private final Deadlines deadlines;
+  private final JdbcTimeouts deadlines;
   private final @Nullable ClassLoader application = Thread.currentThread().getContextClassLoader();
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
   private final Map<DatabaseCall, FutureTask<?>> calls = new ConcurrentHashMap<>();
@@ -51,7 +51,7 @@ final class DatabaseThreads {
 
   private volatile boolean isClosed;
 
-  DatabaseThreads(DataSource database, Deadlines deadlines) {
+  DatabaseThreads(DataSource database, JdbcTimeouts deadlines) {
     this.database = database;
     this.deadlines = deadlines;
   }

@@ -58,7 +58,7 @@ public final class LeaseTable implements LeaseRecords {
   }
 
   LeaseTable(DataSource database, Duration ttl, JdbcOptions options, MigrationWait migrations) {
-    Deadlines deadlines = Deadlines.of(ttl);
+    JdbcTimeouts deadlines = JdbcTimeouts.of(ttl);
     threads = new DatabaseThreads(database, deadlines);
     setup = new TableSetup(threads, options, migrations);
     writer = new BatchWriter(new Statements(), System::nanoTime, deadlines.statement().toNanos());

@@ -10,14 +10,14 @@ import java.time.Duration;
  * @param network for the driver's socket. It is long, because a socket that closes before the
  *     server has cancelled leaves a waiting session behind
  */
-record Deadlines(Duration connection, Duration statement, Duration network) {
+record JdbcTimeouts(Duration connection, Duration statement, Duration network) {
 
   private static final Duration SHORTEST = Duration.ofMillis(250);
   private static final Duration LONGEST = Duration.ofHours(1);
 
-  static Deadlines of(Duration ttl) {
+  static JdbcTimeouts of(Duration ttl) {
     Duration statement = bounded(ttl.dividedBy(8));
-    return new Deadlines(bounded(ttl.dividedBy(2)), statement, statement.multipliedBy(8));
+    return new JdbcTimeouts(bounded(ttl.dividedBy(2)), statement, statement.multipliedBy(8));
   }
 
   private static Duration bounded(Duration time) {
