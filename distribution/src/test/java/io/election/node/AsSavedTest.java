@@ -18,6 +18,7 @@ import io.quarkus.runtime.configuration.QuarkusConfigBuilderCustomizer;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SysPropConfigSource;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -59,12 +60,16 @@ class AsSavedTest {
   }
 
   private SmallRyeConfig config() {
-    return new SmallRyeConfigBuilder()
-        .addDefaultInterceptors()
-        .addDefaultSources()
-        .withSources(new PropertiesConfigSource(arguments, "arguments", 400))
-        .withCustomizers(new QuarkusConfigBuilderCustomizer(), new ConfigurationFiles(directory))
-        .build();
+    SmallRyeConfigBuilder builder =
+        new SmallRyeConfigBuilder()
+            .addDefaultInterceptors()
+            .addDefaultSources()
+            .withSources(new PropertiesConfigSource(arguments, "arguments", 400))
+            .withCustomizers(new QuarkusConfigBuilderCustomizer());
+    new ConfigurationFiles(directory).configBuilder(builder);
+    // Quarkus tests in this JVM leave their settings there.
+    builder.getSources().removeIf(SysPropConfigSource.class::isInstance);
+    return builder.build();
   }
 
   /** Makes the checks of a start, and returns cluster, directory, store and number of members. */
@@ -145,6 +150,8 @@ class AsSavedTest {
           election.data-dir=“state”                          | the quotes would be part
           election.data-dir=state\u00A0                      | state<U+00A0>
           quarkus.security.users.embedded.roles.a=admin # me | grants nothing
+          quarkus.oidc.tenant-enabled=true # since May       | would read this as false
+          quarkus.oidc.tenant-enabled="true"                 | would read this as false
           quarkus.security.users.embedded.roles.a=Admin      | grants nothing
           """)
   void aLineThatWouldBeMisreadIsRefused(String line, String cause) throws IOException {
@@ -187,6 +194,15 @@ class AsSavedTest {
 
     assertThat(PropertiesFile.environment(TextFile.of(".env", text)))
         .isEqualTo(Map.of("A", "x y", "B", "C:\\new", "C", "it's", "D", "a\"b", "ELECTION_E", ""));
+  }
+
+  @Test
+  void variablesOfOtherProgramsAreLeftAlone() throws IOException {
+    Files.writeString(
+        directory.resolve(".env"),
+        "ELECTION=report\nNODE_ENV=test\nTOOLS=C:\\bin\nELECTION_STORAGE=h2\nexport ELECTION_STORAGE");
+
+    assertThat(node()).isEqualTo("local data/node-1 h2 0");
   }
 
   @Test
