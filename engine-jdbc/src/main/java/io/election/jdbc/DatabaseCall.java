@@ -257,6 +257,17 @@ final class DatabaseCall {
     return connecting != null || hasConnected;
   }
 
+  /**
+   * Whether it was given up, and is still in the driver's login or the pool's check of a connection
+   * so long after its deadline. A thread that waits for a free connection is parked instead.
+   */
+  synchronized boolean isStuckConnecting(long nanos) {
+    return isAbandoned
+        && connecting != null
+        && connecting.getState() == Thread.State.RUNNABLE
+        && -nanosLeft() >= nanos;
+  }
+
   synchronized boolean hasConnected() {
     return hasConnected;
   }

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.election.api.lease.LeaseException;
 import io.election.jdbc.DatabaseCall.Work;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -27,8 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class DatabaseThreads {
 
-  /** Also the most connections that are borrowed at once. */
+  /** Also the most connections that are used at once. */
   static final int MOST_CALLS = 4;
+
+  private static final int MOST_STUCK = 60;
 
   private static final long CLOSE_NANOS = 2_000_000_000L;
   private static final long CLOSE_POLL_NANOS = 1_000_000;
@@ -38,6 +41,9 @@ final class DatabaseThreads {
   private final @Nullable ClassLoader application = Thread.currentThread().getContextClassLoader();
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
   private final Map<DatabaseCall, FutureTask<?>> calls = new ConcurrentHashMap<>();
+
+  /** The calls whose threads were replaced. Guarded by this. */
+  private final Set<DatabaseCall> stuck = new HashSet<>();
 
   /** Its queue holds only calls for which a thread waits. */
   private final ThreadPoolExecutor workers = pool("election-jdbc", new LinkedBlockingQueue<>());
@@ -102,9 +108,24 @@ final class DatabaseThreads {
   private synchronized <T> FutureTask<T> submit(DatabaseCall call, Work<T> work) {
     FutureTask<T> task = new FutureTask<>(() -> run(call, work));
     calls.put(call, task);
-    resize(Math.max(1, Math.min(calls.size(), MOST_CALLS)));
+    findStuck();
+    resize(stuck.size() + Math.max(1, Math.min(calls.size() - stuck.size(), MOST_CALLS)));
     workers.execute(task);
     return task;
+  }
+
+  /**
+   * Nothing can end a login on a socket that died silently, so its thread is replaced. Each
+   * replacement waits longer than the one before, so that a long outage costs few threads.
+   */
+  private void findStuck() {
+    stuck.retainAll(calls.keySet());
+    for (DatabaseCall call : calls.keySet()) {
+      if (stuck.size() < MOST_STUCK
+          && call.isStuckConnecting(deadlines.network().toNanos() * (1 + stuck.size()))) {
+        stuck.add(call);
+      }
+    }
   }
 
   /**

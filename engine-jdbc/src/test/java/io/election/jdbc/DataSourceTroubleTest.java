@@ -2,15 +2,20 @@ package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.lease.LeaseException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +81,31 @@ class DataSourceTroubleTest extends DatabaseTestBase {
     }
 
     assertThat(spy.threads()).hasSizeBetween(1, DatabaseThreads.MOST_CALLS);
+  }
+
+  @Test
+  void loginsThatAreNeverAnsweredDoNotUseUpTheThreads() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+      String silentUrl = "jdbc:h2:tcp://127.0.0.1:" + silent.getLocalPort() + "/mem:silent";
+      AtomicInteger logins = new AtomicInteger();
+      DataSource database =
+          proxy(
+              DataSource.class,
+              (proxy, method, arguments) ->
+                  DriverManager.getConnection(
+                      logins.incrementAndGet() <= DatabaseThreads.MOST_CALLS ? silentUrl : url));
+      LeaseTable table = table(database, Duration.ZERO);
+
+      eventually(() -> canRead(table));
+    }
+  }
+
+  private static boolean canRead(LeaseTable table) {
+    try {
+      return table.read(BILLING).isEmpty();
+    } catch (LeaseException failure) {
+      return false;
+    }
   }
 
   @Test
