@@ -22,10 +22,14 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Deadline;
+import io.grpc.LoadBalancerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.NameResolverRegistry;
 import io.grpc.Status;
+import io.grpc.internal.DnsNameResolverProvider;
+import io.grpc.internal.PickFirstLoadBalancerProvider;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
@@ -90,6 +94,7 @@ final class EtcdMember {
 
   private static ManagedChannel open(
       URI address, Supplier<@Nullable SSLContext> tls, EtcdThreads threads, int attempt) {
+    registerMissingProviders();
     NettyChannelBuilder builder =
         builder(address, attempt)
             .eventLoopGroup(threads.network())
@@ -105,6 +110,21 @@ final class EtcdMember {
       return (certificates == null ? builder : builder.sslContext(http2(certificates))).build();
     } catch (RuntimeException unusable) {
       throw new CompletionException(new SSLException(unusable.getMessage(), unusable));
+    }
+  }
+
+  /**
+   * Several jars of gRPC have service files of the same name. A shaded jar keeps only one of each,
+   * unless its build merges them.
+   */
+  private static synchronized void registerMissingProviders() {
+    NameResolverRegistry resolvers = NameResolverRegistry.getDefaultRegistry();
+    if (resolvers.getProviderForScheme("dns") == null) {
+      resolvers.register(new DnsNameResolverProvider());
+    }
+    LoadBalancerRegistry balancers = LoadBalancerRegistry.getDefaultRegistry();
+    if (balancers.getProvider("pick_first") == null) {
+      balancers.register(new PickFirstLoadBalancerProvider());
     }
   }
 

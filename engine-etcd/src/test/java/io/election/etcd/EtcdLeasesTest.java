@@ -14,6 +14,8 @@ import io.election.client.servers.FaultyLink;
 import io.election.client.servers.LocalHost;
 import io.election.client.servers.Wires;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
+import io.grpc.LoadBalancerRegistry;
+import io.grpc.NameResolverRegistry;
 import io.quarkus.tls.BaseTlsConfiguration;
 import io.quarkus.tls.TlsConfiguration;
 import java.io.IOException;
@@ -101,6 +103,18 @@ class EtcdLeasesTest {
       assertThatThrownBy(() -> leases.renew(grants))
           .isInstanceOf(LeaseException.class)
           .hasMessage("etcd changes its leader all the time");
+    }
+  }
+
+  @Test
+  void connectsFromAShadedJarThatLostTheServiceFilesOfGrpc() throws Exception {
+    NameResolverRegistry resolvers = NameResolverRegistry.getDefaultRegistry();
+    resolvers.deregister(resolvers.getProviderForScheme("dns"));
+    LoadBalancerRegistry balancers = LoadBalancerRegistry.getDefaultRegistry();
+    balancers.deregister(balancers.getProvider("pick_first"));
+
+    try (EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
+      assertThat(leases.acquire(List.of("billing"), ada, TTL)).hasSize(1);
     }
   }
 
