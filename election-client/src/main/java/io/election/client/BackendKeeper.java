@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the leases that a client has from a server that is none of ours. */
 final class BackendKeeper extends LeaseKeeper {
 
+  /** So many changes of the trouble are logged at once; after those, one in each interval. */
+  private static final int REPORTS_AT_ONCE = 10;
+
+  private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+
   private final LeaseBackend backend;
 
   /** Guarded by itself. */
@@ -32,6 +37,8 @@ final class BackendKeeper extends LeaseKeeper {
   private volatile @Nullable String trouble;
   private @Nullable CompletableFuture<Void> releasedAll;
   private boolean hasAnswers;
+  private @Nullable String reported;
+  private long reportFromNanos = Long.MIN_VALUE;
 
   /**
    * @param asking runs what blocks until the server answers
@@ -109,7 +116,7 @@ final class BackendKeeper extends LeaseKeeper {
       }
     }
     calls.forEach(this::make);
-    report(cause.or(backend::trouble));
+    wakeUp = Math.min(wakeUp, report(cause.or(backend::trouble)));
     if (hasAnswers) {
       hasAnswers = false;
       elections().forEach(LeasedElection::renewed);
@@ -120,9 +127,28 @@ final class BackendKeeper extends LeaseKeeper {
     return wakeUp;
   }
 
-  private void report(Optional<String> cause) {
-    trouble = cause.orElse(null);
+  /**
+   * Logs a change of the trouble, at a limited rate: on a lossy network another name fails in each
+   * call, and a server's message may differ each time.
+   *
+   * @return when a change that was held back can be logged
+   */
+  private long report(Optional<String> cause) {
+    String current = cause.orElse(null);
+    trouble = current;
+    if (Objects.equals(current, reported)) {
+      return Long.MAX_VALUE;
+    }
+    long now = clock.getAsLong();
+    if (now < reportFromNanos) {
+      return reportFromNanos;
+    }
+    reportFromNanos =
+        Math.max(reportFromNanos, now - (REPORTS_AT_ONCE - 1) * REPORT_INTERVAL_NANOS)
+            + REPORT_INTERVAL_NANOS;
+    reported = current;
     cause.ifPresentOrElse(this::hasTrouble, this::hasNoTrouble);
+    return Long.MAX_VALUE;
   }
 
   private void make(Call call) {

@@ -1,0 +1,82 @@
+package io.election.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.lease.LeaseException;
+import io.election.api.lease.Owner;
+import io.election.api.named.Client;
+import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.LeaseSession;
+import io.election.client.lease.RecordBackend;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The keeper's turns, in virtual time. */
+class BackendKeeperTest {
+
+  private static final Duration TTL = Duration.ofSeconds(1);
+
+  private final List<String> warnings = new ArrayList<>();
+  private long nowNanos;
+  private int requests;
+  private boolean isCauseChanging = true;
+
+  private final class RefusingServer implements LeaseRecords {
+    @Override
+    public Map<String, Stored> read(Collection<String> names) throws LeaseException {
+      requests++;
+      throw new LeaseException(isCauseChanging ? "request " + requests : "disk full", null);
+    }
+
+    @Override
+    public boolean write(LeaseRecord record, String version) {
+      return false;
+    }
+
+    @Override
+    public String description() {
+      return "refusing";
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private void run(BackendKeeper keeper, Duration time) {
+    long end = nowNanos + time.toNanos();
+    while (nowNanos < end) {
+      nowNanos = Math.max(nowNanos + 1, keeper.turn());
+    }
+  }
+
+  @Test
+  void causeThatKeepsChangingDoesNotFloodTheLog() {
+    LeaseSession session = new LeaseSession(new Owner("ada", "", "1"), TTL, 0.05);
+    BackendKeeper keeper =
+        new BackendKeeper(
+            session,
+            new Client("ada", ""),
+            TTL,
+            () -> nowNanos,
+            new RecordBackend(new RefusingServer(), () -> nowNanos),
+            Runnable::run);
+    keeper.onTrouble(warnings::add);
+    session.want("billing");
+
+    run(keeper, Duration.ofMinutes(2));
+
+    assertThat(requests).isGreaterThan(100);
+    assertThat(warnings).hasSizeBetween(10, 15).startsWith("request 1; retrying");
+    assertThat(keeper.trouble().orElseThrow())
+        .isIn("request " + (requests - 1), "request " + requests);
+
+    isCauseChanging = false;
+    run(keeper, Duration.ofSeconds(35));
+    assertThat(warnings).endsWith("disk full; retrying");
+  }
+}
