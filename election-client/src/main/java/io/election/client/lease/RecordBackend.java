@@ -59,7 +59,7 @@ public final class RecordBackend implements LeaseBackend {
   private record Sighting(String version, long token, Duration ttl, long sinceNanos) {
 
     boolean isOlderThan(Duration time, long nowNanos) {
-      return nowNanos - sinceNanos >= time.toNanos();
+      return Duration.ofNanos(nowNanos - sinceNanos).compareTo(time) >= 0;
     }
   }
 

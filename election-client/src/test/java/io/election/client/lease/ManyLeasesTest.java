@@ -189,6 +189,19 @@ class ManyLeasesTest {
   }
 
   @Test
+  void recordWithAnEndlessTtlStopsNoOtherName() {
+    Duration endless = Duration.ofMillis(Long.MAX_VALUE);
+    server.records.write(
+        new LeaseRecord("shards/0", new Owner("maintenance", "", ""), 1, endless, ""),
+        LeaseRecords.NO_VERSION);
+    want(3, IN_BATCHES, 10);
+    world.pass(10 * SECOND);
+
+    assertThat(session.grant("shards/0", world.nowNanos())).isNull();
+    assertThat(led()).isEqualTo(2);
+  }
+
+  @Test
   void lockedNameSlowsDownNoOtherCandidacy() {
     server.isLocked = "shards/0"::equals;
     want(3, ONE_BY_ONE, 10);
