@@ -1,0 +1,188 @@
+package io.election.api.log;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lines that wait to be written, in order, by one daemon thread. Output can block, as a full pipe
+ * does; then only that thread waits, and lines that do not fit are dropped and counted (rule S3).
+ * Safe for use by any thread.
+ */
+public final class LogQueue {
+
+  private static final long CAPACITY_BYTES = 1024 * 1024;
+
+  /** The size of a waiting line without its text. */
+  private static final int LINE_BYTES = 128;
+
+  private static final Duration FLUSH_LIMIT = Duration.ofSeconds(1);
+
+  /** An idle thread ends, so that it keeps no class loader of a stopped application alive. */
+  private static final Duration IDLE_LIMIT = Duration.ofSeconds(10);
+
+  private static final LogQueue SHARED = new LogQueue(CAPACITY_BYTES, LogQueue::reportDropped);
+
+  private final long capacityBytes;
+  private final LongConsumer reporter;
+
+  // Guarded by this, which is never held while a line is written.
+  private final Deque<Line> lines = new ArrayDeque<>();
+  private final Deque<Runnable> nested = new ArrayDeque<>();
+  private @Nullable Thread writer;
+  private long waitingBytes;
+  private long dropped;
+  private long unreported;
+  private long added;
+  private long written;
+
+  private record Line(Runnable write, long bytes, long droppedBefore) {}
+
+  /**
+   * Creates an empty queue.
+   *
+   * @param reporter writes how many lines are missing at this place
+   */
+  LogQueue(long capacityBytes, LongConsumer reporter) {
+    this.capacityBytes = capacityBytes;
+    this.reporter = reporter;
+  }
+
+  /** Returns the queue that all modules use. */
+  public static LogQueue shared() {
+    return SHARED;
+  }
+
+  private static void reportDropped(long count) {
+    new LogBackend(QueuedLogger.NAME)
+        .write(
+            Instant.now(),
+            Level.WARNING,
+            count + " log lines were dropped because the output was blocked or too slow",
+            null);
+  }
+
+  /**
+   * Adds a line, or drops it if the queue is full. Returns at once.
+   *
+   * @param bytes the memory that the line keeps
+   * @param write writes the line, and may block
+   */
+  public synchronized void add(long bytes, Runnable write) {
+    if (Thread.currentThread().equals(writer)) {
+      // A log handler writes to a queued stream. The text keeps the place of its line, and is
+      // written when the handler has released its lock.
+      nested.add(write);
+    } else if (waitingBytes > 0 && waitingBytes + LINE_BYTES + bytes > capacityBytes) {
+      dropped++;
+      unreported++;
+    } else {
+      enqueue(write, LINE_BYTES + bytes);
+    }
+  }
+
+  private void enqueue(Runnable write, long bytes) {
+    lines.add(new Line(write, bytes, unreported));
+    unreported = 0;
+    waitingBytes += bytes;
+    added++;
+    if (writer == null) {
+      Thread thread = new Thread(null, this::run, "election-log", 0, false);
+      thread.setDaemon(true);
+      thread.start();
+      writer = thread;
+    }
+    notifyAll();
+  }
+
+  /** Returns how many lines were dropped so far. */
+  public synchronized long dropped() {
+    return dropped;
+  }
+
+  /** Waits until the lines that were added so far are written, for one second at most. */
+  public void flush() {
+    flush(FLUSH_LIMIT);
+  }
+
+  /**
+   * Waits until the lines that were added so far are written.
+   *
+   * @return false if the limit has passed first, or the thread was interrupted
+   */
+  public synchronized boolean flush(Duration limit) {
+    long target = added;
+    long end = System.nanoTime() + limit.toNanos();
+    try {
+      for (long left = limit.toNanos();
+          written < target && left > 0;
+          left = end - System.nanoTime()) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return written >= target;
+  }
+
+  private void run() {
+    Thread atExit = new Thread(this::flush, "election-log-flush");
+    attempt(() -> Runtime.getRuntime().addShutdownHook(atExit));
+    for (Line line = next(); line != null; line = next()) {
+      long missing = line.droppedBefore();
+      if (missing > 0) {
+        attempt(() -> reporter.accept(missing));
+      }
+      attempt(line.write());
+      for (Runnable write = nextNested(); write != null; write = nextNested()) {
+        attempt(write);
+      }
+      finish(line);
+    }
+    attempt(() -> Runtime.getRuntime().removeShutdownHook(atExit));
+  }
+
+  private static void attempt(Runnable action) {
+    try {
+      action.run();
+    } catch (RuntimeException | Error ignored) {
+      // The log itself has failed, or the JVM is exiting: there is no place to report it.
+    }
+  }
+
+  /** Returns null if the thread is to end. */
+  private synchronized @Nullable Line next() {
+    long end = System.nanoTime() + IDLE_LIMIT.toNanos();
+    for (long left = IDLE_LIMIT.toNanos();
+        lines.isEmpty() && left > 0;
+        left = end - System.nanoTime()) {
+      try {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      } catch (InterruptedException interrupted) {
+        break;
+      }
+    }
+    if (lines.isEmpty()) {
+      writer = null;
+    }
+    return lines.poll();
+  }
+
+  private synchronized @Nullable Runnable nextNested() {
+    return nested.poll();
+  }
+
+  private synchronized void finish(Line line) {
+    waitingBytes -= line.bytes();
+    written++;
+    if (lines.isEmpty() && unreported > 0) {
+      enqueue(() -> {}, LINE_BYTES);
+    }
+    notifyAll();
+  }
+}
