@@ -1,5 +1,6 @@
 package io.election.client;
 
+import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
 import io.election.api.named.LookalikeWarnings;
@@ -29,7 +30,7 @@ final class ClientElections {
   private static final Duration PATIENCE_WHEN_CLOSING = Duration.ofSeconds(1);
 
   private final LookalikeWarnings lookalikes =
-      new LookalikeWarnings(warning -> System.getLogger("io.election").log(Level.WARNING, warning));
+      new LookalikeWarnings(warning -> QueuedLogger.create().log(Level.WARNING, warning));
 
   private final Client client;
   private final LeaseKeeper keeper;

@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.Leader;
+import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
 import io.election.client.participation.ClientEffect;
@@ -35,7 +36,7 @@ abstract class LeaseKeeper {
 
   private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   final LongSupplier clock;
 

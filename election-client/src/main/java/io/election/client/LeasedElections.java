@@ -6,6 +6,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.TokenFloor;
+import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.client.lease.LeaseSession;
 import io.election.engine.Timings;
@@ -44,7 +45,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   /** In less, a leader that only pauses would be replaced all the time. */
   public static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   private final LeaseBackend backend;
   private final BackendKeeper keeper;
