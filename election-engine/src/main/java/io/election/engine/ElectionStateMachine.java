@@ -68,6 +68,22 @@ public final class ElectionStateMachine {
       RestoredState restored,
       RandomGenerator random,
       long nowNanos) {
+    this(self, timings, priority, restored, random, nowNanos, Long.MAX_VALUE);
+  }
+
+  /**
+   * Creates a machine with limited memory.
+   *
+   * @param longestTable the most letters that it takes of a leader's table of named elections
+   */
+  public ElectionStateMachine(
+      Sender self,
+      Timings timings,
+      int priority,
+      RestoredState restored,
+      RandomGenerator random,
+      long nowNanos,
+      long longestTable) {
     node = new NodeState(self, timings, priority, restored, random, nowNanos);
     admission = new Admission(node);
     configurationRule = new ConfigurationRule(node);
@@ -86,7 +102,7 @@ public final class ElectionStateMachine {
     handOverRule = new HandOverRule(node, termRule);
     heirsRule = new HeirsRule(node);
     takeOverRule = new TakeOverRule(node, termRule);
-    inheritedTable = new InheritedTable(node);
+    inheritedTable = new InheritedTable(node, longestTable);
     deadlineRule = new DeadlineRule(node, termRule, winningRule, handOverRule, greetingRule);
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 final class InheritedTable {
 
   private final NodeState node;
+  private final long longest;
   private List<String> parts = new ArrayList<>();
   private long term;
 
@@ -17,7 +18,8 @@ final class InheritedTable {
 
   private boolean isComplete;
 
-  InheritedTable(NodeState node) {
+  InheritedTable(NodeState node, long longest) {
+    this.longest = longest;
     this.node = node;
   }
 
@@ -32,6 +34,10 @@ final class InheritedTable {
         parts.add(request.text());
         round = request.round();
         isComplete = request.last();
+        if (parts.stream().mapToLong(String::length).sum() > longest) {
+          // N20: the leader has a larger heap. It stops when it sees that no part is kept.
+          clear();
+        }
       }
     }
     return new TableResponse(node.answering(), node.record.durable().term(), parts.size());

@@ -37,6 +37,8 @@ final class Node {
   static final Configuration THREE = listing(3);
 
   /** What every leader asks for. */
+  static final int LONGEST_TABLE = 1_000;
+
   static final PromiseRequest ASKED = new PromiseRequest(nanos(500), nanos(500), nanos(100));
 
   private final ElectionStateMachine machine;
@@ -60,7 +62,8 @@ final class Node {
             priority,
             new RestoredState(onDisk, restored.quietNanos()),
             random,
-            0);
+            0,
+            LONGEST_TABLE);
   }
 
   /** As many members, each of which is known by its directory. */

@@ -154,6 +154,14 @@ class TableTest {
     }
 
     @Test
+    void dropsATableThatIsTooLongForItsHeap() {
+      node.receives(NODE_2.tellsOfNames(1, 1, 1, false, "x".repeat(Node.LONGEST_TABLE)));
+      isTold(2, true);
+
+      assertThat(isElected()).noneMatch(Effect.TableInherited.class::isInstance);
+    }
+
+    @Test
     void takesEachPartOnceAndInOrder() {
       TableRequest second = NODE_2.tellsOfNames(1, 1, 2, true, "part 2");
 

@@ -191,7 +191,7 @@ record NodeConfiguration(
         longestTtl,
         timings.maxClockDrift(),
         security.sharedSecret().map(SharedSecret::bytes).orElse(List.of()),
-        NamedSettings.Limits.DEFAULT);
+        NamedSettings.Limits.ofHeap(Runtime.getRuntime().maxMemory()));
   }
 
   static boolean isDevMode() {

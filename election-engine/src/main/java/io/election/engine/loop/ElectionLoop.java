@@ -115,7 +115,13 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     this.self = restored.sender(node.clusterId(), node.nodeId(), random.nextLong(Long.MAX_VALUE));
     ElectionStateMachine machine =
         new ElectionStateMachine(
-            self, node.timings(), node.priority(), restored, random, clock.getAsLong());
+            self,
+            node.timings(),
+            node.priority(),
+            restored,
+            random,
+            clock.getAsLong(),
+            node.named().limits().longestTable());
     this.thread = DaemonThreads.named("election-" + node.nodeId(), this::run);
     this.driver =
         new MachineDriver(

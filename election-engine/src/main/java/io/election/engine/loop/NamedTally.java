@@ -19,6 +19,7 @@ public final class NamedTally {
   private final LongAdder keepAlives = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
   private volatile Extent extent = Extent.NONE;
+  private volatile double memoryUsage;
 
   private record Extent(int sessions, int names, long inheritsUntilNanos) {
 
@@ -40,6 +41,7 @@ public final class NamedTally {
 
   /** They took a step. */
   void stepped(NamedElections elections) {
+    memoryUsage = elections.memoryUsage();
     if (!extent.isOf(elections)) {
       extent = new Extent(elections.sessions(), elections.names(), elections.inheritsUntilNanos());
     }
@@ -73,6 +75,11 @@ public final class NamedTally {
   /** How many names somebody leads or wants; 0 while this node does not lead. */
   public int names() {
     return extent.names();
+  }
+
+  /** The used share of the memory for names and sessions; 0 while this node does not lead. */
+  public double memoryUsage() {
+    return memoryUsage;
   }
 
   /** How often this node gave a name to a client. */

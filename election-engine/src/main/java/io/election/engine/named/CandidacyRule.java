@@ -83,16 +83,17 @@ final class CandidacyRule {
           0,
           reign.inheritsForMillis());
     }
-    return sessionRule.isFull()
-        ? sessionRule.tooMany()
+    NamedResponse full = sessionRule.refuseSession();
+    // A holder that comes to a new leader needs no room besides that for its session.
+    return full != null || reign.inherits()
+        ? full
         : operationRule.refuse(0, List.of(request.name()));
   }
 
   private Session begin(
       String principal, Session.Key key, NamedRequest.Candidacy request, long ttlMillis) {
     Client client = new Client(request.id(), request.address());
-    Session session = sessionRule.begin(key, principal, client, ttlMillis);
-    session.instance = request.instance();
+    Session session = sessionRule.begin(key, principal, client, request.instance(), ttlMillis);
     session.attach = request.number();
     session.mayHaveReturned = reign.departures.include(session);
     NamedRequest.Held held = request.held();

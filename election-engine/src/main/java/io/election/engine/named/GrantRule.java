@@ -59,6 +59,7 @@ final class GrantRule {
   private void leaveQueue(Waiting waiting) {
     waiting.election().leave(waiting);
     waiting.session().wishes.remove(waiting.wish());
+    waiting.session().share.removeName(waiting.election().name);
   }
 
   /** From now on this session leads it. */

@@ -129,7 +129,8 @@ public final class NamedElections {
   private void ship(
       @Nullable Office present, NamedInput.TableWanted wish, List<NamedEffect> effects) {
     if (present != null && wish.isFirst()) {
-      shipment = new Shipment(present.reign);
+      // N20: without a table, the heir waits for the holders as after a crash.
+      shipment = present.reign.footprint.hasRoomToShip() ? new Shipment(present.reign) : null;
     }
     NamedEffect part =
         shipment == null
@@ -159,6 +160,11 @@ public final class NamedElections {
   /** How many names somebody leads or wants; 0 where this node does not decide. */
   public int names() {
     return office == null ? 0 : office.reign.elections.size();
+  }
+
+  /** The used share of the memory for names and sessions; 0 where this node does not decide. */
+  public double memoryUsage() {
+    return office == null ? 0 : office.reign.footprint.usage();
   }
 
   /** N13: until when nothing is granted; the earliest time where this node does not decide. */

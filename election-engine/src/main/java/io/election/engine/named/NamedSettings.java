@@ -27,6 +27,7 @@ public record NamedSettings(
    *     in one step
    * @param grantsATerm how many grants there are in one term (rule N19)
    * @param eventsAPage how many events an answer has, apart from those of rule N21
+   * @param bytes the memory for all names and sessions, as {@link Footprint} counts it
    */
   public record Limits(
       int names,
@@ -34,14 +35,47 @@ public record NamedSettings(
       int namesOfASession,
       int namesAStep,
       long grantsATerm,
-      int eventsAPage) {
+      int eventsAPage,
+      long bytes) {
+
+    /** The heap that a node needs without any names. */
+    private static final long IDLE_BYTES = 20L << 20;
+
+    private static final long FEWEST_BYTES = 1L << 20;
+
+    /** Limits on numbers alone. */
+    public Limits(
+        int names,
+        int sessions,
+        int namesOfASession,
+        int namesAStep,
+        long grantsATerm,
+        int eventsAPage) {
+      this(names, sessions, namesOfASession, namesAStep, grantsATerm, eventsAPage, Long.MAX_VALUE);
+    }
+
+    /** Returns the product's limits for a JVM whose heap may grow to this size. */
+    public static Limits ofHeap(long heapBytes) {
+      return DEFAULT.withBytes(Math.max(FEWEST_BYTES, (heapBytes - IDLE_BYTES) / 2));
+    }
+
+    /** Returns these limits with another amount of memory. */
+    public Limits withBytes(long memory) {
+      return new Limits(
+          names, sessions, namesOfASession, namesAStep, grantsATerm, eventsAPage, memory);
+    }
+
+    /** Returns the length of the longest table that an heir takes: reading needs three copies. */
+    public long longestTable() {
+      return bytes / 3;
+    }
 
     /** Limits with the product's size of a page. */
     public Limits(int names, int sessions, int namesOfASession, int namesAStep, long grantsATerm) {
       this(names, sessions, namesOfASession, namesAStep, grantsATerm, NamedRequest.MOST_OPERATIONS);
     }
 
-    /** Those of the product. */
+    /** Those of the product where memory is no concern. */
     public static final Limits DEFAULT = new Limits(100_000, 20_000, 20_000, 500, 0xFFFF_FFFFL);
   }
 

@@ -42,6 +42,9 @@ final class OperationRule {
             .toList();
     NamedResponse refusal = refuse(session.names(), wished);
     if (refusal == null) {
+      refusal = refuseClaims(fresh);
+    }
+    if (refusal == null) {
       fresh.forEach(operation -> apply(session, operation));
       session.applied += fresh.size();
     }
@@ -59,7 +62,21 @@ final class OperationRule {
     if (unknown > 0 && reign.elections.size() + unknown > limits.names()) {
       return tooMany(limits.names() + " names, the most of a cluster");
     }
-    return null;
+    long bytes = wished.stream().mapToLong(Footprint::ofName).sum();
+    return bytes == 0 || reign.footprint.hasRoom(bytes) ? null : reign.footprint.refusal();
+  }
+
+  /** N20: a claim takes memory too, if only for the event that refuses it. */
+  private @Nullable NamedResponse refuseClaims(List<Operation> operations) {
+    long bytes = 0;
+    for (Operation operation : operations) {
+      if (operation instanceof Operation.Reassert claim) {
+        bytes += Footprint.ofName(claim.hold().name());
+      }
+    }
+    return bytes == 0 || reign.footprint.hasRoomForHolders(bytes)
+        ? null
+        : reign.footprint.refusal();
   }
 
   private static NamedResponse tooMany(String what) {

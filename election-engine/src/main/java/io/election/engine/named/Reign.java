@@ -31,6 +31,7 @@ final class Reign {
   final long inheritsUntilNanos;
 
   final Departures departures;
+  final Footprint footprint;
 
   private final TreeSet<Session> alarms = new TreeSet<>();
   private final Set<Session> told = new LinkedHashSet<>();
@@ -52,6 +53,7 @@ final class Reign {
    */
   Reign(NamedSettings settings, Mandate mandate, @Nullable Table table) {
     this.settings = settings;
+    this.footprint = new Footprint(settings.limits().bytes());
     this.mandate = mandate;
     this.term = mandate.term();
     this.tickets = new Tickets(settings.secrets(), mandate.birth());
@@ -68,7 +70,7 @@ final class Reign {
   /**
    * N20: takes in sessions of the last leader's table, until they have so many names.
    *
-   * @throws IllegalArgumentException if one cannot be read
+   * @throws IllegalArgumentException if one cannot be read, or they do not fit into memory
    */
   void readTable(long names) {
     for (long left = names; left > 0 && !unread.isEmpty(); ) {
@@ -76,6 +78,10 @@ final class Reign {
       Session session = SessionText.read(next.getValue(), next.getKey(), aheadNanos, this);
       deadlines.shorten(session, nowNanos);
       watch(session);
+      footprint.open(session);
+      if (!footprint.hasRoomForHolders(0)) {
+        throw new IllegalArgumentException("the table is too large for this heap");
+      }
       left -= 1 + session.names();
     }
   }
@@ -127,6 +133,7 @@ final class Reign {
   void queue(Session session, long wish, NamedElection election, int priority, long madeAtNanos) {
     Waiting waiting = new Waiting(session, election, wish, priority, madeAtNanos, ++arrivals);
     session.wishes.put(wish, waiting);
+    session.share.addName(election.name);
     election.join(waiting);
   }
 

@@ -54,6 +54,9 @@ final class Session implements Comparable<Session> {
    */
   boolean mayHaveReturned;
 
+  /** N20: its share of the leader's memory. */
+  final Footprint.Share share = new Footprint.Share();
+
   long applied;
   long renewedAtNanos;
   boolean hasEnded;
@@ -144,6 +147,7 @@ final class Session implements Comparable<Session> {
     election.holder = this;
     election.place = leads.size();
     leads.add(election);
+    share.addName(election.name);
   }
 
   void leadNoMore(NamedElection election) {
@@ -153,6 +157,7 @@ final class Session implements Comparable<Session> {
       last.place = election.place;
     }
     election.holder = null;
+    share.removeName(election.name);
   }
 
   /** Any of the names that it leads; null if it leads none. */
@@ -175,6 +180,7 @@ final class Session implements Comparable<Session> {
    */
   long tell(SessionEvent event) {
     events.add(event);
+    share.addEvent(nameOf(event));
     return acknowledged + events.size();
   }
 
@@ -185,6 +191,7 @@ final class Session implements Comparable<Session> {
    * @return the number of the event
    */
   long tellAtOnce(SessionEvent.Lost lost, int eventsAPage) {
+    share.addEvent(lost.name());
     Deque<SessionEvent> ahead = new ArrayDeque<>(List.of(lost));
     Deque<SessionEvent> behind = new ArrayDeque<>();
     while (events.size() > pageLength(eventsAPage)) {
@@ -217,9 +224,15 @@ final class Session implements Comparable<Session> {
   /** It has taken in all events up to this one. */
   void acknowledge(long event) {
     while (acknowledged < event && !events.isEmpty()) {
-      events.remove();
+      share.removeEvent(nameOf(events.remove()));
       acknowledged++;
     }
+  }
+
+  /** Drops the events that no answer will carry any more. */
+  void forgetEvents() {
+    events.forEach(event -> share.removeEvent(nameOf(event)));
+    events.clear();
   }
 
   NamedResponse.KeptAlive news(int eventsAPage) {

@@ -42,10 +42,13 @@ final class SessionRule {
       boolean replaces = present != null;
       if (present != null) {
         retire(present);
-      } else if (isFull()) {
-        return tooMany();
+      } else {
+        NamedResponse full = refuseSession();
+        if (full != null) {
+          return full;
+        }
       }
-      present = begin(key, principal, request.client(), ttlMillis);
+      present = begin(key, principal, request.client(), "", ttlMillis);
       present.attach = request.number();
       present.mayHaveReturned = replaces || reign.departures.include(present);
     } else if (present.urgentUpTo > present.acknowledged) {
@@ -64,11 +67,20 @@ final class SessionRule {
         request.claims().isEmpty() ? null : reign.news(present));
   }
 
-  boolean isFull() {
-    return reign.sessions.size() >= reign.settings.limits().sessions();
+  /** N20: the refusal of one more session; null if there is room for it. */
+  @Nullable NamedResponse refuseSession() {
+    if (reign.sessions.size() >= reign.settings.limits().sessions()) {
+      return tooMany();
+    }
+    // A holder of an earlier leader's time may attach before it says what it holds.
+    boolean fits =
+        reign.inherits()
+            ? reign.footprint.hasRoomForHolders(Footprint.SESSION_BYTES)
+            : reign.footprint.hasRoom(Footprint.SESSION_BYTES);
+    return fits ? null : reign.footprint.refusal();
   }
 
-  NamedResponse tooMany() {
+  private NamedResponse tooMany() {
     return new NamedResponse.Refused(
         Reason.LIMIT,
         "there are " + reign.settings.limits().sessions() + " sessions, the most of a cluster",
@@ -76,11 +88,13 @@ final class SessionRule {
         0);
   }
 
-  Session begin(Session.Key key, String principal, Client client, long ttlMillis) {
+  Session begin(Session.Key key, String principal, Client client, String instance, long ttlMillis) {
     Session session =
         new Session(
             key, principal, client, reign.nextIncarnation(), ttlMillis * 1_000_000, reign.now());
     reign.sessions.put(key, session);
+    session.instance = instance;
+    reign.footprint.open(session);
     return session;
   }
 
@@ -152,7 +166,7 @@ final class SessionRule {
     session.key = new Session.Key.Retired(session.key.text(), session.incarnation);
     reign.sessions.put(session.key, session);
     reign.answerPoll(session, hasEnded());
-    session.events.clear();
+    session.forgetEvents();
     ended.add(session);
   }
 
@@ -200,6 +214,9 @@ final class SessionRule {
         grantRule.withdraw(session.wishes.values().iterator().next());
       } else {
         ended.remove();
+        if (session.hasEnded) {
+          session.share.close();
+        }
       }
     }
   }

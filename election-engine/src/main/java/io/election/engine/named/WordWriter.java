@@ -11,6 +11,19 @@ final class WordWriter {
     this.words = words;
   }
 
+  /** How many letters this text takes when it is written. */
+  static int length(String text) {
+    int length = 0;
+    for (int i = 0; i < text.length(); i++) {
+      length += isPlain(text.charAt(i)) ? 1 : 5;
+    }
+    return length;
+  }
+
+  private static boolean isPlain(char letter) {
+    return letter > ' ' && letter <= '~' && letter != ESCAPE;
+  }
+
   WordWriter add(long number) {
     words.append(number).append(' ');
     return this;
@@ -25,7 +38,7 @@ final class WordWriter {
   WordWriter add(String text) {
     for (int i = 0; i < text.length(); i++) {
       char letter = text.charAt(i);
-      if (letter > ' ' && letter <= '~' && letter != ESCAPE) {
+      if (isPlain(letter)) {
         words.append(letter);
       } else {
         words.append(ESCAPE);
