@@ -38,6 +38,9 @@ final class PeerClient implements AutoCloseable {
    */
   private static final int UNUSED_SECONDS = 45;
 
+  /** The first TLS handshake of a JVM can take longer than a call, and serves a later one. */
+  private static final long SHORTEST_HANDSHAKE_MILLIS = 3_000;
+
   private final Executor eventLoop;
   private final HttpClient http;
   private final long timeoutMillis;
@@ -62,6 +65,10 @@ final class PeerClient implements AutoCloseable {
     HttpClientOptions options =
         new HttpClientOptions()
             .setKeepAliveTimeout(UNUSED_SECONDS)
+            // The timeout of a request ends neither of these, so each round would leave one behind.
+            .setConnectTimeout((int) Math.min(timeoutMillis, Integer.MAX_VALUE))
+            .setSslHandshakeTimeout(Math.max(timeoutMillis, SHORTEST_HANDSHAKE_MILLIS))
+            .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
             .setDefaultHost(address.getHost())
             .setDefaultPort(address.getPort())
             .setSsl(tls.isPresent());
@@ -71,7 +78,14 @@ final class PeerClient implements AutoCloseable {
             .setHttp1MaxSize(CallSpacing.MOST_CALLS + CONNECTIONS_BESIDE_HEARTBEATS)
             // A call that finds no connection free fails at once: queueing sends it out of turn.
             .setMaxWaitQueueSize(0);
-    http = vertx.createHttpClient(options, pool);
+    http =
+        vertx
+            .httpClientBuilder()
+            .with(options)
+            .with(pool)
+            // Vert.x would log a broken connection on the event loop (rule S3). Its call fails.
+            .withConnectHandler(connection -> connection.exceptionHandler(broken -> {}))
+            .build();
   }
 
   /**
