@@ -1,5 +1,6 @@
 package io.election.http.access;
 
+import io.election.api.transport.RouteTemplates;
 import io.election.http.json.Problem;
 import io.quarkus.arc.Arc;
 import io.quarkus.resteasy.reactive.server.runtime.ResteasyReactiveRecorder;
@@ -18,6 +19,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Provider
 @Singleton
-public class Endpoints implements DynamicFeature {
+public class Endpoints implements DynamicFeature, RouteTemplates {
 
   private static final List<String> OUR_PACKAGES =
       List.of("io.election.http.", "io.election.transport.");
@@ -112,6 +114,17 @@ public class Endpoints implements DynamicFeature {
   List<Endpoint> at(String path) {
     String requested = trimmed(path);
     return all.stream().filter(endpoint -> endpoint.isAt(requested)).toList();
+  }
+
+  /** A path without variables goes first, as it does when a request is routed. */
+  @Override
+  public Optional<String> templateOf(String path) {
+    String prefix = prefix() + "/";
+    return path.startsWith(prefix)
+        ? at(path.substring(prefix.length())).stream()
+            .map(endpoint -> prefix + endpoint.path())
+            .min(Comparator.comparing(template -> template.contains("{")))
+        : Optional.empty();
   }
 
   /** The whole paths of those for peers. */

@@ -2,11 +2,15 @@ package io.election.quarkus.metrics;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
+import io.election.api.transport.RouteTemplates;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
 import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Measures into the application's registry, if it has one. */
@@ -17,6 +21,14 @@ class MicrometerMeasures implements Measures.Factory {
 
   MicrometerMeasures(Instance<MeterRegistry> registries) {
     this.registries = registries;
+  }
+
+  /** The routes are looked up for each new meter: they do not exist before the registry does. */
+  @Produces
+  @Singleton
+  static MeterFilter requestLabels(Instance<RouteTemplates> routes) {
+    return new RequestLabels(
+        path -> routes.isResolvable() ? routes.get().templateOf(path) : Optional.empty());
   }
 
   @Override

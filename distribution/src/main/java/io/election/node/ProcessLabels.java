@@ -1,0 +1,26 @@
+package io.election.node;
+
+import io.election.api.transport.RouteTemplates;
+import io.election.quarkus.metrics.RequestLabels;
+import io.micrometer.core.instrument.config.MeterFilter;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+
+/** In a node of its own, only the paths of its endpoints and its dashboard are labels. */
+@Singleton
+class ProcessLabels {
+
+  @Produces
+  @Singleton
+  MeterFilter knownPathsOnly(RouteTemplates endpoints) {
+    return RequestLabels.ofWholeServer(
+        path -> endpoints.templateOf(path).or(() -> ofDashboard(path)));
+  }
+
+  private static Optional<String> ofDashboard(String path) {
+    return path.startsWith("/dashboard/")
+        ? Optional.of("/dashboard/{file}")
+        : Optional.of(path).filter("/index.html"::equals);
+  }
+}
