@@ -444,6 +444,7 @@ paths:
         "401": {$ref: "#/components/responses/WhoAsks"}
         "403": {$ref: "#/components/responses/OtherPage"}
         "421": {$ref: "#/components/responses/AskTheLeader"}
+        "429": {$ref: "#/components/responses/LimitReached"}
         "503": {$ref: "#/components/responses/NobodyDecides"}
   /elections/events:
     get:
@@ -475,6 +476,7 @@ paths:
         "401": {$ref: "#/components/responses/WhoAsks"}
         "403": {$ref: "#/components/responses/OtherPage"}
         "421": {$ref: "#/components/responses/AskTheLeader"}
+        "429": {$ref: "#/components/responses/LimitReached"}
         "503": {$ref: "#/components/responses/NobodyDecides"}
   /elections/{name}:
     get:
@@ -889,7 +891,7 @@ components:
           schema: {$ref: "#/components/schemas/NamedRefusal"}
           example: {status: 409, title: Conflict, detail: "this is the leader of term 8; repeat, addressed to it", reason: WRONG_TERM, term: 8}
     LimitReached:
-      description: A limit of the cluster or the session is reached; the detail names it.
+      description: A limit of the cluster, the session or the node is reached; the detail names it. Without a reason, ask again in a moment.
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/NamedRefusal"}

@@ -63,6 +63,8 @@ class OpenApiOfALeaderTest {
           "POST /election/members 412",
           "POST /election/members 504",
           "GET /election/events 503",
+          "GET /elections 429",
+          "GET /elections/events 429",
           "GET /election/work 401",
           "GET /election/work 503",
           "GET /q/health/live 503",

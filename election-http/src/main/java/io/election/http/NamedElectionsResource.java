@@ -5,6 +5,7 @@ import io.election.api.named.NamedResponse;
 import io.election.http.access.Applicant;
 import io.election.http.access.Demand;
 import io.election.http.access.Takes;
+import io.election.http.events.ElectionLists;
 import io.election.http.json.Json;
 import io.election.http.json.JsonFields;
 import io.election.http.json.Problem;
@@ -46,8 +47,10 @@ import org.jspecify.annotations.Nullable;
 public class NamedElectionsResource {
 
   private final Inquiry inquiry;
+  private final ElectionLists lists;
 
-  NamedElectionsResource(Inquiry inquiry) {
+  NamedElectionsResource(Inquiry inquiry, ElectionLists lists) {
+    this.lists = lists;
     this.inquiry = inquiry;
   }
 
@@ -59,11 +62,13 @@ public class NamedElectionsResource {
     String prefix = target.text("prefix");
     String after = target.text("after");
     int most = limit.matches("[0-9]{1,9}") ? Integer.parseInt(limit) : -1;
-    return inquiry.answer(
-        "",
-        RequestReader.checked(() -> new NamedRequest.Browse(prefix, after, most)),
-        NamedResponse.Elections.class,
-        page -> AnswerWriter.elections(page, most));
+    return inquiry
+        .ask("", RequestReader.checked(() -> new NamedRequest.Browse(prefix, after, most)))
+        .flatMap(
+            answer ->
+                answer instanceof NamedResponse.Refused refused
+                    ? Uni.createFrom().item(inquiry.refuse(refused))
+                    : lists.answer(request, (NamedResponse.Elections) answer, most));
   }
 
   /** Who leads a name. */

@@ -41,6 +41,8 @@ public final class BoundedTransport extends JDKTransport implements VertxService
   private static final class Gate extends ChannelInboundHandlerAdapter {
 
     private final OpenConnections connections;
+    private final BufferBudget buffers =
+        new BufferBudget(ConnectionLimit.ofThisProcess().bufferedBytes());
 
     Gate(OpenConnections connections) {
       this.connections = connections;
@@ -49,7 +51,9 @@ public final class BoundedTransport extends JDKTransport implements VertxService
     /** What a server reads are its connections. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
-      ((Channel) accepted).pipeline().addLast(new RequestDeadline(connections));
+      ((Channel) accepted)
+          .pipeline()
+          .addLast(new BufferMeter(buffers), new RequestDeadline(connections));
       context.fireChannelRead(accepted);
     }
   }

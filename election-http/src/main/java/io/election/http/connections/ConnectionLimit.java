@@ -22,6 +22,14 @@ public record ConnectionLimit(long heapBytes, long openFiles) {
   /** What a connection takes of the heap, at most; see docs/reference/performance.md. */
   private static final int BYTES_EACH = 16 * 1024;
 
+  /** A stream of named elections also keeps a part of its list. */
+  private static final int BYTES_OF_NAME_STREAM = 32 * 1024;
+
+  /** A long list keeps its whole page, and a part of it as JSON. */
+  private static final int BYTES_OF_LIST = 64 * 1024;
+
+  private static final int MOST_OF_NAMES = 1_000;
+
   public static ConnectionLimit ofThisProcess() {
     long openFiles =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
@@ -33,6 +41,26 @@ public record ConnectionLimit(long heapBytes, long openFiles) {
   /** How many there may be in all. */
   int all() {
     return (int) Math.min(MOST, Math.min(heapBytes / 2 / BYTES_EACH, openFiles - openFiles / 4));
+  }
+
+  /** How many bytes of requests and unsent answers they may keep in memory together. */
+  long bufferedBytes() {
+    return heapBytes / 16;
+  }
+
+  /** How many of them may watch named elections. */
+  public int nameWatchers() {
+    return (int) Math.min(MOST_OF_NAMES, heapBytes / 16 / BYTES_OF_NAME_STREAM);
+  }
+
+  /** How many bytes of changes may wait for all who watch named elections. */
+  public long waitingChangeBytes() {
+    return heapBytes / 16;
+  }
+
+  /** How many long lists of named elections may be written at once. */
+  public int lists() {
+    return (int) Math.min(MOST_OF_NAMES, heapBytes / 32 / BYTES_OF_LIST);
   }
 
   /** How many of them may watch. */

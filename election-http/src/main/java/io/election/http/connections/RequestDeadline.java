@@ -121,7 +121,14 @@ public final class RequestDeadline extends ChannelInboundHandlerAdapter {
 
   /** May be called by any thread. */
   void close() {
-    if (context != null) {
+    if (context == null) {
+      return;
+    }
+    BufferMeter meter = context.pipeline().get(BufferMeter.class);
+    if (meter != null && meter.hasUnsentBytes()) {
+      // An orderly end would wait for a client that does not read.
+      meter.abort();
+    } else {
       context.channel().close();
     }
   }

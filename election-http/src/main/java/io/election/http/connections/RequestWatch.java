@@ -1,5 +1,7 @@
 package io.election.http.connections;
 
+import io.election.http.json.Json;
+import io.election.http.json.Problem;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.impl.Http1xServerConnection;
@@ -7,8 +9,9 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Tells the {@link RequestDeadline} of a connection how far its request is. A request is at its end
- * when it has been read to its end, so what answers for long has to read what it is sent, too.
+ * Tells the {@link RequestDeadline} and the {@link BufferMeter} of a connection how far its request
+ * is. A request is at its end when it has been read to its end, so what answers for long has to
+ * read what it is sent, too.
  */
 public final class RequestWatch {
 
@@ -24,22 +27,63 @@ public final class RequestWatch {
     HttpServerRequest request = context.request();
     if (request.connection() instanceof Http1xServerConnection connection) {
       RequestDeadline deadline = RequestDeadline.of(connection.channel());
-      if (deadline != null) {
-        watch(context, request, deadline);
+      BufferMeter meter = connection.channel().pipeline().get(BufferMeter.class);
+      if (deadline != null && meter != null) {
+        watch(context, request, deadline, meter);
+        if (isTooMuch(request, meter.budget())) {
+          refuse(context, meter.budget());
+          return;
+        }
       }
     }
     context.next();
   }
 
+  /** Only sessions send large bodies. One that is too large for any time gets a 413 later. */
+  private static boolean isTooMuch(HttpServerRequest request, BufferBudget budget) {
+    String header = request.getHeader(HttpHeaders.CONTENT_LENGTH);
+    long length = header == null ? 0 : Long.parseLong(header);
+    return length > BufferMeter.FREE_BYTES
+        && length <= Json.MAX_BYTES_OF_SESSIONS
+        && request.uri().startsWith("/named/")
+        && !budget.hasRoomForBody(length);
+  }
+
+  /** Without the reason {@code LIMIT}, for which a client would give its wishes up. */
+  private static void refuse(RoutingContext context, BufferBudget budget) {
+    context.request().resume();
+    context.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
+    new Problem(
+            429,
+            "requests and answers in progress would take more than "
+                + budget.limitForBodies() / 1024
+                + " KiB, the most for this node's heap; ask again in a moment")
+        .end(context);
+  }
+
   private static void watch(
-      RoutingContext context, HttpServerRequest request, RequestDeadline deadline) {
+      RoutingContext context,
+      HttpServerRequest request,
+      RequestDeadline deadline,
+      BufferMeter meter) {
     boolean withBody =
         request.headers().contains(HttpHeaders.CONTENT_LENGTH)
             || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
     deadline.requestBegins(withBody);
+    meter.requestBegins(withBody);
     if (withBody) {
-      request.end().onComplete(read -> deadline.requestEnds());
+      request
+          .end()
+          .onComplete(
+              read -> {
+                deadline.requestEnds();
+                meter.requestEnds();
+              });
     }
-    context.addEndHandler(answered -> deadline.answerEnds());
+    context.addEndHandler(
+        answered -> {
+          deadline.answerEnds();
+          meter.answerEnds();
+        });
   }
 }

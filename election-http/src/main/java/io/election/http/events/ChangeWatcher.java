@@ -7,9 +7,11 @@ import io.election.api.named.NamedResponse.Elections;
 import io.election.http.named.AnswerWriter;
 import io.election.http.named.Inquiry;
 import io.vertx.core.buffer.Buffer;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,33 +24,54 @@ final class ChangeWatcher {
   /** So many names may wait for a reader. */
   private static final int MOST_WAITING = 10_000;
 
+  /** A waiting change without its name. */
+  private static final int CHANGE_BYTES = 128;
+
+  private static final int PART_BYTES = 16 * 1024;
+
   final String prefix;
+  private final AtomicLong bytesOfAll;
+  private final long mostBytesOfAll;
   private final Inquiry inquiry;
   private final Map<String, ElectionChange> waiting = new LinkedHashMap<>();
   private @Nullable EventStream stream;
   private boolean isBusy = true;
+  private boolean isClosed;
+  private long bytes;
 
-  ChangeWatcher(String prefix, Inquiry inquiry) {
+  /**
+   * Creates a watcher that has no stream yet.
+   *
+   * @param bytesOfAll the memory of the changes that wait for all watchers together
+   * @param mostBytesOfAll beyond this, a reader that is behind is given up
+   */
+  ChangeWatcher(String prefix, Inquiry inquiry, AtomicLong bytesOfAll, long mostBytesOfAll) {
+    this.bytesOfAll = bytesOfAll;
+    this.mostBytesOfAll = mostBytesOfAll;
     this.prefix = prefix;
     this.inquiry = inquiry;
   }
 
   Browse page(String after) {
-    return new Browse(prefix, after, Browse.MOST);
+    return new Browse(prefix, after, ElectionLists.PART);
   }
 
   /** Begins with the first page of the present state. */
   void start(EventStream opened, Elections first) {
     stream = opened;
+    if (isClosed) {
+      opened.giveUp();
+      return;
+    }
     opened.send(Watchers.RECONNECT_SOON);
     tell(opened, first);
   }
 
   private void tell(EventStream reader, Elections page) {
     List<NamedResponse.Election> elections = page.elections();
-    boolean isLast = elections.size() < Browse.MOST;
-    reader.send(
-        EventStream.write("elections", AnswerWriter.elections(page, Browse.MOST)),
+    boolean isLast = elections.size() < ElectionLists.PART;
+    reader.sendPart(
+        EventStream.write("elections", AnswerWriter.elections(page, ElectionLists.PART)),
         () -> {
           if (isLast) {
             tellWhatWaits(reader);
@@ -74,30 +97,54 @@ final class ChangeWatcher {
 
   /** Takes changes in, in order. */
   void take(List<ElectionChange> changes) {
+    if (isClosed) {
+      return;
+    }
     for (ElectionChange change : changes) {
       // The last change of a name stands at the end, too.
-      waiting.remove(change.name());
+      ElectionChange earlier = waiting.remove(change.name());
       waiting.put(change.name(), change);
+      count(bytesOf(change) - (earlier == null ? 0 : bytesOf(earlier)));
     }
-    if (stream != null && waiting.size() > MOST_WAITING) {
-      stream.giveUp();
-    } else if (stream != null && !isBusy) {
+    if (stream != null && !isBusy) {
       tellWhatWaits(stream);
     }
+    if (waiting.size() > MOST_WAITING || !waiting.isEmpty() && bytesOfAll.get() > mostBytesOfAll) {
+      close();
+    }
+  }
+
+  private static long bytesOf(ElectionChange change) {
+    return CHANGE_BYTES + change.name().length();
+  }
+
+  private void count(long more) {
+    bytes += more;
+    bytesOfAll.addAndGet(more);
   }
 
   private void tellWhatWaits(EventStream reader) {
     isBusy = !waiting.isEmpty();
     if (isBusy) {
       Buffer changes = Buffer.buffer();
-      waiting
-          .values()
-          .forEach(
-              change ->
-                  changes.appendBuffer(
-                      EventStream.write("election-changed", AnswerWriter.change(change))));
-      waiting.clear();
-      reader.send(changes, () -> tellWhatWaits(reader));
+      Iterator<ElectionChange> oldest = waiting.values().iterator();
+      while (oldest.hasNext() && changes.length() < PART_BYTES) {
+        ElectionChange change = oldest.next();
+        oldest.remove();
+        count(-bytesOf(change));
+        changes.appendBuffer(EventStream.write("election-changed", AnswerWriter.change(change)));
+      }
+      reader.sendPart(changes, () -> tellWhatWaits(reader));
+    }
+  }
+
+  /** Drops what waits, and the reader if it is still there. */
+  void close() {
+    isClosed = true;
+    waiting.clear();
+    count(-bytes);
+    if (stream != null) {
+      stream.giveUp();
     }
   }
 }

@@ -8,6 +8,7 @@ import io.election.api.named.NamedRequestHandler;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Elections;
 import io.election.api.named.NamedResponse.Refused;
+import io.election.http.connections.ConnectionLimit;
 import io.election.http.named.Inquiry;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
@@ -24,6 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +36,13 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class ChangeWatchers {
 
-  private static final int MOST = 1_000;
+  private static final ConnectionLimit LIMIT = ConnectionLimit.ofThisProcess();
 
   private final Vertx vertx;
   private final Inquiry inquiry;
-  private final OpenStreams open = new OpenStreams(MOST, MOST);
+  private final OpenStreams open =
+      OpenStreams.limitedByHeap(LIMIT.nameWatchers(), "streams of names", EventStream.HEADERS);
+  private final AtomicLong waitingBytes = new AtomicLong();
   private final Map<ChangeWatcher, Context> watchers = new ConcurrentHashMap<>();
   private final Queue<ElectionChange> changes = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isDue = new AtomicBoolean();
@@ -96,14 +100,20 @@ class ChangeWatchers {
    * @param prefix how the names begin that matter
    */
   Uni<Response> add(RoutingContext request, String prefix) {
-    ChangeWatcher watcher = new ChangeWatcher(prefix, inquiry);
+    ChangeWatcher watcher =
+        new ChangeWatcher(prefix, inquiry, waitingBytes, LIMIT.waitingChangeBytes());
     // Before it asks for the state, so that it misses nothing.
-    watchers.put(watcher, Vertx.currentContext());
+    Context loop = Vertx.currentContext();
+    watchers.put(watcher, loop);
     return inquiry
         .ask("", watcher.page(""))
         .flatMap(answer -> answer(request, watcher, answer))
         .onTermination()
-        .invoke(() -> watchers.remove(watcher));
+        .invoke(
+            () -> {
+              watchers.remove(watcher);
+              loop.runOnContext(now -> watcher.close());
+            });
   }
 
   private Uni<Response> answer(

@@ -24,6 +24,8 @@ final class EventStream {
   /** The buffers of the operating system, which come first, hold about ten times as much. */
   static final int MOST_UNSENT = 16;
 
+  private static final long PART_MILLIS = 60_000;
+
   /** The headers that such an answer has. */
   static final Map<String, String> HEADERS =
       Map.of(
@@ -56,12 +58,13 @@ final class EventStream {
   /**
    * Begins to answer.
    *
+   * @param headers {@link #HEADERS}, unless the answer is something other than events
    * @param whenClosed called on the event loop when the stream is over, whoever ended it
    */
-  void begin(Runnable whenClosed) {
+  void begin(Map<String, String> headers, Runnable whenClosed) {
     // A reader that breaks off is its own affair and no line in the log.
     connection.exceptionHandler(broken -> {});
-    HEADERS.forEach(response::putHeader);
+    headers.forEach(response::putHeader);
     response.setChunked(true);
     request.addEndHandler(
         ended -> {
@@ -121,6 +124,30 @@ final class EventStream {
               unsent--;
               whenSent.run();
             });
+  }
+
+  /**
+   * Sends a part of a long answer. A reader that does not take it in time loses its place.
+   *
+   * @param next called on the event loop when the part is sent and the stream is still open
+   */
+  void sendPart(Buffer bytes, Runnable next) {
+    if (closed) {
+      return;
+    }
+    long timer = context.owner().setTimer(PART_MILLIS, late -> giveUp());
+    send(
+        bytes,
+        () -> {
+          context.owner().cancelTimer(timer);
+          // Not at once: heartbeats share this loop, and may come between two parts.
+          context.runOnContext(
+              now -> {
+                if (!closed) {
+                  next.run();
+                }
+              });
+        });
   }
 
   /** Gives a reader up that takes nothing, or too slowly. */

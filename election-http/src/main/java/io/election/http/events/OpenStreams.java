@@ -17,6 +17,8 @@ final class OpenStreams {
 
   private final int most;
   private final int mostOfOne;
+  private final Problem full;
+  private final Map<String, String> headers;
   private final Map<EventStream, String> clients = new ConcurrentHashMap<>();
 
   /**
@@ -24,8 +26,25 @@ final class OpenStreams {
    * @param mostOfOne how many of them one client may have, so that others find a place
    */
   OpenStreams(int most, int mostOfOne) {
+    this(
+        most,
+        mostOfOne,
+        new Problem(
+            503, "this node serves " + most + " of these at once and no more; ask another one"),
+        EventStream.HEADERS);
+  }
+
+  private OpenStreams(int most, int mostOfOne, Problem full, Map<String, String> headers) {
     this.most = most;
     this.mostOfOne = mostOfOne;
+    this.full = full;
+    this.headers = headers;
+  }
+
+  /** Returns places for answers that only the leader gives, so that no other node would help. */
+  static OpenStreams limitedByHeap(int most, String kind, Map<String, String> headers) {
+    String detail = "there are " + most + " " + kind + " open, the most for this node's heap";
+    return new OpenStreams(most, most, new Problem(429, detail), headers);
   }
 
   /**
@@ -42,7 +61,7 @@ final class OpenStreams {
     EventStream stream = new EventStream(request);
     synchronized (this) {
       if (clients.size() >= most) {
-        return refuse("this node serves %d of these at once and no more; ask another one", most);
+        return Uni.createFrom().item(full.toResponse());
       }
       if (mostOfOne < most
           && clients.values().stream().filter(client::equals).count() >= mostOfOne) {
@@ -54,6 +73,7 @@ final class OpenStreams {
         .emitter(
             end -> {
               stream.begin(
+                  headers,
                   () -> {
                     clients.remove(stream);
                     closed.accept(stream);

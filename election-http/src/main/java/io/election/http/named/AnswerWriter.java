@@ -128,8 +128,14 @@ public final class AnswerWriter {
     ObjectNode json = Json.object();
     ArrayNode array = json.putArray("elections");
     elections.forEach(election -> array.add(election(election)));
-    return json.put(
-            "next", elections.size() < limit ? null : elections.get(elections.size() - 1).name())
+    return json.setAll(afterElections(page, limit));
+  }
+
+  /** The fields of {@link #elections} that follow the array. */
+  public static ObjectNode afterElections(NamedResponse.Elections page, int limit) {
+    List<NamedResponse.Election> elections = page.elections();
+    return Json.object()
+        .put("next", elections.size() < limit ? null : elections.get(elections.size() - 1).name())
         .put("names", page.names())
         .put("inheritingMs", page.inheritingMillis());
   }

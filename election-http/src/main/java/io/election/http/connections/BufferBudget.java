@@ -1,0 +1,53 @@
+package io.election.http.connections;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The bytes of requests and unsent answers that all connections keep in memory together. From half
+ * of the limit on, large bodies are refused. Beyond the limit, the connections that have kept their
+ * bytes longest are closed: those of slow clients, and not a peer's. Safe for use by any thread.
+ */
+final class BufferBudget {
+
+  private final long limit;
+
+  // Guarded by this. In the order in which they began to keep bytes.
+  private final Map<BufferMeter, Long> kept = new LinkedHashMap<>();
+  private long total;
+
+  BufferBudget(long limit) {
+    this.limit = limit;
+  }
+
+  /** Returns how many bytes may be in memory for a large body to be taken. */
+  long limitForBodies() {
+    return limit / 2;
+  }
+
+  synchronized boolean hasRoomForBody(long bytes) {
+    return total == 0 || total + bytes <= limitForBodies();
+  }
+
+  /** Records how many bytes a connection keeps now. */
+  void update(BufferMeter connection, long bytes) {
+    record(connection, bytes).forEach(BufferMeter::abort);
+  }
+
+  private synchronized List<BufferMeter> record(BufferMeter connection, long bytes) {
+    Long before = bytes == 0 ? kept.remove(connection) : kept.put(connection, bytes);
+    total += bytes - (before == null ? 0 : before);
+    List<BufferMeter> slowest = new ArrayList<>();
+    Iterator<Map.Entry<BufferMeter, Long>> oldest = kept.entrySet().iterator();
+    while (total > limit && kept.size() > 1) {
+      Map.Entry<BufferMeter, Long> next = oldest.next();
+      total -= next.getValue();
+      slowest.add(next.getKey());
+      oldest.remove();
+    }
+    return slowest;
+  }
+}
