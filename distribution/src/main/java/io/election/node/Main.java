@@ -4,6 +4,7 @@ import io.election.cli.ElectionCommandLine;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 
 /** Runs a node, or a command of the command line without starting a server. */
 @QuarkusMain
@@ -11,21 +12,45 @@ public final class Main {
 
   private Main() {}
 
-  /** Exit codes of a node: 0 stopped, 1 could not start, 2 wrong usage. */
+  /** Exit codes of a node: 0 stopped, 1 could not start, 2 wrong usage, 3 out of memory. */
   public static void main(String... arguments) {
     // Logs and answers have the same digits everywhere.
     Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
     NodeArguments parsed = NodeArguments.parse(arguments);
     parsed.addTo(System.getProperties());
     if (parsed.command().isEmpty()) {
+      Runnable stopped = takeOverProcess();
       ExposedSecrets.in(System.getProperties()).forEach(System.err::println);
       LauncherWatch.endWithLauncher();
       useNoUnsafeWhereJavaWarnsOfIt();
-      Quarkus.run(null, arguments.length == 0 ? Main::helpAndExit : StartFailure::exit);
+      BiConsumer<Integer, Throwable> exit =
+          arguments.length == 0 ? Main::helpAndExit : StartFailure::exit;
+      Quarkus.run(
+          null,
+          (exitCode, failure) -> {
+            stopped.run();
+            exit.accept(exitCode, failure);
+          });
     } else {
       System.exit(
           ElectionCommandLine.run(new ConfiguredNode(), parsed.command().toArray(String[]::new)));
     }
+  }
+
+  /**
+   * Sets up what concerns the whole JVM, unless that belongs to dev mode or a test.
+   *
+   * @return to be run when the node has stopped
+   */
+  private static Runnable takeOverProcess() {
+    if (!ClassLoader.getSystemClassLoader().equals(Main.class.getClassLoader())) {
+      return () -> {};
+    }
+    Runnable stopped = QueuedOutput.install();
+    System.getProperties()
+        .putIfAbsent("java.util.logging.manager", "org.jboss.logmanager.LogManager");
+    OutOfMemoryExit.install();
+    return stopped;
   }
 
   /** Whoever types no more than the name of the jar wants to know what there is. */

@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
 @Singleton
 class CallThreads {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   /** The outermost call of each thread. */
   private final Map<Thread, String> calls = new HashMap<>();

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionNode implements AutoCloseable {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   private final ElectionStore store;
   private final PeerTransport transport;

@@ -15,7 +15,7 @@ import org.jboss.logging.Logger;
 
 /** Warns while the files of a node could found a second cluster (rule B4). */
 final class FoundingWatch implements ElectionMonitor {
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   private final ElectionMonitor node;
   private final NodeConfiguration configuration;

@@ -18,7 +18,7 @@ final class HealthWatch implements AutoCloseable {
   static final int LOOKS_TO_STAND_ASIDE = 3;
   static final int LOOKS_TO_COME_BACK = 10;
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   private final ElectionMonitor monitor;
   private final ElectionControl control;

@@ -2,6 +2,7 @@ package io.election.quarkus;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
+import io.election.api.log.LogQueue;
 import io.election.quarkus.metrics.Measures;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class NodeLifecycle {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -179,5 +180,7 @@ class NodeLifecycle {
     }
     // The client of named elections has closed earlier.
     calls.interruptAll();
+    // Quarkus closes its log handlers soon after this event.
+    LogQueue.shared().flush();
   }
 }

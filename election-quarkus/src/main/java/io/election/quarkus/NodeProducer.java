@@ -7,6 +7,7 @@ import io.election.api.Elections;
 import io.election.api.Engine;
 import io.election.api.MembersControl;
 import io.election.api.lease.BackendElections;
+import io.election.api.log.LogQueue;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.transport.PeerRequestHandler;
@@ -55,15 +56,20 @@ class NodeProducer {
       Instance<Measures.Factory> measures,
       ApplicationContainer application) {
     ListenAddress.requireFree(config, configuration);
-    return new ElectionNode(
-        configuration,
-        LaunchMode.current() == LaunchMode.TEST
-            ? Stream.concat(stores.stream(), Stream.of(new MemoryStoreFactory())).toList()
-            : stores.stream().toList(),
-        transports.stream().toList(),
-        NodeTokenFloor.read(KeyValues.keys(config.unwrap(SmallRyeConfig.class))),
-        measures.isResolvable() ? measures.get() : Measures.Factory.NONE,
-        application);
+    try {
+      return new ElectionNode(
+          configuration,
+          LaunchMode.current() == LaunchMode.TEST
+              ? Stream.concat(stores.stream(), Stream.of(new MemoryStoreFactory())).toList()
+              : stores.stream().toList(),
+          transports.stream().toList(),
+          NodeTokenFloor.read(KeyValues.keys(config.unwrap(SmallRyeConfig.class))),
+          measures.isResolvable() ? measures.get() : Measures.Factory.NONE,
+          application);
+    } finally {
+      // A start that is refused closes the log without any event.
+      LogQueue.shared().flush();
+    }
   }
 
   @Produces

@@ -22,7 +22,7 @@ import org.jboss.logging.Logger;
  */
 record NodeRecord(RestoredState restored, boolean isFresh) {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   /**
    * Reads the record, counts this start in it and saves that durably: the node may speak then (rule

@@ -13,7 +13,7 @@ record NodeTokenFloor(TermFloor floor) {
 
   static final NodeTokenFloor NONE = new NodeTokenFloor(new TermFloor(0));
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   /**
    * @throws StartRefused if a value is no floor, or no term reaches it

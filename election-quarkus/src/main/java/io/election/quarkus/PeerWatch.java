@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerWatch implements ElectionMonitor, AutoCloseable {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
   private static final Duration SHORTEST_PATIENCE = Duration.ofSeconds(5);
 
   /** What peers say of themselves is in some causes: there is no end to that. */

@@ -11,7 +11,7 @@ import org.jboss.logging.Logger;
  */
 final class RepeatedLook implements AutoCloseable {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   private final String name;
   private final Runnable look;

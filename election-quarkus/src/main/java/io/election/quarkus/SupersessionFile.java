@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param directory the node's own
  */
 record SupersessionFile(Path directory) {
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
   private static final String NAME = "election.superseded";
 
   /**

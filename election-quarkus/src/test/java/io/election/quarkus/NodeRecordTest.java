@@ -7,6 +7,7 @@ import io.election.api.Configuration;
 import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Member;
+import io.election.api.log.LogQueue;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.PersistentState;
@@ -80,8 +81,15 @@ class NodeRecordTest {
   private @Nullable StoreException failure;
   private List<Integer> members = List.of();
 
+  /** Waits for the log's thread. */
+  private List<String> story() {
+    LogQueue.shared().flush(Duration.ofMinutes(1));
+    return story;
+  }
+
   @BeforeEach
   void listen() {
+    LogQueue.shared().flush(Duration.ofMinutes(1));
     log.addHandler(handler);
   }
 
@@ -94,7 +102,7 @@ class NodeRecordTest {
   void theFirstStartIsOnRecordBeforeTheNodeIsThereToBeStarted() {
     start(3);
 
-    assertThat(story)
+    assertThat(story())
         .containsExactly(
             "save",
             "INFO node 1 starts fresh in store memory in data/node-1: term 0, no vote, start 1",
@@ -112,7 +120,7 @@ class NodeRecordTest {
 
     start(3);
 
-    assertThat(story)
+    assertThat(story())
         .startsWith(
             "save",
             "INFO node 1 restored term 9, vote for node 2 from store memory in data/node-1; this is start 4",
@@ -126,7 +134,7 @@ class NodeRecordTest {
 
     start(3);
 
-    assertThat(story)
+    assertThat(story())
         .containsExactly(
             "save",
             "INFO node 1 restored term 3, vote for node 2 from store memory in data/node-1; this is start 2",
@@ -156,7 +164,7 @@ class NodeRecordTest {
         .isInstanceOf(StartRefused.class)
         .hasMessage("election: cannot start: data/x cannot be written");
 
-    assertThat(story).containsExactly("save", "close transport", "close store");
+    assertThat(story()).containsExactly("save", "close transport", "close store");
   }
 
   @Test
@@ -168,7 +176,7 @@ class NodeRecordTest {
         .hasMessage(
             "election: cannot start: node 1 cannot count another start in data/node-1: a member told it so high a number; once all other members follow one leader, move the directory away and start the node again");
 
-    assertThat(story).containsExactly("close transport", "close store");
+    assertThat(story()).containsExactly("close transport", "close store");
   }
 
   @Test
@@ -178,7 +186,7 @@ class NodeRecordTest {
     start(5);
 
     assertThat(record.configuration()).isEqualTo(listing(3));
-    assertThat(story)
+    assertThat(story())
         .contains(
             "WARN configuration 0 on record in data/node-1 has the members 1, 2, 3; the files of node 1 list 1, 2, 3, 4, 5 and are ignored: change the members with `election members`");
   }
@@ -194,7 +202,7 @@ class NodeRecordTest {
         .hasMessage(
             "election: cannot start: node 1 was removed in configuration 7; to bring it back, empty data/node-1 and add it");
 
-    assertThat(story).containsExactly("close transport", "close store");
+    assertThat(story()).containsExactly("close transport", "close store");
   }
 
   @Test
@@ -218,7 +226,7 @@ class NodeRecordTest {
 
     record = THIRD_START.withConfiguration(listing(5));
     start(3, "127.0.0.1:7101", "127.0.0.1:7102");
-    assertThat(story).noneMatch(line -> line.startsWith("WARN"));
+    assertThat(story()).noneMatch(line -> line.startsWith("WARN"));
   }
 
   @Test
@@ -228,7 +236,7 @@ class NodeRecordTest {
     start(1);
 
     assertThat(record.starts()).isEqualTo(2);
-    assertThat(story).noneMatch(line -> line.startsWith("WARN"));
+    assertThat(story()).noneMatch(line -> line.startsWith("WARN"));
   }
 
   @Test
@@ -296,7 +304,7 @@ class NodeRecordTest {
   private void start(int configured, String... join) {
     try (ElectionNode node =
         open(configured, Founding.AFTER_LISTENING, NodeTokenFloor.NONE, join)) {
-      story.add("ready");
+      story().add("ready");
       members = node.monitor().status().members().stream().map(MemberStatus::id).toList();
     }
   }
@@ -348,7 +356,7 @@ class NodeRecordTest {
 
         @Override
         public void save(PersistentState state) throws StoreException {
-          story.add("save");
+          story().add("save");
           if (failure != null) {
             throw failure;
           }
@@ -357,7 +365,7 @@ class NodeRecordTest {
 
         @Override
         public void close() {
-          story.add("close store");
+          story().add("close store");
         }
       };
     }
@@ -386,7 +394,7 @@ class NodeRecordTest {
 
         @Override
         public void close() {
-          story.add("close transport");
+          story().add("close transport");
         }
       };
     }

@@ -10,6 +10,7 @@ import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.Role;
+import io.election.api.log.LogQueue;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.Incarnation;
@@ -129,8 +130,15 @@ class PeerWatchTest {
     }
   }
 
+  /** Waits for the log's thread. */
+  private List<String> warnings() {
+    LogQueue.shared().flush(Duration.ofMinutes(1));
+    return warnings;
+  }
+
   @BeforeEach
   void listen() {
+    LogQueue.shared().flush(Duration.ofMinutes(1));
     Logger.getLogger("io.election").addHandler(handler);
   }
 
@@ -170,7 +178,7 @@ class PeerWatchTest {
                 Impediment.Kind.NO_MAJORITY,
                 "node 2 at host-2:7101: connection refused;"
                     + " node 3 at host-3:7101: its host name cannot be looked up"));
-    assertThat(warnings)
+    assertThat(warnings())
         .singleElement()
         .asString()
         .startsWith("node 1: this node hears no majority of the members: node 2 at host-2:7101");
@@ -181,7 +189,7 @@ class PeerWatchTest {
     lookFor(Duration.ofMillis(4_999));
 
     assertThat(watch.status().impediment()).isNull();
-    assertThat(warnings).isEmpty();
+    assertThat(warnings()).isEmpty();
   }
 
   @Test
@@ -189,13 +197,13 @@ class PeerWatchTest {
     failed(2, new TimeoutException());
     lookFor(Duration.ofSeconds(5));
     lookFor(Duration.ofHours(1));
-    assertThat(warnings).hasSize(1);
+    assertThat(warnings()).hasSize(1);
 
     failed(2, new SSLHandshakeException("the certificate\nhas run out"));
     lookFor(Duration.ofSeconds(1));
 
-    assertThat(warnings).hasSize(2);
-    assertThat(warnings.get(1))
+    assertThat(warnings()).hasSize(2);
+    assertThat(warnings().get(1))
         .contains("node 2 at host-2:7101: no TLS connection: the certificate has run out");
   }
 
@@ -235,7 +243,7 @@ class PeerWatchTest {
 
     assertThat(reachable()).containsExactly(1, 2);
     assertThat(watch.status().impediment()).isNull();
-    assertThat(warnings)
+    assertThat(warnings())
         .containsExactly("node 1 does not reach node 3 at host-3:7101: connection refused");
 
     transport.answer =

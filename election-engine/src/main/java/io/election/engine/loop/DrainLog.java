@@ -1,5 +1,6 @@
 package io.election.engine.loop;
 
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -18,7 +19,7 @@ final class DrainLog implements Watch.Duty {
 
   static final Duration SILENCE = Duration.ofSeconds(1);
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
   private static final int MOST_NAMED = 10;
 
   private final String owner;

@@ -3,6 +3,7 @@ package io.election.engine.loop;
 import io.election.api.Configuration;
 import io.election.api.Impediment;
 import io.election.api.Member;
+import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.Refusal;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionLog {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   /** What strangers say of themselves is in the message: there is no end to that. */
   private static final int MOST_REFUSALS_TOLD = 100;

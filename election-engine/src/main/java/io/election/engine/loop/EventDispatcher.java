@@ -5,6 +5,7 @@ import io.election.api.LeaderChanged;
 import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.api.Registration;
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventDispatcher {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   private final ListenerFailures failures;
   private final HangingListener hanging;

@@ -1,5 +1,6 @@
 package io.election.engine.loop;
 
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +12,7 @@ import java.util.function.LongSupplier;
  */
 public final class ListenerFailures implements LongSupplier {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   private final String owner;
   private final AtomicLong count = new AtomicLong();

@@ -1,5 +1,6 @@
 package io.election.engine.loop;
 
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -26,7 +27,7 @@ final class LoopWatchdog implements AutoCloseable {
    */
   static final int LOOKS_UNTIL_TOLD = 3 * LOOKS_UNTIL_ALARM;
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   private final int nodeId;
   private final Thread watched;

@@ -1,6 +1,7 @@
 package io.election.engine.loop;
 
 import io.election.api.Registration;
+import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionChange;
 import io.election.api.named.LookalikeWarnings;
 import io.election.api.named.NamedRequest;
@@ -39,7 +40,7 @@ final class NamedDriver implements NamedRequestHandler {
       new OpenQuestions<>(MOST_REQUESTS, NamedDriver::unavailable, Runnable::run);
   private final LookalikeWarnings lookalikes =
       new LookalikeWarnings(
-          warning -> System.getLogger(NamedDriver.class.getName()).log(Level.WARNING, warning));
+          warning -> QueuedLogger.create(NamedDriver.class.getName()).log(Level.WARNING, warning));
   private long term;
 
   /**

@@ -1,5 +1,6 @@
 package io.election.engine.loop;
 
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -16,7 +17,7 @@ final class Watch implements AutoCloseable {
   /** The answer of a duty that nothing but news can make due. */
   static final long ON_NEWS = Long.MAX_VALUE;
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   private final LongSupplier clock;
   private final List<Duty> duties = new CopyOnWriteArrayList<>();

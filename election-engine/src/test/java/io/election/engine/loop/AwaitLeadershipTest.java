@@ -228,7 +228,7 @@ class AwaitLeadershipTest {
       node.becomeLeader();
       tellAnotherListener(node);
 
-      assertThat(lines.told).noneMatch(line -> line.contains("failed on"));
+      assertThat(lines.told()).noneMatch(line -> line.contains("failed on"));
     }
   }
 

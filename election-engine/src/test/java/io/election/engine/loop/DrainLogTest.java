@@ -42,18 +42,18 @@ class DrainLogTest implements DrainLog.Work {
   void namesTheWorkAfterASecondAndWarnsAtTheTimeout() {
     try (LogLines lines = LogLines.open()) {
       clock.advance(Duration.ofNanos(log.look() - clock.getAsLong()));
-      assertThat(lines.told).isEmpty();
+      assertThat(lines.told()).isEmpty();
 
       clock.advance(Duration.ofNanos(log.look() - clock.getAsLong()));
-      assertThat(lines.told)
+      assertThat(lines.told())
           .containsExactly(
               "INFO node 1 keeps the lease of election billing for up to 24 s more, and waits for"
                   + " Invoices.send()");
       assertThat(isAbandoned).isFalse();
 
       assertThat(log.look()).isEqualTo(Watch.ON_NEWS);
-      assertThat(lines.told).hasSize(2);
-      assertThat(lines.told.get(1))
+      assertThat(lines.told()).hasSize(2);
+      assertThat(lines.told().get(1))
           .startsWith("WARNING node 1 gives up the lease of election billing")
           .contains("election.drain-timeout", "Invoices.send()");
       assertThat(isAbandoned).isTrue();
@@ -67,7 +67,7 @@ class DrainLogTest implements DrainLog.Work {
       clock.advance(TIMEOUT);
 
       assertThat(log.look()).isEqualTo(Watch.ON_NEWS);
-      assertThat(lines.told).isEmpty();
+      assertThat(lines.told()).isEmpty();
       assertThat(isAbandoned).isFalse();
     }
   }

@@ -25,7 +25,7 @@ class ElectionLogTest {
     log.refused(refusal("node 9 is not among the members"));
     log.refused(refusal("node 8 is not among the members"));
 
-    assertThat(lines.told)
+    assertThat(lines.told())
         .containsExactly(
             "WARNING node 1: refused a message: node 9 is not among the members",
             "WARNING node 1: refused a message: node 8 is not among the members");
@@ -35,7 +35,7 @@ class ElectionLogTest {
   void refusalByAPeerNamesThePeer() {
     log.refusedBy(RunningNode.MEMBERS.get(1), refusal("you are not a member"));
 
-    assertThat(lines.told)
+    assertThat(lines.told())
         .containsExactly(
             "WARNING node 1: node 2 at 127.0.0.1:7102 refuses this node: you are not a member");
   }
@@ -46,7 +46,7 @@ class ElectionLogTest {
         RunningNode.MEMBERS.get(1),
         new Refusal(ScriptedTransport.sender(2), Refusal.Reason.UNAVAILABLE, "node 2 is stopping"));
 
-    assertThat(lines.told).isEmpty();
+    assertThat(lines.told()).isEmpty();
   }
 
   @Test
@@ -57,7 +57,7 @@ class ElectionLogTest {
     log.impediment(null);
     log.impediment(null);
 
-    assertThat(lines.told)
+    assertThat(lines.told())
         .containsExactly(
             "SEVERE node 1: the store failed, so this node neither votes nor leads until it"
                 + " recovers: disk full",

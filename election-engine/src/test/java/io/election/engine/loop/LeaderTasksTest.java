@@ -241,10 +241,10 @@ class LeaderTasksTest {
       runInTerm(3).throwsIt(failure);
       awaitEndOfRun();
 
-      assertThat(lines.told)
+      assertThat(lines.told())
           .containsExactly(
               "WARNING node 1: leader task io.election.engine.loop.ObservedTask failed in term 3");
-      assertThat(lines.thrown).containsExactly(failure);
+      assertThat(lines.thrown()).containsExactly(failure);
     }
     assertThat(failures.getAsLong()).isEqualTo(1);
     assertNotStarted();
@@ -354,11 +354,11 @@ class LeaderTasksTest {
       leadAfter(SupervisedTask.PATIENCE, 5);
 
       assertThat(tasks.missing()).isEqualTo(1);
-      assertThat(lines.told)
+      assertThat(lines.told())
           .singleElement()
           .asString()
           .contains("WARNING", "ObservedTask of term 3 has not ended after its interrupt");
-      assertThat(lines.thrown.get(0).getStackTrace())
+      assertThat(lines.thrown().get(0).getStackTrace())
           .anyMatch(frame -> frame.getClassName().contains("ObservedTask"));
     }
     stubborn.returns();

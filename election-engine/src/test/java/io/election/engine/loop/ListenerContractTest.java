@@ -221,8 +221,8 @@ class ListenerContractTest {
 
         assertThat(heard).containsExactly(NODE_STARTED, lost(3));
         assertThat(listeners.failures.getAsLong()).isEqualTo(2);
-        assertThat(lines.thrown).containsExactly(failure, failure);
-        assertThat(lines.told)
+        assertThat(lines.thrown()).containsExactly(failure, failure);
+        assertThat(lines.told())
             .allMatch(line -> line.startsWith("WARNING node 1: listener " + LISTENER_OF_THIS_TEST))
             .satisfiesExactly(
                 line -> assertThat(line).contains(" failed on LeaderChanged[sequence=1, "),
@@ -263,13 +263,13 @@ class ListenerContractTest {
       assertThat(listeners.watched.look()).isEqualTo(Watch.ON_NEWS);
 
       assertThat(listeners.failures.getAsLong()).isEqualTo(1);
-      assertThat(lines.told)
+      assertThat(lines.told())
           .singleElement()
           .asString()
           .startsWith("WARNING node 1: listener " + LISTENER_OF_THIS_TEST)
           .contains(" has not returned from LeaderChanged[")
           .endsWith(" for 1000 ms; other listeners wait for it");
-      assertThat(lines.thrown.get(0).getStackTrace())
+      assertThat(lines.thrown().get(0).getStackTrace())
           .anyMatch(frame -> frame.getClassName().equals(getClass().getName()));
     }
 
@@ -297,7 +297,7 @@ class ListenerContractTest {
       for (int round = 0; round < 10; round++) {
         node.advance(Duration.ofMillis(100));
       }
-      while (lines.told.stream().noneMatch(ListenerContractTest::tellsOfAHang)) {
+      while (lines.told().stream().noneMatch(ListenerContractTest::tellsOfAHang)) {
         node.notice();
       }
 

@@ -1,5 +1,7 @@
 package io.election.engine.loop;
 
+import io.election.api.log.LogQueue;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
@@ -11,14 +13,26 @@ import java.util.logging.SimpleFormatter;
 /** What is logged from INFO on, as long as it is open. */
 final class LogLines extends Handler implements AutoCloseable {
 
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Logger LOGGER = Logger.getLogger("io.election");
 
-  final List<String> told = new CopyOnWriteArrayList<>();
+  private final List<String> told = new CopyOnWriteArrayList<>();
+
+  private final List<Throwable> thrown = new CopyOnWriteArrayList<>();
+
+  List<String> told() {
+    LogQueue.shared().flush(PATIENCE);
+    return told;
+  }
 
   /** What was logged beside each line, or null. */
-  final List<Throwable> thrown = new CopyOnWriteArrayList<>();
+  List<Throwable> thrown() {
+    LogQueue.shared().flush(PATIENCE);
+    return thrown;
+  }
 
   static LogLines open() {
+    LogQueue.shared().flush(PATIENCE);
     LogLines lines = new LogLines();
     LOGGER.addHandler(lines);
     return lines;
@@ -37,6 +51,7 @@ final class LogLines extends Handler implements AutoCloseable {
 
   @Override
   public void close() {
+    LogQueue.shared().flush(PATIENCE);
     LOGGER.removeHandler(this);
   }
 }

@@ -45,11 +45,11 @@ class LoopWatchdogTest {
     try (LogLines log = LogLines.open()) {
       progress.begin();
       look(LoopWatchdog.LOOKS_UNTIL_TOLD);
-      assertThat(log.told).isEmpty();
+      assertThat(log.told()).isEmpty();
 
       look(100);
 
-      assertThat(log.told)
+      assertThat(log.told())
           .singleElement()
           .asString()
           .startsWith("WARNING node 1: the election's thread does not come back from ");

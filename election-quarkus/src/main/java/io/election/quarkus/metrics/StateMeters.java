@@ -4,6 +4,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
 import io.election.api.Member;
+import io.election.api.log.LogQueue;
 import io.election.engine.loop.NamedTally;
 import io.micrometer.core.instrument.Tags;
 import java.util.List;
@@ -35,6 +36,10 @@ final class StateMeters {
         "election.lease.remaining",
         "The rest of this node's lease; 0 while it does not lead",
         () -> monitor.status().leaseRemaining());
+    meters.count(
+        "election.log.dropped",
+        "Log lines that were dropped because the output was blocked or too slow",
+        LogQueue.shared()::dropped);
     for (Impediment.Kind kind : Impediment.Kind.values()) {
       meters.gauge(
           "election.impediment",
@@ -74,6 +79,11 @@ final class StateMeters {
         "Names that a client leads or wants to lead; 0 while this node does not lead",
         Tags.empty(),
         named::names);
+    meters.gauge(
+        "election.named.memory.usage",
+        "The used share of the memory for names and sessions; from 1 on, new ones are refused",
+        Tags.empty(),
+        named::memoryUsage);
     meters.count(
         "election.named.grants", "How often this node gave a name to a client", named::grants);
     meters.count(

@@ -5,6 +5,7 @@ import io.election.api.Leadership;
 import io.election.engine.loop.LeaderCalls;
 import io.election.engine.schedule.CronJob;
 import io.election.engine.schedule.CronJob.Decision;
+import io.election.quarkus.QueuedJbossLogger;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Trigger;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Carries out the decisions of a {@link CronJob} (rules J2, J3). */
 final class LeaderCronJob implements LeaderJob {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   /** A client finds out who else leads only after it was asked, so it is asked this early. */
   private static final Duration LOOK_AHEAD = Duration.ofSeconds(3);

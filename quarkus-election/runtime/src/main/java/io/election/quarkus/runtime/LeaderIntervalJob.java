@@ -2,6 +2,7 @@ package io.election.quarkus.runtime;
 
 import io.election.api.Election;
 import io.election.engine.schedule.IntervalJob;
+import io.election.quarkus.QueuedJbossLogger;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderIntervalJob implements LeaderJob {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   private final IntervalJob job;
   private final Supplier<Election> election;

@@ -1,5 +1,6 @@
 package io.election.transport.rest.client;
 
+import io.election.api.log.QueuedLogger;
 import io.election.api.transport.MemberCertificate;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -11,7 +12,7 @@ import java.util.Set;
 /** Lets a transport go over to new certificates while it runs. */
 final class CertificateRenewal {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   private final String name;
   private final int nodeId;

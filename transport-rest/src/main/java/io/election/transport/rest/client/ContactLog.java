@@ -1,6 +1,7 @@
 package io.election.transport.rest.client;
 
 import io.election.api.Member;
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.channels.ClosedChannelException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContactLog {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   private final int self;
   private final Member peer;

@@ -1,6 +1,7 @@
 package io.election.transport.rest.lastwords;
 
 import io.election.api.Member;
+import io.election.api.log.QueuedLogger;
 import io.election.api.transport.Bequest;
 import io.election.api.transport.LastWords;
 import io.election.transport.rest.wire.PeerMessages;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BequestKeeper implements AutoCloseable {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   /** Each has its part of the time for which the followers are bound. */
   private static final int MOST_HEIRS = 4;

@@ -1,0 +1,65 @@
+package io.election.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * S3: code that runs in a node or an application writes only through the log queue. This reads the
+ * sources, since the extension and the other engines are not on this module's class path.
+ */
+class QueuedLoggingTest {
+
+  private static final Pattern DIRECT_OUTPUT =
+      Pattern.compile(
+          "\\bget(Message|Anonymous)?Logger\\(|::getLogger|System\\.(out|err)\\b|printStackTrace"
+              + "|io\\.quarkus\\.logging|FileDescriptor\\.(out|err)");
+
+  /** The queue itself, programs of their own, and {@code node.jar}, whose streams are queued. */
+  private static final Pattern EXEMPT =
+      Pattern.compile(
+          "/api/log/|/(examples|election-cli|storage-tck|distribution|deployment|target)/");
+
+  @Test
+  void noModuleWritesPastTheQueue() throws IOException {
+    List<Path> sources;
+    try (Stream<Path> files = Files.walk(Path.of(".."))) {
+      sources =
+          files
+              .filter(file -> file.toString().matches(".*/src/main/java/.*\\.java"))
+              .filter(file -> !EXEMPT.matcher(file.toString()).find())
+              .toList();
+    }
+    List<Path> offenders = new ArrayList<>();
+    for (Path source : sources) {
+      if (DIRECT_OUTPUT.matcher(Files.readString(source)).find()) {
+        offenders.add(source);
+      }
+    }
+
+    assertThat(sources).anyMatch(file -> file.endsWith("LeaseKeeper.java"));
+    assertThat(offenders).as("use QueuedLogger or QueuedJbossLogger").isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "System.getLogger(\"io.election\")",
+        "Logger.getLogger(Peer.class)",
+        "System.err.println(line)",
+        "failure.printStackTrace()",
+        "import io.quarkus.logging.Log;"
+      })
+  void theRuleCatchesAnOffender(String code) {
+    assertThat(code).containsPattern(DIRECT_OUTPUT);
+  }
+}
