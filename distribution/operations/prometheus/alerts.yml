@@ -92,10 +92,11 @@ groups:
           runbook: docs/howto/monitor.md#electionnamedisputed
 
       - alert: ElectionNamesNearLimit
-        # A cluster holds 100,000 names of 20,000 clients, and refuses more.
+        # A cluster holds 100,000 names of 20,000 clients, or as many as fit into the heap, and refuses more.
         expr: >-
           max by (job) (election_named_names) / 100000 > 0.8
           or max by (job) (election_named_sessions) / 20000 > 0.8
+          or max by (job) (election_named_memory_usage) > 0.8
         for: 5m
         labels:
           severity: warning
