@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -53,6 +52,7 @@ abstract class LeaseKeeper {
 
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
+  private final LeaderLookups lookups;
   private final Thread thread;
   private volatile Consumer<? super String> troubleListener = cause -> {};
   private volatile boolean closed;
@@ -74,6 +74,7 @@ abstract class LeaseKeeper {
     this.client = client;
     this.clock = clock;
     this.asking = asking;
+    this.lookups = new LeaderLookups(asking, this::findLeader);
     this.thread = new Thread(this::run, "election-client");
     thread.setDaemon(true);
   }
@@ -117,8 +118,7 @@ abstract class LeaseKeeper {
       try {
         next = turn();
       } catch (RuntimeException | Error fault) {
-        LOG.log(
-            Level.ERROR, "a client of named elections has a fault of its own; it goes on", fault);
+        LOG.log(Level.ERROR, "internal error in a client of named elections; it continues", fault);
         next = clock.getAsLong() + AFTER_FAULT.toNanos();
       }
       LockSupport.parkNanos(this, next - clock.getAsLong());
@@ -130,6 +130,7 @@ abstract class LeaseKeeper {
   /** Ends the thread. Nothing is renewed any more. */
   void close() {
     closed = true;
+    lookups.clear();
     LockSupport.unpark(thread);
   }
 
@@ -214,15 +215,12 @@ abstract class LeaseKeeper {
 
   /** Finds out in the background who leads a name. */
   void lookUp(LeasedElection election) {
-    try {
-      asking.execute(
-          () -> {
-            Optional<Leader> leader = leaderOf(election.name());
-            execute(() -> election.heardOf(leader.orElse(null)));
-          });
-    } catch (RejectedExecutionException closedMeanwhile) {
-      // A closed client follows no leader.
-    }
+    lookups.add(election);
+  }
+
+  private void findLeader(LeasedElection election) {
+    Optional<Leader> leader = leaderOf(election.name());
+    execute(() -> election.heardOf(leader.orElse(null)));
   }
 
   /**
@@ -275,7 +273,7 @@ abstract class LeaseKeeper {
       nextRiskNanos = clock.getAsLong();
     } else if (effect instanceof ClientEffect.Ended<LeasedElection> ended) {
       String name = ended.election().name();
-      say(levelOfLeaderships(), "leads " + ElectionName.shown(name) + " no more");
+      say(levelOfLeaderships(), "no longer leads " + ElectionName.shown(name));
       ended
           .election()
           .lost(ended.token(), ended.reason())
@@ -322,7 +320,7 @@ abstract class LeaseKeeper {
   final void hasNoTrouble() {
     if (!troubles.isEmpty()) {
       troubles.clear();
-      say(Level.INFO, "all is well again");
+      say(Level.INFO, "the trouble has ended");
     }
   }
 

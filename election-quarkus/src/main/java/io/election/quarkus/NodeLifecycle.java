@@ -17,6 +17,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.Interceptor;
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class NodeLifecycle {
+
+  private static final Set<String> OWN_CHECKS =
+      Set.of(ImpedimentHealthCheck.NAME, StoreHealthCheck.NAME);
 
   private static final Logger LOG = new QueuedJbossLogger();
 
@@ -90,7 +94,7 @@ class NodeLifecycle {
         healthWatch.start();
       }
     } else if (!NodeProducer.offers(elections)) {
-      LOG.info("the application brings an Election of its own: no node is started");
+      LOG.info("the application provides its own Election: no node is started");
       elections.get().subscribe(events(null, LOG::warn));
     } else if (isOnOtherEngine) {
       ElectionMonitor replica = monitor.get();
@@ -136,10 +140,10 @@ class NodeLifecycle {
                       .stream()
                       .allMatch(
                           check ->
-                              check.getString("name").equals(ImpedimentHealthCheck.NAME)
+                              OWN_CHECKS.contains(check.getString("name"))
                                   || check.getString("status").equals(Status.UP.name())));
     } catch (RuntimeException failed) {
-      LOG.debugf(failed, "the health of the application could not be asked for");
+      LOG.debugf(failed, "the health of the application could not be checked");
     }
     return healthy[0];
   }

@@ -30,7 +30,7 @@ final class OpenStreams {
         most,
         mostOfOne,
         new Problem(
-            503, "this node serves " + most + " of these at once and no more; ask another one"),
+            503, "this node serves at most " + most + " streams at once; ask another node"),
         EventStream.HEADERS);
   }
 
@@ -65,7 +65,7 @@ final class OpenStreams {
       }
       if (mostOfOne < most
           && clients.values().stream().filter(client::equals).count() >= mostOfOne) {
-        return refuse("one client may have %d of these at once; close another one", mostOfOne);
+        return refuse("a client may have at most %d open streams; close one first", mostOfOne);
       }
       clients.put(stream, client);
     }
