@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +20,8 @@ final class QueuedOutput extends OutputStream {
 
   /** The last lines of a stop that takes longer may be lost. */
   private static final long LONGEST_STOP_SECONDS = 60;
+
+  private static final Duration FLUSH_LIMIT = Duration.ofSeconds(3);
 
   private final PrintStream target;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -43,7 +46,7 @@ final class QueuedOutput extends OutputStream {
   private static void flushAfter(CountDownLatch stopped) {
     try {
       if (stopped.await(LONGEST_STOP_SECONDS, TimeUnit.SECONDS)) {
-        LogQueue.shared().flush();
+        LogQueue.shared().flush(FLUSH_LIMIT);
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 package io.election.node;
 
 import io.election.api.file.TextFile;
+import io.election.api.log.QueuedLogger;
 import io.election.http.access.TlsFiles;
 import io.election.quarkus.StartRefused;
 import io.quarkus.runtime.StartupEvent;
@@ -33,7 +34,7 @@ class StartChecks {
   void report(
       @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
       Config config) {
-    System.getLogger("io.election").log(Level.INFO, filesRead(config));
+    QueuedLogger.create().log(Level.INFO, filesRead(config));
   }
 
   static void refuseMistakes(SmallRyeConfig config) {

@@ -16,9 +16,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Sessions over HTTP, which one thread renews in turn about once a second. */
+/** Sessions over HTTP, which a few threads renew about once a second. */
 final class SessionLoad implements AutoCloseable {
 
+  private static final int KEEPERS = 32;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpClient http =
@@ -31,9 +32,12 @@ final class SessionLoad implements AutoCloseable {
 
   SessionLoad(int port) {
     this.port = port;
-    Thread keeper = new Thread(this::renewAll, "session-load");
-    keeper.setDaemon(true);
-    keeper.start();
+    for (int i = 0; i < KEEPERS; i++) {
+      int first = i;
+      Thread keeper = new Thread(() -> renewFrom(first), "session-load-" + i);
+      keeper.setDaemon(true);
+      keeper.start();
+    }
   }
 
   /** One session. It acknowledges no event. */
@@ -98,9 +102,11 @@ final class SessionLoad implements AutoCloseable {
         HttpResponse.BodyHandlers.ofString());
   }
 
-  private void renewAll() {
+  private void renewFrom(int first) {
     while (!closed) {
-      sessions.stream().takeWhile(session -> !closed).forEach(this::renew);
+      for (int i = first; i < sessions.size() && !closed; i += KEEPERS) {
+        renew(sessions.get(i));
+      }
       LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
     }
   }

@@ -113,7 +113,9 @@ class SmallHeapIT {
 
     // Each kind stays open while the next one comes. Nobody reads the answers.
     assertThat(flood(2 * megabytes + 1, get("/elections/events"))).contains("429");
-    flood(4 * megabytes, get("/elections").repeat(8));
+    for (int i = 0; i < 8 * megabytes; i++) {
+      send(get("/elections"));
+    }
     assertThat(flood(16 * megabytes + 1, get("/election/events"))).contains("503");
     sendHalfBodies(4 * megabytes);
     for (int i = 0; i < 32 * megabytes; i++) {
@@ -122,6 +124,7 @@ class SmallHeapIT {
     assertThat(status(send(get("/leader")))).isEqualTo("200");
     closeSockets();
 
+    assertThat(load.ended()).isEmpty();
     Awaitility.await("lists are served again")
         .atMost(JavaProcess.PATIENCE)
         .ignoreExceptions()
@@ -155,7 +158,7 @@ class SmallHeapIT {
       answer = greedy.want("x".repeat(240) + load.names() + "-", 100);
     } while (answer.statusCode() == 200);
     assertThat(answer.statusCode()).isEqualTo(429);
-    assertThat(answer.body()).contains("LIMIT", "the most for the leader's heap");
+    assertThat(answer.body()).contains("LIMIT", "the limit for the leader's heap");
     do {
       answer = load.tryAttach();
     } while (answer.statusCode() == 200);
@@ -216,11 +219,11 @@ class SmallHeapIT {
   }
 
   private List<String> flood(int count, String request) throws IOException {
-    List<String> statuses = new ArrayList<>();
+    List<Socket> askers = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      statuses.add(status(send(request)));
+      askers.add(send(request));
     }
-    return statuses;
+    return askers.stream().map(SmallHeapIT::status).toList();
   }
 
   private Socket send(String request) throws IOException {

@@ -62,13 +62,8 @@ public class NamedElectionsResource {
     String prefix = target.text("prefix");
     String after = target.text("after");
     int most = limit.matches("[0-9]{1,9}") ? Integer.parseInt(limit) : -1;
-    return inquiry
-        .ask("", RequestReader.checked(() -> new NamedRequest.Browse(prefix, after, most)))
-        .flatMap(
-            answer ->
-                answer instanceof NamedResponse.Refused refused
-                    ? Uni.createFrom().item(inquiry.refuse(refused))
-                    : lists.answer(request, (NamedResponse.Elections) answer, most));
+    return lists.answer(
+        request, RequestReader.checked(() -> new NamedRequest.Browse(prefix, after, most)));
   }
 
   /** Who leads a name. */

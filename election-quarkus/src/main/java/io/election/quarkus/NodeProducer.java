@@ -26,7 +26,6 @@ import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.jboss.logging.Logger;
 
 /**
  * Offers the node and its parts to CDI. An application that has an {@link Election}, {@link
@@ -41,7 +40,7 @@ class NodeProducer {
     SmallRyeConfig written = config.unwrap(SmallRyeConfig.class);
     NodeConfiguration configuration = NodeConfiguration.read(written);
     Stream.concat(UserKeys.check(written).stream(), KeyNames.warnings(written).stream())
-        .forEach(Logger.getLogger("io.election")::warn);
+        .forEach(new QueuedJbossLogger()::warn);
     return configuration;
   }
 

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.google.protobuf.Message;
 import io.election.api.lease.LeaseException;
+import io.election.api.log.QueuedLogger;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Deadline;
 import java.lang.System.Logger;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdConnection implements Etcd {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
   private static final Duration SHORTEST_STEP_TIMEOUT = Duration.ofSeconds(3);
 
   /** More requests than these need time for their number alone. */

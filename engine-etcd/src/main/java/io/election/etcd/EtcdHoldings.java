@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Renewal;
+import io.election.api.log.QueuedLogger;
 import io.election.etcd.EtcdBatches.Seen;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdHoldings {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
   private static final int MOST_TRIES = 3;
 
   private final Etcd etcd;

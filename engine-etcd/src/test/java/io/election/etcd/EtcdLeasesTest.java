@@ -9,6 +9,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.api.log.LogQueue;
 import io.election.client.servers.EtcdServers;
 import io.election.client.servers.FaultyLink;
 import io.election.client.servers.LocalHost;
@@ -218,6 +219,7 @@ class EtcdLeasesTest {
   void descriptionAndLogNameAnUnsafeVersion() throws Exception {
     List<String> logged = new CopyOnWriteArrayList<>();
     Logger log = Logger.getLogger("io.election");
+    LogQueue.shared().flush(Duration.ofMinutes(1));
     log.setFilter(line -> logged.add(line.getMessage()));
     try (EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
       assertThat(leases.description()).startsWith("etcd; ");
@@ -226,6 +228,7 @@ class EtcdLeasesTest {
 
       EtcdVersion version = EtcdVersion.parse(servers.version()).orElseThrow();
       assertThat(leases.description()).startsWith(version.warning().orElse("etcd " + version));
+      LogQueue.shared().flush(Duration.ofMinutes(1));
       assertThat(logged).isEqualTo(version.warning().stream().toList());
     } finally {
       log.setFilter(null);

@@ -2,6 +2,7 @@ package io.election.jdbc;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DatabaseCall {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   /** How long the server has to end a statement after it was told to. */
   private static final long GRACE_NANOS = 250_000_000;

@@ -1,5 +1,6 @@
 package io.election.jdbc;
 
+import io.election.api.log.QueuedLogger;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DriverInternals {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
 
   private DriverInternals() {}
 

@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.api.lease.LeaseException;
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.DatabaseMetaData;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableSetup {
 
-  private static final Logger LOG = System.getLogger("io.election");
+  private static final Logger LOG = QueuedLogger.create();
   private static final Pattern PLAIN = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*");
 
   /** Names that differ only in case, an accent, a trailing blank or a character of four bytes. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
+import io.election.api.log.LogQueue;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseRecords.Stored;
@@ -47,7 +48,7 @@ abstract class DatabaseTestBase {
 
   private static final Logger LOG = Logger.getLogger("io.election");
 
-  final List<String> logged = new CopyOnWriteArrayList<>();
+  private final List<String> logged = new CopyOnWriteArrayList<>();
 
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
@@ -56,8 +57,15 @@ abstract class DatabaseTestBase {
     T make() throws Exception;
   }
 
+  /** Waits for the thread that writes the log. */
+  final List<String> logged() {
+    LogQueue.shared().flush(Duration.ofMinutes(1));
+    return logged;
+  }
+
   @BeforeEach
   void listen() {
+    LogQueue.shared().flush(Duration.ofMinutes(1));
     Handler handler =
         new Handler() {
           @Override

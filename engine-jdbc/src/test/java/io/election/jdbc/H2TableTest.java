@@ -50,7 +50,7 @@ class H2TableTest extends LeaseTableContract {
     assertThat(table.read(List.of("Billing")).values())
         .extracting(LeaseRecords.Stored::record)
         .containsExactly(held("Billing", ""));
-    assertThat(logged).noneMatch(line -> line.startsWith("WARNING"));
+    assertThat(logged()).noneMatch(line -> line.startsWith("WARNING"));
   }
 
   @Test
@@ -61,7 +61,7 @@ class H2TableTest extends LeaseTableContract {
 
     assertThat(failure(() -> table.write(held("Billing", "bob"), LeaseRecords.NO_VERSION)))
         .contains("change its collation");
-    eventually(() -> logged.stream().anyMatch(line -> line.contains("as bytes")));
+    eventually(() -> logged().stream().anyMatch(line -> line.contains("as bytes")));
   }
 
   @Test

@@ -59,10 +59,10 @@ abstract class LeaseTableContract extends DatabaseTestBase {
       assertThat(elections.election("billing").awaitLeadership(PATIENT)).isPresent();
       assertThat(column(url, "SELECT holder FROM election_lease")).containsExactly("ada");
     }
-    assertThat(logged)
+    assertThat(logged())
         .anyMatch(line -> line.matches("(?i)INFO the leases are in .*\\.election_l.*"));
     // In MySQL the databases of other tests are other schemas.
-    assertThat(logged).noneMatch(line -> line.matches("WARNING (?!this replica uses).*"));
+    assertThat(logged()).noneMatch(line -> line.matches("WARNING (?!this replica uses).*"));
     eventually(() -> ourThreads().isEmpty());
   }
 
@@ -276,9 +276,9 @@ abstract class LeaseTableContract extends DatabaseTestBase {
 
     assertThat(column(direct, "SELECT name FROM election_lease")).containsExactly("billing");
     assertThat(column(url, "SELECT name FROM " + tenant + ".election_lease")).isEmpty();
-    logged.clear();
+    logged().clear();
     assertThat(table(direct).read(BILLING)).hasSize(1);
-    eventually(() -> logged.stream().anyMatch(line -> line.contains("there is also one in")));
+    eventually(() -> logged().stream().anyMatch(line -> line.contains("there is also one in")));
   }
 
   @Test
@@ -302,7 +302,7 @@ abstract class LeaseTableContract extends DatabaseTestBase {
     Servers.execute(url, script(scriptName()));
 
     assertThat(table.writeAll(inserts(LOOKALIKES)).written()).hasSameElementsAs(LOOKALIKES);
-    assertThat(logged).noneMatch(line -> line.contains("as bytes"));
+    assertThat(logged()).noneMatch(line -> line.contains("as bytes"));
   }
 
   @Test

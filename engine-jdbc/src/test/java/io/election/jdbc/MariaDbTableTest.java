@@ -46,9 +46,9 @@ class MariaDbTableTest extends ServerTableContract {
     assertThat(results.failed()).containsOnlyKeys("Billing", "請求");
     assertThat(results.failed().get("Billing")).hasMessageContaining("change its collation");
     assertThat(table.read(names)).containsOnlyKeys("other");
-    eventually(() -> logged.stream().anyMatch(line -> line.contains("as bytes")));
+    eventually(() -> logged().stream().anyMatch(line -> line.contains("as bytes")));
     String warning =
-        logged.stream().filter(line -> line.contains("as bytes")).findAny().orElseThrow();
+        logged().stream().filter(line -> line.contains("as bytes")).findAny().orElseThrow();
     Servers.execute(url, warning.substring(warning.indexOf("ALTER TABLE")));
     assertThat(table.writeAll(inserts(names)).written()).containsOnly("Billing", "請求");
   }
@@ -59,6 +59,6 @@ class MariaDbTableTest extends ServerTableContract {
 
     assertLeads(table(url));
 
-    eventually(() -> logged.stream().anyMatch(line -> line.contains("as bytes")));
+    eventually(() -> logged().stream().anyMatch(line -> line.contains("as bytes")));
   }
 }

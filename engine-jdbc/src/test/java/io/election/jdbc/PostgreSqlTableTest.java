@@ -190,7 +190,7 @@ class PostgreSqlTableTest extends ServerTableContract {
 
     assertThat(results.failed()).containsOnlyKeys("請求");
     assertThat(table.read(names)).containsOnlyKeys("billing");
-    eventually(() -> logged.stream().anyMatch(line -> line.contains("use a database in UTF8")));
+    eventually(() -> logged().stream().anyMatch(line -> line.contains("use a database in UTF8")));
   }
 
   @ParameterizedTest

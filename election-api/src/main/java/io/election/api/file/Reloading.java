@@ -1,5 +1,6 @@
 package io.election.api.file;
 
+import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
   private static final ScheduledThreadPoolExecutor READER = reader();
 
   private static volatile BiConsumer<Level, String> reports =
-      (level, line) -> System.getLogger("io.election").log(level, line);
+      (level, line) -> QueuedLogger.create().log(level, line);
 
   /** Makes a value of files. */
   @FunctionalInterface

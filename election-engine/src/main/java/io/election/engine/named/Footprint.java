@@ -75,7 +75,7 @@ final class Footprint {
         NamedResponse.Reason.LIMIT,
         String.format(
             Locale.ROOT,
-            "names and sessions would take more than %d KiB, the most for the leader's heap; give"
+            "names and sessions would take more than %d KiB, the limit for the leader's heap; give"
                 + " the nodes a larger heap (-Xmx)",
             limit / 1024),
         0,

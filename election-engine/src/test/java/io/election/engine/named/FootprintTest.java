@@ -37,7 +37,7 @@ class FootprintTest {
       if (leader.ask(leader.keeping(session, 0, 0, operation.apply(i)))
           instanceof NamedResponse.Refused refused) {
         assertThat(refused.reason()).isEqualTo(Reason.LIMIT);
-        assertThat(refused.detail()).contains(" KiB, the most for the leader's heap");
+        assertThat(refused.detail()).contains(" KiB, the limit for the leader's heap");
         return i - 1;
       }
     }

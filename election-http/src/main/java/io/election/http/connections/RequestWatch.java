@@ -57,7 +57,7 @@ public final class RequestWatch {
             429,
             "requests and answers in progress would take more than "
                 + budget.limitForBodies() / 1024
-                + " KiB, the most for this node's heap; ask again in a moment")
+                + " KiB, the limit for this node's heap; ask again in a moment")
         .end(context);
   }
 

@@ -41,7 +41,7 @@ class ChangeWatchers {
   private final Vertx vertx;
   private final Inquiry inquiry;
   private final OpenStreams open =
-      OpenStreams.limitedByHeap(LIMIT.nameWatchers(), "streams of names", EventStream.HEADERS);
+      OpenStreams.limitedByHeap(LIMIT.nameWatchers(), "streams of names");
   private final AtomicLong waitingBytes = new AtomicLong();
   private final Map<ChangeWatcher, Context> watchers = new ConcurrentHashMap<>();
   private final Queue<ElectionChange> changes = new ConcurrentLinkedQueue<>();

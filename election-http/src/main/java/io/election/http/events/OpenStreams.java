@@ -18,7 +18,6 @@ final class OpenStreams {
   private final int most;
   private final int mostOfOne;
   private final Problem full;
-  private final Map<String, String> headers;
   private final Map<EventStream, String> clients = new ConcurrentHashMap<>();
 
   /**
@@ -30,21 +29,19 @@ final class OpenStreams {
         most,
         mostOfOne,
         new Problem(
-            503, "this node serves at most " + most + " streams at once; ask another node"),
-        EventStream.HEADERS);
+            503, "this node serves at most " + most + " streams at once; ask another node"));
   }
 
-  private OpenStreams(int most, int mostOfOne, Problem full, Map<String, String> headers) {
+  private OpenStreams(int most, int mostOfOne, Problem full) {
     this.most = most;
     this.mostOfOne = mostOfOne;
     this.full = full;
-    this.headers = headers;
   }
 
   /** Returns places for answers that only the leader gives, so that no other node would help. */
-  static OpenStreams limitedByHeap(int most, String kind, Map<String, String> headers) {
-    String detail = "there are " + most + " " + kind + " open, the most for this node's heap";
-    return new OpenStreams(most, most, new Problem(429, detail), headers);
+  static OpenStreams limitedByHeap(int most, String kind) {
+    String detail = "there are " + most + " " + kind + " open, the limit for this node's heap";
+    return new OpenStreams(most, most, new Problem(429, detail));
   }
 
   /**
@@ -73,7 +70,7 @@ final class OpenStreams {
         .emitter(
             end -> {
               stream.begin(
-                  headers,
+                  EventStream.HEADERS,
                   () -> {
                     clients.remove(stream);
                     closed.accept(stream);

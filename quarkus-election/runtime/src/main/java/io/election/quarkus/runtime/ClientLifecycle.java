@@ -17,6 +17,7 @@ import io.election.http.access.Endpoints;
 import io.election.http.access.MemberPrincipal;
 import io.election.quarkus.KeyNames;
 import io.election.quarkus.KeyValues;
+import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.DefaultBean;
@@ -37,7 +38,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.jboss.logging.Logger;
 
 /**
  * Takes part in named elections as long as the application runs, as soon as it names one. The node
@@ -80,8 +80,7 @@ public class ClientLifecycle {
     ClientSettings settings = ClientSettings.read(config);
     KeyValues.otherEngine(config).ifPresent(engine -> engine(engine, settings));
     if (KeyValues.areOfClient(config) || KeyValues.otherEngine(config).isPresent()) {
-      KeyNames.warnings(config.unwrap(SmallRyeConfig.class))
-          .forEach(Logger.getLogger("io.election")::warn);
+      KeyNames.warnings(config.unwrap(SmallRyeConfig.class)).forEach(new QueuedJbossLogger()::warn);
     }
     if (KeyValues.areOfClient(config) && settings.tokenFloor() != TokenFloor.NONE) {
       throw new StartRefused(

@@ -2,6 +2,7 @@ package io.election.quarkus.runtime;
 
 import io.election.api.named.ElectionName;
 import io.election.quarkus.NameExpression;
+import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
@@ -13,7 +14,7 @@ import org.jboss.logging.Logger;
 /** Fails the start if a name cannot be expanded, before the application stands for any election. */
 public class NameExpressionCheck {
 
-  private static final Logger LOG = Logger.getLogger("io.election");
+  private static final Logger LOG = new QueuedJbossLogger();
 
   void check(
       @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
