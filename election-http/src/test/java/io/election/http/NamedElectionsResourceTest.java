@@ -23,6 +23,7 @@ import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -232,8 +233,24 @@ class NamedElectionsResourceTest {
 
     assertThat(node.requests())
         .containsExactly(
-            new NamedRequest.Browse("shards/", "shards/1", 2),
-            new NamedRequest.Browse("", "", 1_000));
+            new NamedRequest.Browse("shards/", "shards/1", 2), new NamedRequest.Browse("", "", 51));
+  }
+
+  @Test
+  void aLongListComesInParts() {
+    List<NamedResponse.Election> all = Collections.nCopies(120, HELD);
+    node.answerWith(
+        new NamedResponse.Elections(all.subList(0, 51), 500, 0),
+        new NamedResponse.Elections(all, 500, 0));
+
+    given()
+        .get("/elections?limit=120")
+        .then()
+        .statusCode(200)
+        .contentType("application/json")
+        .body("elections.size()", equalTo(120))
+        .body("next", equalTo("shards/17"))
+        .body("names", equalTo(500));
   }
 
   @Test

@@ -76,17 +76,17 @@ class ChangeWatchersTest {
               "event: election-changed\ndata: {\"name\":\"shards/4\",\"state\":\"FREE\","
                   + "\"holder\":null,\"token\":null}\n\n");
     }
-    assertThat(node.requests()).containsExactly(new Browse("shards/", "", 1_000));
+    assertThat(node.requests()).containsExactly(new Browse("shards/", "", 50));
   }
 
   @Test
   void aLongStateComesInPages() throws IOException {
-    List<NamedResponse.Election> thousand =
-        IntStream.range(1_000, 2_000)
+    List<NamedResponse.Election> page =
+        IntStream.range(1_950, 2_000)
             .mapToObj(shard -> free(String.format(Locale.ROOT, "shards/%d", shard)))
             .toList();
     node.answerWith(
-        new Elections(thousand, 1_001, 0), new Elections(List.of(free("shards/2000")), 1_001, 0));
+        new Elections(page, 1_001, 0), new Elections(List.of(free("shards/2000")), 1_001, 0));
     try (StreamReader reader = StreamReader.open(shards)) {
       assertThat(reader.nextEvent()).isEqualTo(RETRY);
       assertThat(reader.nextEvent()).contains("\"next\":\"shards/1999\",\"names\":1001,");
@@ -95,8 +95,7 @@ class ChangeWatchersTest {
           .contains("\"next\":null,\"names\":1001,");
     }
     assertThat(node.requests())
-        .containsExactly(
-            new Browse("shards/", "", 1_000), new Browse("shards/", "shards/1999", 1_000));
+        .containsExactly(new Browse("shards/", "", 50), new Browse("shards/", "shards/1999", 50));
   }
 
   /** The next leader knows what comes then. */
