@@ -64,7 +64,8 @@ class SmallHeapIT {
     ClusterObserver observer = start(ports, 64, timeout + "ms", 2 * timeout + "ms");
     int clients = Integer.getInteger("limits.clients", 1_000);
     try (SessionLoad load = new SessionLoad(port)) {
-      Map<String, String> tokens = exceedLimits(observer, load, 64, clients, 36 * clients);
+      Map<String, String> tokens =
+          exceedLimits(observer, load, 64, clients, Integer.getInteger("limits.requests", 36_000));
       observer.watch(
           Duration.ofSeconds(Integer.getInteger("limits.seconds", 60)),
           observer.look()::equals,

@@ -99,7 +99,7 @@ public class ClientLifecycle {
   }
 
   private static void tellOfOwnNode(String engine) {
-    Logger.getLogger("io.election")
+    new QueuedJbossLogger()
         .infov(
             "in tests and dev mode a node of this application decides who leads, and not {0}; to use that server, write %{1}.election.engine={0}",
             engine, LaunchMode.current().getDefaultProfile());
