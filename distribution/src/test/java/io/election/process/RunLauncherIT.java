@@ -43,7 +43,8 @@ class RunLauncherIT {
   }
 
   @AfterEach
-  void stopNode() {
+  void stopNode() throws IOException {
+    Files.delete(directory.resolve("distribution/node.jar"));
     node.close();
   }
 
