@@ -7,6 +7,7 @@ import io.election.api.Elections;
 import io.election.api.Engine;
 import io.election.api.MembersControl;
 import io.election.api.lease.BackendElections;
+import io.election.api.log.LogQueue;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.transport.PeerRequestHandler;
@@ -25,7 +26,6 @@ import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.jboss.logging.Logger;
 
 /**
  * Offers the node and its parts to CDI. An application that has an {@link Election}, {@link
@@ -40,7 +40,7 @@ class NodeProducer {
     SmallRyeConfig written = config.unwrap(SmallRyeConfig.class);
     NodeConfiguration configuration = NodeConfiguration.read(written);
     Stream.concat(UserKeys.check(written).stream(), KeyNames.warnings(written).stream())
-        .forEach(Logger.getLogger("io.election")::warn);
+        .forEach(new QueuedJbossLogger()::warn);
     return configuration;
   }
 
@@ -60,15 +60,20 @@ class NodeProducer {
       Instance<Measures.Factory> measures,
       ApplicationContainer application) {
     ListenAddress.requireFree(config, configuration);
-    return new ElectionNode(
-        configuration,
-        LaunchMode.current() == LaunchMode.TEST
-            ? Stream.concat(stores.stream(), Stream.of(new MemoryStoreFactory())).toList()
-            : stores.stream().toList(),
-        transports.stream().toList(),
-        NodeTokenFloor.read(KeyValues.keys(config.unwrap(SmallRyeConfig.class))),
-        measures.isResolvable() ? measures.get() : Measures.Factory.NONE,
-        application);
+    try {
+      return new ElectionNode(
+          configuration,
+          LaunchMode.current() == LaunchMode.TEST
+              ? Stream.concat(stores.stream(), Stream.of(new MemoryStoreFactory())).toList()
+              : stores.stream().toList(),
+          transports.stream().toList(),
+          NodeTokenFloor.read(KeyValues.keys(config.unwrap(SmallRyeConfig.class))),
+          measures.isResolvable() ? measures.get() : Measures.Factory.NONE,
+          application);
+    } finally {
+      // A start that is refused closes the log without any event.
+      LogQueue.shared().flush();
+    }
   }
 
   @Produces

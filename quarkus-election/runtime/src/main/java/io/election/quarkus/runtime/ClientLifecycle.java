@@ -17,6 +17,7 @@ import io.election.http.access.Endpoints;
 import io.election.http.access.MemberPrincipal;
 import io.election.quarkus.KeyNames;
 import io.election.quarkus.KeyValues;
+import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.DefaultBean;
@@ -38,7 +39,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.jboss.logging.Logger;
 
 /**
  * Takes part in named elections as long as the application runs, as soon as it names one. The node
@@ -85,8 +85,7 @@ public class ClientLifecycle {
         .filter(replaced -> KeyValues.otherEngine(config).isEmpty())
         .ifPresent(replaced -> tellOfOwnNode(engine(replaced, settings).name()));
     if (KeyValues.areOfClient(config) || KeyValues.otherEngine(config).isPresent()) {
-      KeyNames.warnings(config.unwrap(SmallRyeConfig.class))
-          .forEach(Logger.getLogger("io.election")::warn);
+      KeyNames.warnings(config.unwrap(SmallRyeConfig.class)).forEach(new QueuedJbossLogger()::warn);
     }
     if (KeyValues.areOfClient(config) && settings.tokenFloor() != TokenFloor.NONE) {
       throw new StartRefused(
@@ -100,7 +99,7 @@ public class ClientLifecycle {
   }
 
   private static void tellOfOwnNode(String engine) {
-    Logger.getLogger("io.election")
+    new QueuedJbossLogger()
         .infov(
             "in tests and dev mode a node of this application decides who leads, and not {0}; to use that server, write %{1}.election.engine={0}",
             engine, LaunchMode.current().getDefaultProfile());
