@@ -9,11 +9,14 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.api.log.LogQueue;
 import io.election.client.servers.EtcdServers;
 import io.election.client.servers.FaultyLink;
 import io.election.client.servers.LocalHost;
 import io.election.client.servers.Wires;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
+import io.grpc.LoadBalancerRegistry;
+import io.grpc.NameResolverRegistry;
 import io.quarkus.tls.BaseTlsConfiguration;
 import io.quarkus.tls.TlsConfiguration;
 import java.io.IOException;
@@ -101,6 +104,18 @@ class EtcdLeasesTest {
       assertThatThrownBy(() -> leases.renew(grants))
           .isInstanceOf(LeaseException.class)
           .hasMessage("etcd changes its leader all the time");
+    }
+  }
+
+  @Test
+  void connectsFromAShadedJarThatLostTheServiceFilesOfGrpc() throws Exception {
+    NameResolverRegistry resolvers = NameResolverRegistry.getDefaultRegistry();
+    resolvers.deregister(resolvers.getProviderForScheme("dns"));
+    LoadBalancerRegistry balancers = LoadBalancerRegistry.getDefaultRegistry();
+    balancers.deregister(balancers.getProvider("pick_first"));
+
+    try (EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
+      assertThat(leases.acquire(List.of("billing"), ada, TTL)).hasSize(1);
     }
   }
 
@@ -218,6 +233,7 @@ class EtcdLeasesTest {
   void descriptionAndLogNameAnUnsafeVersion() throws Exception {
     List<String> logged = new CopyOnWriteArrayList<>();
     Logger log = Logger.getLogger("io.election");
+    LogQueue.shared().flush(Duration.ofMinutes(1));
     log.setFilter(line -> logged.add(line.getMessage()));
     try (EtcdLeases leases = new EtcdLeases(EtcdCluster.at(servers.addresses()), TTL)) {
       assertThat(leases.description()).startsWith("etcd; ");
@@ -226,6 +242,7 @@ class EtcdLeasesTest {
 
       EtcdVersion version = EtcdVersion.parse(servers.version()).orElseThrow();
       assertThat(leases.description()).startsWith(version.warning().orElse("etcd " + version));
+      LogQueue.shared().flush(Duration.ofMinutes(1));
       assertThat(logged).isEqualTo(version.warning().stream().toList());
     } finally {
       log.setFilter(null);

@@ -17,6 +17,7 @@ final class OpenStreams {
 
   private final int most;
   private final int mostOfOne;
+  private final Problem full;
   private final Map<EventStream, String> clients = new ConcurrentHashMap<>();
 
   /**
@@ -24,8 +25,23 @@ final class OpenStreams {
    * @param mostOfOne how many of them one client may have, so that others find a place
    */
   OpenStreams(int most, int mostOfOne) {
+    this(
+        most,
+        mostOfOne,
+        new Problem(
+            503, "this node serves at most " + most + " streams at once; ask another node"));
+  }
+
+  private OpenStreams(int most, int mostOfOne, Problem full) {
     this.most = most;
     this.mostOfOne = mostOfOne;
+    this.full = full;
+  }
+
+  /** Returns places for answers that only the leader gives, so that no other node would help. */
+  static OpenStreams limitedByHeap(int most, String kind) {
+    String detail = "there are " + most + " " + kind + " open, the limit for this node's heap";
+    return new OpenStreams(most, most, new Problem(429, detail));
   }
 
   /**
@@ -42,7 +58,7 @@ final class OpenStreams {
     EventStream stream = new EventStream(request);
     synchronized (this) {
       if (clients.size() >= most) {
-        return refuse("this node serves at most %d streams at once; ask another node", most);
+        return Uni.createFrom().item(full.toResponse());
       }
       if (mostOfOne < most
           && clients.values().stream().filter(client::equals).count() >= mostOfOne) {
@@ -54,6 +70,7 @@ final class OpenStreams {
         .emitter(
             end -> {
               stream.begin(
+                  EventStream.HEADERS,
                   () -> {
                     clients.remove(stream);
                     closed.accept(stream);
