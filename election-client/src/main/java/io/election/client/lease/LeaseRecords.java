@@ -12,8 +12,8 @@ import java.util.Set;
 
 /**
  * A server that stores a record for each name, and no more: a table of a database, or objects of
- * Kubernetes. Its clock decides nothing. Each call may block, and ends within half of
- * the ttl, by an exception if need be. Safe for use by several threads.
+ * Kubernetes. Its clock decides nothing. Each call may block, and ends within half of the ttl, by
+ * an exception if need be. Safe for use by several threads.
  */
 public interface LeaseRecords extends AutoCloseable {
 
