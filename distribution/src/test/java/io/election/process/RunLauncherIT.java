@@ -76,6 +76,16 @@ class RunLauncherIT {
   }
 
   @Test
+  void runItselfCanReadItsPasswordFromStandardInput() {
+    String script =
+        "echo secret | ./election run --url %s --user ada --password-file /dev/stdin echo started";
+    try (JavaProcess run = bash(script.formatted(node.url()))) {
+      assertThat(run.exitCode()).as(run.errors()).isZero();
+      assertThat(run.output()).isEqualTo("started\n");
+    }
+  }
+
+  @Test
   void noSignalIsBlockedOrIgnoredInTheProgram() {
     String none = "SigBlk:\t0000000000000000\nSigIgn:\t0000000000000000\n";
     try (JavaProcess launched = bash("exec $RUN grep -E 'Sig[BI]' /proc/self/status");
