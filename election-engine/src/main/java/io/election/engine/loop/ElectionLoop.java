@@ -151,7 +151,12 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     this.addresses = new Addresses(node.members(), restored.state().configuration());
     this.election =
         new LiveElection(
-            node, addresses, driver.shown(), work, driver::admit, new WorkLeases(driver::put));
+            node,
+            addresses,
+            driver.shown(),
+            work,
+            driver::admit,
+            new WorkLeases(driver::put, clock));
     this.log = new ElectionLog(node.nodeId(), addresses);
     this.meter = meter;
     this.course = new ElectionCourse(meter);

@@ -73,7 +73,8 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
 
   @Override
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
-    Registration running = work.runAsLeader(admission.apply(task), onFailure);
+    Registration running =
+        work.runAsLeader(workLeases.afterLongerLease(admission.apply(task)), onFailure);
     Registration lease = workLeases.add(task);
     return () -> {
       running.close();

@@ -24,7 +24,7 @@ class LiveElectionTest {
             node.shown,
             null,
             task -> task,
-            new WorkLeases(input -> {}));
+            new WorkLeases(input -> {}, System::nanoTime));
 
     ElectionStatus status = election.status();
 

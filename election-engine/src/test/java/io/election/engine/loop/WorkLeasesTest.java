@@ -9,13 +9,18 @@ import io.election.engine.Input;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Rule A4. */
 class WorkLeasesTest {
 
   private final List<Input> told = new ArrayList<>();
-  private final WorkLeases leases = new WorkLeases(told::add);
+  private final AtomicLong now = new AtomicLong();
+
+  /** Each look at the clock takes a second. */
+  private final WorkLeases leases =
+      new WorkLeases(told::add, () -> now.addAndGet(Duration.ofSeconds(1).toNanos()));
 
   private record Task(boolean outlivesThisProcess, Duration wantedLease) implements LeaderTask {
 
@@ -35,6 +40,25 @@ class WorkLeasesTest {
     modest.close();
 
     assertThat(told).containsExactly(seconds(4), seconds(0));
+  }
+
+  @Test
+  void workBeginsWhenTheLongerLeaseOfEarlierWorkHasFallenToItsOwn() throws Exception {
+    assertThat(waitOf(Duration.ofSeconds(10))).as("the first").hasSeconds(1);
+    assertThat(waitOf(Duration.ofSeconds(10))).as("the same lease").hasSeconds(1);
+    // Work that leaves before it begins does not shorten the wait.
+    leases.add(new Task(true, Duration.ofSeconds(1))).close();
+    assertThat(waitOf(Duration.ofSeconds(2))).as("a shorter lease").hasSeconds(7);
+  }
+
+  private Duration waitOf(Duration lease) throws Exception {
+    Task task = new Task(true, lease);
+    Registration registration = leases.add(task);
+    long start = now.get();
+    leases.afterLongerLease(task).run(null);
+    Duration wait = Duration.ofNanos(now.get() - start);
+    registration.close();
+    return wait;
   }
 
   @Test
