@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class LogQueue {
 
   private final long capacityBytes;
   private final LongConsumer reporter;
+  private final Consumer<Thread> starter;
 
   // Guarded by this, which is never held while a line is written.
   private final Deque<Line> lines = new ArrayDeque<>();
@@ -49,6 +51,11 @@ public final class LogQueue {
    * @param reporter writes how many lines are missing at this place
    */
   LogQueue(long capacityBytes, LongConsumer reporter) {
+    this(capacityBytes, reporter, Thread::start);
+  }
+
+  LogQueue(long capacityBytes, LongConsumer reporter, Consumer<Thread> starter) {
+    this.starter = starter;
     this.capacityBytes = capacityBytes;
     this.reporter = reporter;
   }
@@ -92,12 +99,21 @@ public final class LogQueue {
     waitingBytes += bytes;
     added++;
     if (writer == null) {
-      Thread thread = new Thread(null, this::run, "election-log", 0, false);
-      thread.setDaemon(true);
-      thread.start();
-      writer = thread;
+      writer = startWriter();
     }
     notifyAll();
+  }
+
+  /** Returns null at the limit of threads, which must not end the caller. The next line retries. */
+  private @Nullable Thread startWriter() {
+    Thread thread = new Thread(null, this::run, "election-log", 0, false);
+    thread.setDaemon(true);
+    try {
+      starter.accept(thread);
+      return thread;
+    } catch (OutOfMemoryError noThread) {
+      return null;
+    }
   }
 
   /** Returns how many lines were dropped so far. */

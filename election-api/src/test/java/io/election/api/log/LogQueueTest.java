@@ -1,6 +1,7 @@
 package io.election.api.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,27 @@ class LogQueueTest {
 
     assertThat(queue.flush(PATIENCE)).isTrue();
     assertThat(written).containsExactly("handler has returned", "text", "next");
+  }
+
+  @Test
+  void aLineWaitsForTheNextOneIfNoThreadCanBeStarted() {
+    AtomicBoolean isExhausted = new AtomicBoolean(true);
+    LogQueue starved =
+        new LogQueue(
+            35_000,
+            count -> {},
+            thread -> {
+              if (isExhausted.getAndSet(false)) {
+                throw new OutOfMemoryError("unable to create native thread");
+              }
+              thread.start();
+            });
+
+    assertThatCode(() -> starved.add(0, () -> written.add("a"))).doesNotThrowAnyException();
+    starved.add(0, () -> written.add("b"));
+
+    assertThat(starved.flush(PATIENCE)).isTrue();
+    assertThat(written).containsExactly("a", "b");
   }
 
   @Test
