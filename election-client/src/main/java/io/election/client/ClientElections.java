@@ -1,5 +1,6 @@
 package io.election.client;
 
+import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
@@ -120,6 +121,8 @@ final class ClientElections {
       try {
         keeper.close();
         end.run();
+        // The JVM may exit next, and the JDK then removes the handlers of its log at once.
+        LogQueue.shared().flush();
       } finally {
         closed.complete(null);
       }

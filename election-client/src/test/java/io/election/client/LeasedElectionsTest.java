@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.ElectionContract;
 import io.election.api.ElectionMonitor;
+import io.election.api.log.LogQueue;
 import io.election.api.named.Client;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -14,6 +15,8 @@ import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** An election that another server decides keeps what a node's election promises. */
@@ -109,6 +112,30 @@ class LeasedElectionsTest extends ElectionContract {
     } finally {
       elections.close();
     }
+  }
+
+  /** The JVM may exit next, and the JDK then removes the handlers of its log at once. */
+  @Test
+  void closingWaitsForTheLinesOfTheLog() throws Exception {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    CompletableFuture<Boolean> closedFirst = new CompletableFuture<>();
+    LogQueue.shared()
+        .add(
+            0,
+            () ->
+                closedFirst.complete(
+                    closed
+                        .thenApply(done -> true)
+                        .completeOnTimeout(false, 300, TimeUnit.MILLISECONDS)
+                        .join()));
+    long start = System.nanoTime();
+
+    elections.close();
+
+    // On a busy machine, the second for which closing waits may be over first.
+    boolean gaveUp = System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(1);
+    closed.complete(null);
+    assertThat(closedFirst.get() && !gaveUp).as("closed before the line was written").isFalse();
   }
 
   @Test
