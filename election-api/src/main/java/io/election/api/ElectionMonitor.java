@@ -31,7 +31,7 @@ public interface ElectionMonitor {
   /** The last 100 events of this node, oldest first, from memory. */
   List<ElectionEvent> history();
 
-  /** What decides who leads. Its name never changes; its description may. */
+  /** The engine that decides who leads. Its name never changes; its description may. */
   default Engine engine() {
     return Engine.RAFT;
   }

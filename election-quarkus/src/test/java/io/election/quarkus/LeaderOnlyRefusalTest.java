@@ -123,7 +123,7 @@ class LeaderOnlyRefusalTest {
     return classes;
   }
 
-  /** What the build says about {@code @LeaderOnly}; it says it more than once. */
+  /** The distinct messages of the build about {@code @LeaderOnly}. */
   private static List<String> linesOf(Throwable refusal) {
     return Stream.iterate(refusal, failure -> failure != null, Throwable::getCause)
         .flatMap(failure -> PROBLEM.matcher(String.valueOf(failure.getMessage())).results())

@@ -41,7 +41,7 @@ final class ClientRoutes {
   }
 
   /**
-   * What comes back.
+   * The reply to a request.
    *
    * @param response null if the connection failed or the time was up
    * @param leader the one that a node names which does not lead

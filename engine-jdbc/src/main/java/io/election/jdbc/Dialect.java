@@ -183,7 +183,7 @@ abstract class Dialect {
   abstract Set<String> insert(DatabaseCall call, String table, List<Stored> writes)
       throws SQLException;
 
-  /** What a column holds for an empty text. */
+  /** The value that a column holds for an empty text. */
   String emptyText() {
     return "";
   }

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * What {@code run} does in a leadership, whoever grants it.
+ * The work of {@code run} in one leadership, of a node or of a name.
  *
  * @param healthChecks each is given the variables of the leadership, and may block
  * @param holdAtLeast how long the leadership is kept from the start of the program
