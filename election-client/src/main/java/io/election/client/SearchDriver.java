@@ -34,6 +34,7 @@ final class SearchDriver {
   private final LeaderFinder finder;
 
   private final Map<URI, Integer> calls = new HashMap<>();
+  private @Nullable String clusterId;
   private final Duration patience;
   private final @Nullable NodeAccess listAccess;
   private final Executor threads =
@@ -142,13 +143,17 @@ final class SearchDriver {
       URI url = attempt.url();
       Failed<T> silence = failed(url, "no answer within " + patience.toMillis() + " ms");
       outcomes.putIfAbsent(url, silence);
-      if (!start(url, () -> end(attempt, send(attempt)))) {
+      String expectedId = finder.mayBeStranger(url) ? clusterId : null;
+      if (!start(url, () -> end(attempt, send(attempt, expectedId)))) {
         end(attempt, silence);
       }
     }
 
-    private Outcome<T> send(Attempt attempt) {
+    private Outcome<T> send(Attempt attempt, @Nullable String expectedId) {
       try {
+        if (expectedId != null) {
+          requireCluster(attempt.url(), expectedId);
+        }
         return call.send(attempt);
       } catch (NodeException failure) {
         return new Failed<>(failure);
@@ -194,6 +199,24 @@ final class SearchDriver {
     }
   }
 
+  /**
+   * K9: another cluster may have taken a learned address over, and would grant the same names. A
+   * node that wants a login for its status also wants one for a session, which is then tried.
+   */
+  private void requireCluster(URI url, String expectedId) throws NodeException {
+    if (listAccess == null) {
+      return;
+    }
+    NodeReply reply = new NodeClient(url, listAccess, patience).ask();
+    if (reply instanceof NodeReply.Answered node && !expectedId.equals(node.status().clusterId())) {
+      throw new NodeException(url, Problem.NO_ANSWER, "the node belongs to another cluster");
+    }
+    if (reply instanceof NodeReply.Unanswered silence
+        && silence.failure().problem() != Problem.LOGIN_REFUSED) {
+      throw silence.failure();
+    }
+  }
+
   private void readMembers(URI url) {
     if (listAccess != null
         && new NodeClient(url, listAccess, patience).ask() instanceof NodeReply.Answered answered) {
@@ -231,6 +254,9 @@ final class SearchDriver {
             .filter(member -> isLoopback(url) || !isLoopback(member))
             .toList();
     synchronized (finder) {
+      if (clusterId == null || finder.given().contains(url)) {
+        clusterId = status.clusterId();
+      }
       finder.learn(members);
     }
   }

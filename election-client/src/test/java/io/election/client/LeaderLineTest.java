@@ -25,6 +25,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -238,25 +239,43 @@ class LeaderLineTest {
         .endsWith("\"ackEvent\":0,\"waitMs\":0}");
   }
 
-  @Test
-  void learnedMemberIsAskedWhenTheGivenOneIsGone() throws Exception {
-    first
-        .says(
-            ScriptedNodes.leading(1, 7)
-                .replace("127.0.0.1:2\"", second.authority() + '"')
-                .replace("127.0.0.1:1\"", first.authority() + '"'))
+  /** The given node leads and lists the second one, and then knows no leader. */
+  private LeaderLine lineThatLearnsOfSecond(String clusterIdOfSecond) throws Exception {
+    String status =
+        ScriptedNodes.leading(1, 7)
+            .replace("127.0.0.1:2\"", second.authority() + '"')
+            .replace("127.0.0.1:1\"", first.authority() + '"');
+    first.says(status).answers(SESSION + "/attach", 200, ATTACHED);
+    second
+        .says(status.replace("local", clusterIdOfSecond))
         .answers(SESSION + "/attach", 200, ATTACHED);
-    second.answers(SESSION + "/attach", 200, ATTACHED);
     LeaderLine line = line(first.url());
     line.ask(ATTACH);
-
     first.answers(SESSION + "/attach", 503, "{\"reason\":\"NOT_LEADING\"}");
+    return line;
+  }
+
+  @Test
+  void learnedMemberIsAskedWhenTheGivenOneIsGone() throws Exception {
+    LeaderLine line = lineThatLearnsOfSecond("local");
 
     // The list is read in the background.
     while (line.ask(ATTACH) instanceof Refused refused) {
       assertThat(refused.reason()).isEqualTo(Reason.NOT_LEADING);
     }
     assertThat(second.orders()).isNotEmpty();
+  }
+
+  @Test
+  void learnedAddressThatAnotherClusterHasTakenOverGetsNoSession() throws Exception {
+    LeaderLine line = lineThatLearnsOfSecond("other");
+    AtomicInteger answers = new AtomicInteger();
+    second.header("Answer", () -> String.valueOf(answers.incrementAndGet()));
+
+    while (answers.get() < 2) {
+      assertThat(line.ask(ATTACH)).isInstanceOf(Refused.class);
+    }
+    assertThat(second.orders()).isEmpty();
   }
 
   @Test

@@ -15,6 +15,7 @@ import jakarta.interceptor.Interceptor;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,11 @@ public class LeaderOnlyValidation implements BuildCompatibleExtension {
   }
 
   private static String problem(ClassInfo bean, MethodInfo method) {
-    return "%s.%s() cannot be @LeaderOnly: it returns %s, so a call could not be skipped where this node does not lead; let it return void, Uni<Void> or CompletionStage<Void>, or write @LeaderOnly(onFollower = THROW)"
-        .formatted(bean.name(), method.name(), method.returnType());
+    return String.format(
+        Locale.ROOT,
+        "%s.%s() cannot be @LeaderOnly: it returns %s, so a call could not be skipped where this node does not lead; let it return void, Uni<Void> or CompletionStage<Void>, or write @LeaderOnly(onFollower = THROW)",
+        bean.name(),
+        method.name(),
+        method.returnType());
   }
 }

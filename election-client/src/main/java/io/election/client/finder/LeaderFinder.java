@@ -102,6 +102,11 @@ public final class LeaderFinder {
     return address != null && address.isGiven && !address.isMember;
   }
 
+  /** Whether the user did not give this address, and the leader did not just answer there. */
+  public boolean mayBeStranger(URI url) {
+    return !given.contains(url) && (leader == null || !leader.url.equals(url));
+  }
+
   /**
    * K9: the node to ask for the list of members now; null if none is to be asked. Each is returned
    * once, and the answer goes to {@link #learn}.
