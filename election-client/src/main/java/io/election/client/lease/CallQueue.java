@@ -81,6 +81,16 @@ final class CallQueue<K> {
     }
   }
 
+  /** Moves a key, with its latest failure, to another queue, where it is due at once. */
+  void moveTo(CallQueue<K> other, K key) {
+    String cause = failures.get(key);
+    remove(key);
+    other.schedule(key, Long.MIN_VALUE);
+    if (cause != null) {
+      other.failures.put(key, cause);
+    }
+  }
+
   int size() {
     return entries.size();
   }

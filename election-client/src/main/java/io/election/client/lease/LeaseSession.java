@@ -255,8 +255,7 @@ public final class LeaseSession implements Leases {
     desire.grant = null;
     desire.lapsed = isTaken ? null : grant;
     changes.add(new Change.Lost(grant, isTaken));
-    schedule.renewals.remove(grant.name());
-    schedule.acquisitions.schedule(grant.name(), Long.MIN_VALUE);
+    schedule.renewals.moveTo(schedule.acquisitions, grant.name());
   }
 
   private void acquired(List<Grant> grants, long sentAtNanos, long nowNanos) {

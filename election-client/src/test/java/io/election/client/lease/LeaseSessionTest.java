@@ -122,4 +122,17 @@ class LeaseSessionTest {
     assertThat(client.hasReleasedAll()).isTrue();
     assertThat(server.observe("billing")).isEmpty();
   }
+
+  @Test
+  void troubleOutlastsTheLeaseThatItCost() throws LeaseException {
+    leads();
+    next(8).failed(8 * SECOND, "the row is locked");
+
+    Call acquisition = next(9);
+
+    assertThat(client.takeChanges()).singleElement().isInstanceOf(Change.Lost.class);
+    assertThat(client.trouble(9 * SECOND)).contains("the row is locked");
+    acquisition.make(server).tell(9 * SECOND);
+    assertThat(client.trouble(9 * SECOND)).isEmpty();
+  }
 }
