@@ -134,7 +134,7 @@ public final class LeaseTable implements LeaseRecords {
   @Override
   public String description() {
     return setup.description()
-        + "; a replica that takes over without its latest rows can forget who leads";
+        + "; if the database loses its latest commits, it can forget who leads";
   }
 
   /** Stops the calls that are under way and ends the threads. The data source stays open. */
