@@ -2,7 +2,7 @@ package io.election.node;
 
 import io.election.api.transport.RouteTemplates;
 import io.election.quarkus.metrics.RequestLabels;
-import io.micrometer.core.instrument.config.MeterFilter;
+import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -13,9 +13,13 @@ class ProcessLabels {
 
   @Produces
   @Singleton
-  MeterFilter knownPathsOnly(RouteTemplates endpoints) {
+  RequestLabels knownPathsOnly(RouteTemplates endpoints) {
     return RequestLabels.ofWholeServer(
         path -> endpoints.templateOf(path).or(() -> ofDashboard(path)));
+  }
+
+  static void disable(@Disposes RequestLabels labels) {
+    labels.disable();
   }
 
   private static Optional<String> ofDashboard(String path) {

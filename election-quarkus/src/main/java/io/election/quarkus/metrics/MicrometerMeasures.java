@@ -5,7 +5,7 @@ import io.election.api.Member;
 import io.election.api.transport.RouteTemplates;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.config.MeterFilter;
+import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -26,9 +26,13 @@ class MicrometerMeasures implements Measures.Factory {
   /** The routes are looked up for each new meter: they do not exist before the registry does. */
   @Produces
   @Singleton
-  static MeterFilter requestLabels(Instance<RouteTemplates> routes) {
+  static RequestLabels requestLabels(Instance<RouteTemplates> routes) {
     return new RequestLabels(
         path -> routes.isResolvable() ? routes.get().templateOf(path) : Optional.empty());
+  }
+
+  static void disable(@Disposes RequestLabels labels) {
+    labels.disable();
   }
 
   @Override

@@ -24,6 +24,7 @@ public final class RequestLabels implements MeterFilter {
       Set.of("NOT_FOUND", "REDIRECTION", "root", UNKNOWN, "/cors-preflight");
 
   private final RouteTemplates routes;
+  private volatile boolean isDisabled;
 
   /**
    * Creates a filter.
@@ -39,10 +40,18 @@ public final class RequestLabels implements MeterFilter {
     return new RequestLabels(path -> routes.templateOf(path).or(() -> Optional.of(UNKNOWN)));
   }
 
+  /**
+   * Leaves all labels as they are from now on. A filter cannot be removed from Micrometer's global
+   * registry, so after a live reload it is still called, and its routes are gone.
+   */
+  public void disable() {
+    isDisabled = true;
+  }
+
   @Override
   public Meter.Id map(Meter.Id id) {
     String uri = id.getTag("uri");
-    if (uri == null || !id.getName().startsWith("http.server.")) {
+    if (isDisabled || uri == null || !id.getName().startsWith("http.server.")) {
       return id;
     }
     Optional<String> label = PLACEHOLDERS.contains(uri) ? Optional.of(uri) : routes.templateOf(uri);

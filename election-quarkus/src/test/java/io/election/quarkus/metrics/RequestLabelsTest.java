@@ -6,6 +6,7 @@ import io.election.api.transport.RouteTemplates;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tags;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +29,21 @@ class RequestLabelsTest {
 
     assertThat(labelsOf(new RequestLabels(ROUTES).map(id))).isEqualTo(inApplication);
     assertThat(labelsOf(RequestLabels.ofWholeServer(ROUTES).map(id))).isEqualTo(inNode);
+  }
+
+  @Test
+  void disabledFilterLeavesTheLabelsToItsSuccessor() {
+    Tags tags = Tags.of("method", "GET", "uri", "/leader");
+    Meter.Id id = new Meter.Id("http.server.requests", tags, null, null, Meter.Type.TIMER);
+    RequestLabels filter =
+        RequestLabels.ofWholeServer(
+            path -> {
+              throw new IllegalStateException("the application has stopped");
+            });
+
+    filter.disable();
+
+    assertThat(labelsOf(filter.map(id))).isEqualTo("GET /leader");
   }
 
   private static String labelsOf(Meter.Id id) {
