@@ -104,4 +104,19 @@
     <Class name="io.election.node.ConfigurationFiles$Loader"/>
     <Bug pattern="URLCONNECTION_SSRF_FD"/>
   </Match>
+  <!-- One thread uses these fields: the connection's event loop, or the thread that supervises the program. -->
+  <Match>
+    <Class name="~io\.election\.(http\.connections\.BufferMeter|http\.events\.ChangeWatcher|cli\.run\.Supervision)"/>
+    <Bug code="AT"/>
+  </Match>
+  <!-- The process shares one queue, and tests make their own. -->
+  <Match>
+    <Class name="io.election.api.log.LogQueue"/>
+    <Bug pattern="MS_EXPOSE_REP,SING_SINGLETON_HAS_NONPRIVATE_CONSTRUCTOR"/>
+  </Match>
+  <!-- It prints an uncaught exception to standard error, as the JVM does. -->
+  <Match>
+    <Class name="io.election.node.OutOfMemoryExit"/>
+    <Bug pattern="INFORMATION_EXPOSURE_THROUGH_AN_ERROR_MESSAGE"/>
+  </Match>
 </FindBugsFilter>

@@ -51,7 +51,9 @@ final class Lease {
 
   /** From now on no follower is asked for more than this. */
   void asksFor(long lengthNanos) {
-    formerUntilNanos = latestUntilNanos();
+    if (lengthNanos < askedNanos) {
+      formerUntilNanos = latestUntilNanos();
+    }
     askedNanos = lengthNanos;
   }
 
@@ -141,10 +143,13 @@ final class Lease {
    * @param same the members who are who they were: what others have promised counts for nothing
    */
   void changeVoters(Quorum voters, Set<Integer> same) {
-    formerUntilNanos = latestUntilNanos();
+    long latestNanos = latestUntilNanos();
     endNanos.keySet().retainAll(same);
     promisedNanos.keySet().retainAll(same);
     untilNanos = untilUnder(voters);
+    if (latestNanos > untilNanos) {
+      formerUntilNanos = latestNanos;
+    }
     quorum = voters;
     findWhatIsGranted();
   }

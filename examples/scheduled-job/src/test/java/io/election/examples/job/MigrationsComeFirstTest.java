@@ -49,7 +49,10 @@ class MigrationsComeFirstTest {
 
     static void migrate(
         @Observes StartupEvent startup, Election election, Elections elections, Flyway flyway) {
-      BackendElections engine = (BackendElections) elections;
+      // Quarkus calls this observer in the other tests too, where no database decides.
+      if (!(elections instanceof BackendElections engine)) {
+        return;
+      }
       Awaitility.await()
           .atMost(PATIENCE)
           .until(() -> election.isLeader() || engine.trouble().orElse("").contains("Flyway"));
