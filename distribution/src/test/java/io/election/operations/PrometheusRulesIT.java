@@ -41,6 +41,7 @@ class PrometheusRulesIT {
           "election_messages_refused_total",
           "election_named_sessions",
           "election_named_names",
+          "election_named_memory_usage",
           "election_named_grants_total",
           "election_named_keepalives_total",
           "election_named_conflicts_total",

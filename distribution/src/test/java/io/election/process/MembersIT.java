@@ -84,7 +84,7 @@ class MembersIT {
     int removed = leaderOfAll();
     assertThat(members("remove", removed))
         .contains("node %d leads and hands over".formatted(removed))
-        .contains("node %d was removed; 2 vote".formatted(removed));
+        .contains("node %d was removed; the majority is 2 of 2 voters".formatted(removed));
     running.remove(removed).kill();
 
     beginAnewWith(leaderOfAll());
@@ -106,7 +106,7 @@ class MembersIT {
     start(left);
     assertThat(leaderOfAll()).isEqualTo(left);
     start(gone, "-Delection.join=" + address(left));
-    assertThat(members("add", gone + "=" + address(gone))).contains("2 vote");
+    assertThat(members("add", gone + "=" + address(gone))).contains("of 2 voters");
   }
 
   /** Terms fall with a disk, so who has seen them before is no judge any more. */
