@@ -49,6 +49,8 @@ final class OutOfMemoryExit extends Handler {
    * The JVM clears all soft references before it throws the error. It may clear one for other
    * reasons too, so an allocation of a sixteenth of the heap decides.
    */
+  @SuppressWarnings(
+      "ReachabilityFenceUsage") // The fence only keeps the allocation from being elided.
   private static void watchHeap() {
     ReferenceQueue<Object> cleared = new ReferenceQueue<>();
     try {

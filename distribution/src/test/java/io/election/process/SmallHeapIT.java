@@ -168,8 +168,13 @@ class SmallHeapIT {
 
   private void sendHalfBodies(int count) throws IOException {
     String head =
-        "POST /named/v1/sessions/x/attach HTTP/1.1\r\nHost: localhost\r\n"
-            + "Content-Type: application/json\r\nContent-Length: 250000\r\n\r\n";
+        """
+        POST /named/v1/sessions/x/attach HTTP/1.1\r
+        Host: localhost\r
+        Content-Type: application/json\r
+        Content-Length: 250000\r
+        \r
+        """;
     List<Socket> senders = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       senders.add(send(head + " ".repeat(200_000)));

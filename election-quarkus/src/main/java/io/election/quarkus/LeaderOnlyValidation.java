@@ -85,9 +85,9 @@ public class LeaderOnlyValidation implements BuildCompatibleExtension {
 
   private static boolean canBeSkipped(Type returned) {
     return returned.isVoid()
-        || returned.isParameterizedType()
+        || (returned.isParameterizedType()
             && isStage(returned.asParameterizedType().declaration().name())
-            && areVoid(returned.asParameterizedType().typeArguments());
+            && areVoid(returned.asParameterizedType().typeArguments()));
   }
 
   private static boolean isStage(String className) {

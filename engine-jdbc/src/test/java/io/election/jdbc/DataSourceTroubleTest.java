@@ -85,7 +85,7 @@ class DataSourceTroubleTest extends DatabaseTestBase {
 
   @Test
   void loginsThatAreNeverAnsweredDoNotUseUpTheThreads() throws Exception {
-    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String silentUrl = "jdbc:h2:tcp://127.0.0.1:" + silent.getLocalPort() + "/mem:silent";
       AtomicInteger logins = new AtomicInteger();
       DataSource database =

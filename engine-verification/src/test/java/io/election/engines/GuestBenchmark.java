@@ -2,6 +2,7 @@ package io.election.engines;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.LeadershipLost;
@@ -55,7 +56,7 @@ class GuestBenchmark {
             new FaultyLink(server.ports().get(0), Duration.ofMillis(roundTripMillis));
         LeasedElections elections = Candidate.on(engine, List.of(link.port())).open()) {
       // This waits for the connection and the table.
-      elections.election("first").awaitLeadership(Duration.ofMinutes(1)).orElseThrow();
+      awaitLeadership(elections.election("first"));
       elections.leave("first");
       long begin = System.nanoTime();
       AtomicInteger lost = new AtomicInteger();
@@ -82,6 +83,10 @@ class GuestBenchmark {
     }
   }
 
+  private static void awaitLeadership(Election election) throws InterruptedException {
+    assertThat(election.awaitLeadership(Duration.ofMinutes(1))).isPresent();
+  }
+
   private static boolean isFull(LeasedElections elections) {
     return elections.trouble().filter(cause -> cause.contains("no further name")).isPresent();
   }
@@ -104,7 +109,7 @@ class GuestBenchmark {
         elections
             .election("other")
             .subscribe(event -> lost.addAndGet(event instanceof LeadershipLost ? 1 : 0));
-        replicas.get(0).election("billing").awaitLeadership(Duration.ofMinutes(1)).orElseThrow();
+        awaitLeadership(replicas.get(0).election("billing"));
       }
       IntSummaryStatistics before = sessions(server.primary(), 10);
       operator.setAutoCommit(false);
@@ -120,6 +125,7 @@ class GuestBenchmark {
           lost.get(),
           replicas.get(0).trouble().orElse("no trouble"));
       operator.rollback();
+      // While the server still runs.
       replicas.forEach(LeasedElections::close);
     } finally {
       replicas.forEach(LeasedElections::close);

@@ -100,7 +100,7 @@ final class CallSchedule {
 
   /** A client that also renews polls half as often, so that it costs the server no more. */
   private long pollNanos() {
-    long factor = 1 + acquisitions.size() / NAMES_PER_POLL_INTERVAL;
+    long factor = 1L + acquisitions.size() / NAMES_PER_POLL_INTERVAL;
     Duration beat = Duration.ofNanos(beatNanos);
     Duration poll = policy.pollInterval().compareTo(beat) < 0 ? policy.pollInterval() : beat;
     double nanos = (double) poll.toNanos() * factor * (renewals.size() == 0 ? 1 : 2);
