@@ -122,7 +122,9 @@ class SmallHeapIT {
     for (int i = 0; i < 32 * megabytes; i++) {
       send("GET /election HTTP/1.1\r\nX-Padding: " + "x".repeat(15_000));
     }
-    assertThat(status(send(get("/leader")))).isEqualTo("200");
+    assertThat(status(send(get("/leader"))))
+        .as(() -> nodes.stream().map(JavaProcess::errors).toList().toString())
+        .isEqualTo("200");
     closeSockets();
 
     assertThat(load.ended()).isEmpty();

@@ -29,6 +29,8 @@ public record ConnectionLimit(long heapBytes, long openFiles) {
   private static final int BYTES_OF_LIST = 64 * 1024;
 
   private static final int MOST_OF_NAMES = 1_000;
+  private static final long BYTES_OF_NODE = 20L << 20;
+  private static final long LEAST_SPARE_BYTES = 8L << 20;
 
   public static ConnectionLimit ofThisProcess() {
     long openFiles =
@@ -43,24 +45,29 @@ public record ConnectionLimit(long heapBytes, long openFiles) {
     return (int) Math.min(MOST, Math.min(heapBytes / 2 / BYTES_EACH, openFiles - openFiles / 4));
   }
 
+  /** The heap that the node and its idle connections leave; it always suffices for one body. */
+  private long spareBytes() {
+    return Math.max(heapBytes - BYTES_OF_NODE, LEAST_SPARE_BYTES);
+  }
+
   /** How many bytes of requests and unsent answers they may keep in memory together. */
   long bufferedBytes() {
-    return heapBytes / 16;
+    return spareBytes() / 16;
   }
 
   /** How many of them may watch named elections. */
   public int nameWatchers() {
-    return (int) Math.min(MOST_OF_NAMES, heapBytes / 16 / BYTES_OF_NAME_STREAM);
+    return (int) Math.min(MOST_OF_NAMES, spareBytes() / 16 / BYTES_OF_NAME_STREAM);
   }
 
   /** How many bytes of changes may wait for all who watch named elections. */
   public long waitingChangeBytes() {
-    return heapBytes / 16;
+    return spareBytes() / 16;
   }
 
   /** How many long lists of named elections may be written at once. */
   public int lists() {
-    return (int) Math.min(MOST_OF_NAMES, heapBytes / 32 / BYTES_OF_LIST);
+    return (int) Math.min(MOST_OF_NAMES, spareBytes() / 32 / BYTES_OF_LIST);
   }
 
   /** How many of them may watch. */

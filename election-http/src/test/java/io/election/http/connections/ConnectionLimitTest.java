@@ -23,6 +23,17 @@ class ConnectionLimitTest {
     assertThat(limit.watchers()).isEqualTo(watchers);
   }
 
+  @ParameterizedTest
+  @CsvSource({"16, 512, 16, 4", "32, 768, 24, 6", "276, 16384, 512, 128"})
+  void buffersAndListsFollowTheHeapThatTheNodeLeaves(
+      long heapMegabytes, long bufferedKilobytes, int nameWatchers, int lists) {
+    ConnectionLimit limit = new ConnectionLimit(heapMegabytes << 20, Long.MAX_VALUE);
+
+    assertThat(limit.bufferedBytes()).isEqualTo(bufferedKilobytes << 10);
+    assertThat(limit.nameWatchers()).isEqualTo(nameWatchers);
+    assertThat(limit.lists()).isEqualTo(lists);
+  }
+
   @Test
   void thisProcessTakesSome() {
     assertThat(ConnectionLimit.ofThisProcess().watchers()).isPositive();
