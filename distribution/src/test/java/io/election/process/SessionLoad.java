@@ -64,7 +64,11 @@ final class SessionLoad implements AutoCloseable {
                           + i
                           + "\"}")
               .collect(Collectors.joining(","));
-      HttpResponse<String> answer = keepAlive(",\"op\":" + next + ",\"ops\":[" + wishes + "]");
+      HttpResponse<String> answer;
+      do {
+        // As a client does, it asks again if the node's buffers are full for a moment.
+        answer = keepAlive(",\"op\":" + next + ",\"ops\":[" + wishes + "]");
+      } while (answer.statusCode() == 429 && answer.body().contains("ask again in a moment"));
       if (answer.statusCode() == 200) {
         next += count;
         names += count;
