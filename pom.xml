@@ -18,30 +18,30 @@
   </licenses>
 
   <modules>
-    <module>election-bom</module>
+    <module>release/election-bom</module>
     <module>election-api</module>
-    <module>election-test</module>
+    <module>testing/election-test</module>
     <module>election-engine</module>
-    <module>election-simulator</module>
+    <module>tools/election-simulator</module>
     <module>election-client</module>
-    <module>election-cli</module>
-    <module>engine-jdbc</module>
-    <module>engine-etcd</module>
-    <module>engine-kubernetes</module>
-    <module>engine-kubernetes/quarkus</module>
-    <module>storage-tck</module>
+    <module>tools/election-cli</module>
+    <module>backends/engine-jdbc</module>
+    <module>backends/engine-etcd</module>
+    <module>backends/engine-kubernetes</module>
+    <module>backends/engine-kubernetes/quarkus</module>
+    <module>testing/storage-tck</module>
     <module>storage-file</module>
     <module>storage-h2</module>
     <module>election-http</module>
     <module>transport-rest</module>
-    <module>election-quarkus</module>
-    <module>quarkus-election/runtime</module>
-    <module>quarkus-election/deployment</module>
+    <module>frameworks/election-quarkus</module>
+    <module>frameworks/quarkus-election/runtime</module>
+    <module>frameworks/quarkus-election/deployment</module>
     <!-- Where modules are built side by side, the one that takes longest comes first. -->
     <module>distribution</module>
-    <module>election-verification</module>
-    <module>engine-verification</module>
-    <module>election-fuzzing</module>
+    <module>testing/election-verification</module>
+    <module>testing/engine-verification</module>
+    <module>testing/election-fuzzing</module>
     <module>examples/scheduled-job</module>
   </modules>
 
@@ -235,7 +235,7 @@
               </goals>
               <configuration>
                 <sources>
-                  <source>${project.basedir}/../${contract.module}/src/contract/java</source>
+                  <source>${maven.multiModuleProjectDirectory}/${contract.module}/src/contract/java</source>
                 </sources>
               </configuration>
             </execution>

@@ -333,7 +333,7 @@
                     <taskdef name="forbiddenapis" classname="de.thetaphi.forbiddenapis.ant.AntTask" classpathref="maven.plugin.classpath"/>
                     <forbiddenapis classpathref="maven.compile.classpath" failOnMissingClasses="false">
                       <bundledsignatures name="jdk-unsafe-17"/>
-                      <fileset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes/**/*.class" excludes="storage-tck/**"/>
+                      <fileset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes/**/*.class */*/target/classes/**/*.class" excludes="testing/storage-tck/** examples/**"/>
                     </forbiddenapis>
                   </target>
                 </configuration>
@@ -348,7 +348,7 @@
                   <target>
                     <property name="bugs" location="${project.build.directory}/spotbugs.txt"/>
                     <pathconvert property="classes" pathsep=" ">
-                      <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes" excludes="storage-tck/**"/>
+                      <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes */*/target/classes" excludes="testing/storage-tck/** examples/**"/>
                     </pathconvert>
                     <java classname="edu.umd.cs.findbugs.FindBugs2" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
                       <!-- A short run: what a second compiler makes of it comes too late. -->

@@ -56,7 +56,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../election-test/src/contract/java</source>
+                <source>${project.basedir}/../testing/election-test/src/contract/java</source>
               </sources>
             </configuration>
           </execution>

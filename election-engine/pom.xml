@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>election.engine</module.name>
-    <contract.module>election-test</contract.module>
+    <contract.module>testing/election-test</contract.module>
   </properties>
 
   <dependencies>

@@ -363,7 +363,7 @@ public final class BesideEtcdBenchmark {
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                   "@"
                       + home.resolve(
-                          "election-cli/src/main/resources/io/election/cli/cluster/small-node.args"),
+                          "tools/election-cli/src/main/resources/io/election/cli/cluster/small-node.args"),
                   "-XX:SharedArchiveFile=" + home.resolve("distribution/node.jsa"),
                   "-Xshare:on",
                   "-jar",

@@ -47,7 +47,8 @@ public final class ElectionBenchmark {
   private static final List<String> SMALL_HEAP =
       List.of(
           "@"
-              + Path.of("election-cli/src/main/resources/io/election/cli/cluster/small-node.args")
+              + Path.of(
+                      "tools/election-cli/src/main/resources/io/election/cli/cluster/small-node.args")
                   .toAbsolutePath());
 
   /** The first one in a line of a log is when it was written. */

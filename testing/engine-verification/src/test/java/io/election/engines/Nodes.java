@@ -1,0 +1,67 @@
+package io.election.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.client.servers.LocalHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A cluster of three of our nodes. */
+final class Nodes implements Server {
+
+  static final String JAR = "../../distribution/node.jar";
+
+  private final Path directory = Files.createTempDirectory("election-nodes-");
+  private final List<Integer> ports = LocalHost.freePorts(3);
+  private List<Process> processes = List.of();
+
+  Nodes() throws IOException {
+    assertThat(Path.of(JAR)).as("build it first: mvn -DskipTests package").exists();
+    start();
+  }
+
+  @Override
+  public List<Integer> ports() {
+    return ports;
+  }
+
+  @Override
+  public void start() {
+    processes = Stream.of(1, 2, 3).map(this::start).toList();
+    LocalHost.await(() -> sum("election_leader\\{") == 1);
+  }
+
+  private Process start(int id) {
+    List<String> command =
+        LocalHost.java("-jar", JAR, "-Dnode.id=" + id, "-Delection.data-dir=" + directory);
+    for (int member = 1; member <= ports.size(); member++) {
+      command.add("-Delection.members." + member + "=127.0.0.1:" + ports.get(member - 1));
+    }
+    return LocalHost.start(command, Path.of("target", "node-" + id + ".txt"));
+  }
+
+  @Override
+  public void kill() {
+    processes.forEach(process -> process.destroyForcibly().onExit().join());
+  }
+
+  @Override
+  public long requests() {
+    return sum("election_named_keepalives_total");
+  }
+
+  private long sum(String series) {
+    return ports.stream()
+        .mapToLong(port -> LocalHost.sum(LocalHost.page(port, "/q/metrics"), series))
+        .sum();
+  }
+
+  @Override
+  public void close() {
+    kill();
+    LocalHost.delete(directory);
+  }
+}
