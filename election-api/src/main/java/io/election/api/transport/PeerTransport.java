@@ -1,9 +1,14 @@
 package io.election.api.transport;
 
 import io.election.api.Member;
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +23,7 @@ public interface PeerTransport extends AutoCloseable {
    * TransportSettings#rpcTimeout()}: with the answer, or exceptionally if there was none. A {@link
    * java.util.concurrent.TimeoutException}, itself or as a cause, says that no answer came in time,
    * a {@link RejectedExecutionException} that the request was not sent, since others before it had
-   * failed.
+   * failed. {@link CallFailure} lists all causes.
    *
    * @param peer the member to ask, never this node itself
    */
@@ -51,6 +56,41 @@ public interface PeerTransport extends AutoCloseable {
    */
   default CompletionStage<Void> bequeath(@Nullable Bequest bequest) {
     return CompletableFuture.completedStage(null);
+  }
+
+  /**
+   * Passes a request about named elections to another member's {@link LocalNode#namedRequests}.
+   * Returns at once. The stage fails as that of {@link #send} does, and with {@link
+   * UnsupportedOperationException} if this transport does not carry such requests.
+   *
+   * @param principal the principal with which this member calls its own {@link
+   *     io.election.api.named.NamedRequestHandler}; a claim is valid only for one principal
+   * @param timeout the longest wait for the response, including the time for which the request
+   *     allows the leader to hold it back
+   */
+  default CompletionStage<NamedResponse> sendNamed(
+      Member leader, String principal, NamedRequest request, Duration timeout) {
+    return CompletableFuture.failedStage(
+        new UnsupportedOperationException("this transport does not carry named elections"));
+  }
+
+  /**
+   * Tells the transport that the list of members has changed, so that it can release what it keeps
+   * for removed ones. {@link #send} must still work for any member. Returns at once; may be called
+   * by any thread.
+   *
+   * @param members all members; this node may be among them
+   */
+  default void membersChanged(List<Member> members) {}
+
+  /**
+   * Passes a request to a handler in this process, and its response back, through the code that
+   * encodes and decodes real messages. A warm-up calls this to have that code compiled. It touches
+   * no connection, log or metric, and may be called by any thread.
+   */
+  default CompletionStage<PeerResponse> rehearse(
+      PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
+    return recipient.apply(request);
   }
 
   /** Gives up open calls and connections. Closing twice does no harm. */

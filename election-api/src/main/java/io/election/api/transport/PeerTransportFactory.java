@@ -1,6 +1,9 @@
 package io.election.api.transport;
 
-/** Opens transports of one kind. An implementation is a CDI bean in a jar on the class path. */
+/**
+ * Opens transports of one kind. An implementation is found by {@link java.util.ServiceLoader}, and
+ * in Quarkus also as a CDI bean.
+ */
 public interface PeerTransportFactory {
 
   /** The name of this kind of transport, lower case, such as {@code rest}. */
@@ -13,4 +16,15 @@ public interface PeerTransportFactory {
    *     line for the operator
    */
   PeerTransport open(TransportSettings settings);
+
+  /**
+   * Makes a transport ready to send and to receive. A transport that listens itself binds its port
+   * here, and accepts connections from {@link PeerTransport#prepare} on. A node calls this method.
+   *
+   * @throws IllegalArgumentException as {@link #open(TransportSettings)} does, and if the port
+   *     cannot be bound
+   */
+  default PeerTransport open(TransportSettings settings, LocalNode node) {
+    return open(settings);
+  }
 }

@@ -1,0 +1,84 @@
+package io.election.api.transport;
+
+import io.election.api.file.Pem;
+import io.election.api.file.Reloading;
+import io.election.api.file.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Locale;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * The PEM files of a member that uses mutual TLS.
+ *
+ * @param certificate the member's certificate, followed by its issuers
+ * @param privateKey the key of that certificate
+ * @param authorities the certificates that sign those of the members
+ */
+public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities) {
+
+  /** The key stores exist in memory only. */
+  private static final char[] NO_PASSWORD = {};
+
+  /**
+   * Reads the files, and reads them again when they change, until the result is closed.
+   *
+   * @param nodeId the member that the certificate must name, see {@link MemberCertificate}
+   * @throws IllegalArgumentException if they cannot be used; one line names the file and the cause
+   */
+  public Reloading<SSLContext> open(int nodeId) {
+    return Reloading.of(
+        List.of(certificate, privateKey, authorities),
+        files ->
+            context(
+                nodeId,
+                files.apply(certificate),
+                files.apply(privateKey),
+                files.apply(authorities)));
+  }
+
+  private static SSLContext context(int nodeId, TextFile own, TextFile key, TextFile trusted) {
+    List<X509Certificate> chain = Pem.certificates(own);
+    MemberCertificate leaf = new MemberCertificate(chain.get(0));
+    if (!leaf.names(nodeId)) {
+      throw own.refusal(
+          String.format(
+              Locale.ROOT,
+              "names %s; give this node a certificate with the DNS name %s",
+              leaf.description(),
+              MemberCertificate.nameOf(nodeId)));
+    }
+    try {
+      KeyStore keyStore = emptyStore();
+      keyStore.setKeyEntry(
+          "own", Pem.privateKeyOf(own, key), NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+      KeyManagerFactory keys =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      keys.init(keyStore, NO_PASSWORD);
+      KeyStore trustStore = emptyStore();
+      for (X509Certificate authority : Pem.certificates(trusted)) {
+        trustStore.setCertificateEntry("authority " + trustStore.size(), authority);
+      }
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(trustStore);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException unusable) {
+      throw own.refusal("is not a chain; put this node's certificate first, then each issuer once");
+    }
+  }
+
+  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, NO_PASSWORD);
+    return store;
+  }
+}
