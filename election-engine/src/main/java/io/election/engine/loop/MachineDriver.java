@@ -17,6 +17,8 @@ import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
 import io.election.engine.named.NamedInput;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +49,9 @@ public final class MachineDriver {
   private final LastWill lastWill;
   private final LoopProgress progress = new LoopProgress();
   private final Queue<Input> inbox = new ConcurrentLinkedQueue<>();
+  private final Deque<Input> forElection = new ArrayDeque<>();
+  private final Queue<NamedInput> forNamed = new ArrayDeque<>();
+  private long nowNanos;
   private volatile boolean stopped;
   private volatile long leaseNanos;
 
@@ -234,8 +239,9 @@ public final class MachineDriver {
   public void turn() {
     turnElection();
     while (!stopped && named.isDue(clock)) {
-      long now = clock.getAsLong();
-      step(now, named.next(now));
+      nowNanos = clock.getAsLong();
+      forNamed.add(named.next(nowNanos));
+      settle();
       // N20: a heartbeat never waits behind them.
       turnElection();
     }
@@ -243,54 +249,58 @@ public final class MachineDriver {
 
   private void turnElection() {
     for (int waiting = inbox.size(); waiting > 0 && !stopped; waiting--) {
-      step(inbox.remove());
+      take(inbox.remove());
     }
     if (!stopped && clock.getAsLong() >= progress.wakeUpAtNanos()) {
-      step(new Input.WakeUp());
+      take(new Input.WakeUp());
     }
   }
 
-  private void step(Input input) {
-    progress.begin();
-    try {
-      take(input);
-    } finally {
-      progress.end();
-    }
-  }
-
-  /**
-   * Shows first, acts after: nobody may learn from a message that leadership is over while {@code
-   * isLeader()} is still true.
-   */
   private void take(Input input) {
-    View before = shown.view();
-    long now = clock.getAsLong();
-    List<Effect> effects = machine.step(now, input);
-    View after = machine.view();
-    boolean seenOver = shown.publish(after);
-    leaseNanos = machine.leaseNanos();
-    surroundings.stepped(now, before, input, effects);
-    effects.forEach(this::carryOut);
-    if (seenOver) {
-      take(new Input.LeaseSeenOver(after.term()));
-    }
-    for (Effect effect : effects) {
-      NamedInput wanted = NamedDriver.wantedBy(effect);
-      if (wanted != null) {
-        step(now, wanted);
-      }
-    }
-    if (named.isConcernedBy(machine.mandate())) {
-      step(now, new NamedInput.WakeUp());
-    }
+    forElection.add(input);
+    settle();
     if (input instanceof Input.Stop) {
       end(null);
     }
   }
 
+  /**
+   * Steps the machines, one at a time, until neither has an input for the other. The election goes
+   * first, and the inbox waits: a wish for a lease cap holds only for the state in which it was
+   * made, and would later lower the cap below leases that were granted meanwhile (rule N4).
+   */
+  private void settle() {
+    progress.begin();
+    while (!forElection.isEmpty() || !forNamed.isEmpty()) {
+      if (forElection.isEmpty()) {
+        stepNamed(forNamed.remove());
+      } else {
+        stepElection(forElection.remove());
+      }
+    }
+    progress.end();
+  }
+
+  /** Publishes the view first: no message may tell of an end that {@code isLeader()} denies. */
+  private void stepElection(Input input) {
+    View before = shown.view();
+    nowNanos = clock.getAsLong();
+    List<Effect> effects = machine.step(nowNanos, input);
+    View after = machine.view();
+    if (shown.publish(after)) {
+      // D12: any other step would publish the lease again.
+      forElection.addFirst(new Input.LeaseSeenOver(after.term()));
+    }
+    leaseNanos = machine.leaseNanos();
+    surroundings.stepped(nowNanos, before, input, effects);
+    effects.forEach(this::carryOut);
+    if (named.isConcernedBy(machine.mandate())) {
+      forNamed.add(new NamedInput.WakeUp());
+    }
+  }
+
   /** N1: with the time and the lease of the election. */
-  private void step(long nowNanos, NamedInput input) {
+  private void stepNamed(NamedInput input) {
     long before = named.wakeUpAtNanos();
     named.step(nowNanos, machine.mandate(), input).forEach(this::carryOut);
     if (named.wakeUpAtNanos() != before) {
@@ -301,10 +311,9 @@ public final class MachineDriver {
   private void carryOut(NamedEffect effect) {
     surroundings.carryOut(effect);
     if (effect instanceof NamedEffect.LeaseCapWanted wish) {
-      // Never queued: after a commit, the wish for a short lease would lower the cap (rule N4).
-      take(new Input.LeaseCapWanted(wish.millis()));
+      forElection.add(new Input.LeaseCapWanted(wish.millis()));
     } else if (effect instanceof NamedEffect.TableWritten part) {
-      take(new Input.TableWritten(part.text(), part.last()));
+      forElection.add(new Input.TableWritten(part.text(), part.last()));
     } else if (effect instanceof NamedEffect.TermUsedUp) {
       control.resign();
     } else {
@@ -321,6 +330,10 @@ public final class MachineDriver {
       control.ended(change);
     } else if (effect instanceof Effect.ScheduleWakeUp wakeUp) {
       progress.scheduleWakeUp(wakeUp.atNanos());
+    } else if (effect instanceof Effect.TableWanted wish) {
+      forNamed.add(new NamedInput.TableWanted(wish.isFirst(), wish.workHasStopped()));
+    } else if (effect instanceof Effect.TableInherited table) {
+      forNamed.add(new NamedInput.TableInherited(table.parts()));
     } else if (effect instanceof Effect.HeirsNamed named) {
       lastWill.name(named.heirs());
     } else if (effect instanceof Effect.LeadershipBegan began) {

@@ -9,7 +9,6 @@ import io.election.api.named.NamedRequestHandler;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
 import io.election.api.named.Operation;
-import io.election.engine.Effect;
 import io.election.engine.Mandate;
 import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
@@ -112,16 +111,6 @@ final class NamedDriver implements NamedRequestHandler {
   /** What is due goes first: requests may come without end. */
   NamedInput next(long nowNanos) {
     return nowNanos >= elections.wakeUpAtNanos() ? new NamedInput.WakeUp() : inbox.remove();
-  }
-
-  /** What the election wants of the named ones; null if it is nothing (rule N17). */
-  static @Nullable NamedInput wantedBy(Effect effect) {
-    if (effect instanceof Effect.TableWanted wish) {
-      return new NamedInput.TableWanted(wish.isFirst(), wish.workHasStopped());
-    }
-    return effect instanceof Effect.TableInherited table
-        ? new NamedInput.TableInherited(table.parts())
-        : null;
   }
 
   boolean isConcernedBy(@Nullable Mandate mandate) {

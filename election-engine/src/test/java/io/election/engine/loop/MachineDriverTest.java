@@ -2,18 +2,24 @@ package io.election.engine.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Configuration;
 import io.election.api.HandOverResult;
 import io.election.api.HandOverResult.NotHandedOver;
 import io.election.api.HandOverResult.NotLeading;
 import io.election.api.Impediment;
 import io.election.api.LossReason;
 import io.election.api.Role;
+import io.election.api.named.Client;
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
 import io.election.api.store.PersistentState;
 import io.election.api.transport.HeartbeatRequest;
+import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PromiseRequest;
 import io.election.api.transport.Refusal;
+import io.election.api.transport.Sender;
 import io.election.engine.Effect;
 import io.election.engine.ElectionStateMachine;
 import io.election.engine.Heirs;
@@ -31,8 +37,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -51,23 +59,25 @@ class MachineDriverTest {
   private final List<Boolean> ledAtTheEnd = new ArrayList<>();
   private final Queue<Runnable> elsewhere = new ArrayDeque<>();
   private Runnable whenWoken = () -> {};
-  private final MachineDriver driver =
-      new MachineDriver(
-          new ElectionStateMachine(
-              ScriptedTransport.sender(1),
-              Timings.DEFAULT,
-              1,
-              new RestoredState(
-                  PersistentState.firstStart(101, ScriptedTransport.MEMBERS).withPromiseCap(512),
-                  0),
-              new SplittableRandom(1),
-              0),
-          new NamedElections(RunningNode.NAMED),
-          clock,
-          InstantSource.system(),
-          () -> UNAVAILABLE,
-          elsewhere::add,
-          new Surroundings());
+  private Consumer<NamedEffect> whenNamed = effect -> {};
+  private MachineDriver driver = driverOf(ScriptedTransport.MEMBERS);
+
+  private MachineDriver driverOf(Configuration members) {
+    return new MachineDriver(
+        new ElectionStateMachine(
+            ScriptedTransport.sender(1),
+            Timings.DEFAULT,
+            1,
+            new RestoredState(PersistentState.firstStart(101, members).withPromiseCap(512), 0),
+            new SplittableRandom(1),
+            0),
+        new NamedElections(RunningNode.NAMED),
+        clock,
+        InstantSource.system(),
+        () -> UNAVAILABLE,
+        elsewhere::add,
+        new Surroundings());
+  }
 
   private final class Surroundings implements MachineDriver.Surroundings {
 
@@ -77,7 +87,9 @@ class MachineDriverTest {
     }
 
     @Override
-    public void carryOut(NamedEffect effect) {}
+    public void carryOut(NamedEffect effect) {
+      whenNamed.accept(effect);
+    }
 
     @Override
     public CompletionStage<Void> keep(@Nullable Heirs heirs) {
@@ -195,6 +207,37 @@ class MachineDriverTest {
     assertThat(taken).noneMatch(Input.LeaseSeenOver.class::isInstance);
   }
 
+  /**
+   * The last leader gave leases of 15 s. A client asks for 5 s before the cap is committed in this
+   * term, and the commit arrives in that very step. After it, the wish would lower the cap (rule
+   * N4).
+   */
+  @Test
+  void wishForALeaseCapGoesBeforeTheInbox() {
+    driver = driverOf(ScriptedTransport.MEMBERS.withLeaseCap(15_000));
+    becomeLeader();
+    driver.turn();
+    Effect.Send heartbeat = lastSent();
+    whenNamed =
+        effect -> {
+          if (effect instanceof NamedEffect.LeaseCapWanted) {
+            driver.put(confirmationOfTheList(heartbeat));
+          }
+        };
+    List<NamedResponse> answers = new ArrayList<>();
+
+    driver.ask(
+        "",
+        new NamedRequest.Attach(new UUID(0, 1), 1, 5_000, new Client("client", "")),
+        answers::add);
+    driver.turn();
+    driver.turn();
+
+    assertThat(taken).contains(new Input.LeaseCapWanted(5_000));
+    assertThat(driver.shown().view().configuration().leaseCapMillis()).isEqualTo(15_000);
+    assertThat(answers).singleElement().isNotInstanceOf(NamedResponse.Refused.class);
+  }
+
   // Requests.
 
   @Test
@@ -309,6 +352,30 @@ class MachineDriverTest {
     while (!driver.shown().isLeader()) {
       driver.turn();
     }
+  }
+
+  private Effect.Send lastSent() {
+    return carriedOut.stream()
+        .filter(Effect.Send.class::isInstance)
+        .map(Effect.Send.class::cast)
+        .reduce((earlier, later) -> later)
+        .orElseThrow();
+  }
+
+  private static Input confirmationOfTheList(Effect.Send heartbeat) {
+    Sender peer = ScriptedTransport.sender(heartbeat.peer());
+    Sender withTheList =
+        new Sender(
+            peer.clusterId(),
+            peer.protocolVersion(),
+            peer.nodeId(),
+            peer.incarnation(),
+            heartbeat.request().sender().configuration());
+    return new Input.ResponseArrived(
+        heartbeat.peer(),
+        heartbeat.request(),
+        new HeartbeatResponse(
+            withTheList, heartbeat.request().term(), true, 1, Timings.DEFAULT.askedNanos()));
   }
 
   private CompletableFuture<PeerResponse> ask() {
