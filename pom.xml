@@ -21,6 +21,7 @@
     <module>release/election-bom</module>
     <module>election-api</module>
     <module>testing/election-test</module>
+    <module>election-tasks</module>
     <module>election-engine</module>
     <module>tools/election-simulator</module>
     <module>election-client</module>

@@ -25,11 +25,16 @@
     <!-- What runs an application's work while it leads, and the clock that counts suspension. -->
     <dependency>
       <groupId>io.election</groupId>
-      <artifactId>election-engine</artifactId>
+      <artifactId>election-tasks</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-engine</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -23,6 +23,10 @@
       <artifactId>election-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-tasks</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
@@ -41,7 +45,7 @@
 
   <build>
     <plugins>
-      <!-- The engine compiles against the API and nothing else: no container, no adapter. -->
+      <!-- The engine compiles against the API, the tasks and nothing else: no container, no adapter. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -61,6 +65,7 @@
                   </excludes>
                   <includes>
                     <include>io.election:election-api</include>
+                    <include>io.election:election-tasks</include>
                     <include>org.jspecify:jspecify</include>
                   </includes>
                 </bannedDependencies>

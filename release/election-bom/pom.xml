@@ -37,6 +37,11 @@
       </dependency>
       <dependency>
         <groupId>io.election</groupId>
+        <artifactId>election-tasks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.election</groupId>
         <artifactId>election-engine</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,16 +1,26 @@
 package io.election.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.election.engine.loop.Container;
 
 /** Arrows run one way, between modules and between packages. */
 @AnalyzeClasses(packages = "io.election", importOptions = ImportOption.DoNotIncludeTests.class)
 class ModuleDependenciesTest {
+
+  /** It belongs to the tasks, and keeps the name that released builders take. */
+  private static final DescribedPredicate<JavaClass> CONTAINER = belongToAnyOf(Container.class);
 
   @ArchTest
   static final ArchRule ARROWS_RUN_ONE_WAY =
@@ -18,8 +28,10 @@ class ModuleDependenciesTest {
           .consideringOnlyDependenciesInAnyPackage("io.election..")
           .layer("api")
           .definedBy("io.election.api..")
+          .layer("tasks")
+          .definedBy(resideInAPackage("io.election.tasks..").or(CONTAINER))
           .layer("engine")
-          .definedBy("io.election.engine..")
+          .definedBy(resideInAPackage("io.election.engine..").and(not(CONTAINER)))
           .layer("simulator")
           .definedBy("io.election.simulator..")
           .layer("file store")
@@ -40,10 +52,12 @@ class ModuleDependenciesTest {
           .definedBy("io.election.client..")
           .whereLayer("api")
           .mayNotAccessAnyLayer()
-          .whereLayer("engine")
+          .whereLayer("tasks")
           .mayOnlyAccessLayers("api")
+          .whereLayer("engine")
+          .mayOnlyAccessLayers("api", "tasks")
           .whereLayer("simulator")
-          .mayOnlyAccessLayers("api", "engine", "client")
+          .mayOnlyAccessLayers("api", "tasks", "engine", "client")
           .whereLayer("file store")
           .mayOnlyAccessLayers("api")
           .whereLayer("H2 store")
@@ -53,15 +67,19 @@ class ModuleDependenciesTest {
           .whereLayer("REST transport")
           .mayOnlyAccessLayers("api", "HTTP")
           .whereLayer("Quarkus")
-          .mayOnlyAccessLayers("api", "engine")
+          .mayOnlyAccessLayers("api", "tasks", "engine")
           .whereLayer("client")
-          .mayOnlyAccessLayers("api", "engine")
+          .mayOnlyAccessLayers("api", "tasks")
           .whereLayer("node")
           .mayOnlyAccessLayers("api", "Quarkus", "HTTP", "command line", "file store", "H2 store")
           .whereLayer("command line")
-          .mayOnlyAccessLayers("api", "client", "engine", "simulator");
+          .mayOnlyAccessLayers("api", "tasks", "client", "engine", "simulator");
 
   @ArchTest
   static final ArchRule NO_CIRCLE_BETWEEN_PACKAGES =
-      slices().matching("io.election.(**)").should().beFreeOfCycles();
+      slices()
+          .matching("io.election.(**)")
+          .should()
+          .beFreeOfCycles()
+          .ignoreDependency(alwaysTrue(), CONTAINER);
 }

@@ -9,7 +9,7 @@ import io.election.api.named.Numbered;
 import io.election.client.lease.LeaseSession;
 import io.election.client.lease.LeaseSession.Answer;
 import io.election.client.lease.LeaseSession.Call;
-import io.election.engine.loop.LeadershipView.Glance;
+import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;

@@ -7,9 +7,9 @@ import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.client.finder.LeaderFinder;
 import io.election.client.named.ClientSession;
-import io.election.engine.Timings;
 import io.election.engine.loop.Container;
-import io.election.engine.loop.SuspensionAwareClock;
+import io.election.tasks.Draining;
+import io.election.tasks.SuspensionAwareClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
@@ -128,7 +128,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
     private Consumer<? super String> troubleListener = cause -> {};
     private Consumer<? super String> refusalListener = reason -> {};
     private Duration ttl = Duration.ofSeconds(5);
-    private Duration drainTimeout = Timings.DEFAULT_DRAIN_TIMEOUT;
+    private Duration drainTimeout = Draining.DEFAULT_TIMEOUT;
     private @Nullable String name;
     private String address = "";
 

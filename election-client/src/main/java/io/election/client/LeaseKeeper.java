@@ -7,7 +7,7 @@ import io.election.api.named.ElectionName;
 import io.election.client.participation.ClientEffect;
 import io.election.client.participation.ClientStates;
 import io.election.client.participation.Leases;
-import io.election.engine.loop.LeadershipView.Glance;
+import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

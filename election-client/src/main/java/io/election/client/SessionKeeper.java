@@ -10,7 +10,7 @@ import io.election.api.named.Numbered;
 import io.election.client.NodeException.Problem;
 import io.election.client.named.ClientSession;
 import io.election.client.named.ClientSession.Sent;
-import io.election.engine.loop.LeadershipView.Glance;
+import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;

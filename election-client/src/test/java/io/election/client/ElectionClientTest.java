@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.election.api.Election;
 import io.election.api.LeadershipAcquired;
 import io.election.client.lease.RandomCalls;
-import io.election.engine.loop.LeaderCalls;
+import io.election.tasks.LeaderCalls;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

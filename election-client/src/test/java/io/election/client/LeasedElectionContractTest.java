@@ -4,8 +4,8 @@ import io.election.api.Election;
 import io.election.api.ElectionContract;
 import io.election.api.ElectionMonitor;
 import io.election.api.named.Client;
-import io.election.engine.Timings;
 import io.election.engine.loop.Container;
+import io.election.tasks.Draining;
 
 /** An election that a cluster decides for a client keeps what a node's election promises. */
 class LeasedElectionContractTest extends ElectionContract {
@@ -17,7 +17,7 @@ class LeasedElectionContractTest extends ElectionContract {
         new ElectionClient(
             new Client("c", ""),
             ScriptedLeader.LEASE_MILLIS,
-            Timings.DEFAULT_DRAIN_TIMEOUT,
+            Draining.DEFAULT_TIMEOUT,
             System::nanoTime,
             leader,
             Container.NONE,

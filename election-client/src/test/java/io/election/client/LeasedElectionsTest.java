@@ -11,8 +11,8 @@ import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.RecordBackend;
 import io.election.client.lease.RecordsInMemory;
-import io.election.engine.Timings;
 import io.election.engine.loop.Container;
+import io.election.tasks.Draining;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ class LeasedElectionsTest extends ElectionContract {
           new Client("me", ""),
           TTL,
           0.05,
-          Timings.DEFAULT_DRAIN_TIMEOUT,
+          Draining.DEFAULT_TIMEOUT,
           System::nanoTime,
           Container.NONE);
 
@@ -98,7 +98,7 @@ class LeasedElectionsTest extends ElectionContract {
             new Client("other", ""),
             TTL,
             0.05,
-            Timings.DEFAULT_DRAIN_TIMEOUT,
+            Draining.DEFAULT_TIMEOUT,
             System::nanoTime,
             Container.NONE)) {
       Election mine = elections.election("report");

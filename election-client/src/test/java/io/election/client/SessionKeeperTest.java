@@ -12,9 +12,9 @@ import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.named.Client;
 import io.election.client.named.ClientSession;
-import io.election.engine.Timings;
-import io.election.engine.loop.ApplicationThreads;
 import io.election.engine.loop.Container;
+import io.election.tasks.ApplicationThreads;
+import io.election.tasks.Draining;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -47,7 +47,7 @@ class SessionKeeperTest {
           new ClientSession(UUID.randomUUID(), client, LEASE.toMillis()),
           client,
           LEASE.toNanos(),
-          Timings.DEFAULT_DRAIN_TIMEOUT,
+          Draining.DEFAULT_TIMEOUT,
           clock::get,
           leader,
           network::add);
@@ -84,7 +84,7 @@ class SessionKeeperTest {
             new ClientSession(UUID.randomUUID(), client, ttl.toMillis()),
             client,
             ttl.toNanos(),
-            Timings.DEFAULT_DRAIN_TIMEOUT,
+            Draining.DEFAULT_TIMEOUT,
             clock::get,
             new ScriptedLeader(false),
             network::add);

@@ -3,6 +3,7 @@ package io.election.engine;
 import static io.election.api.DurationFormat.milliseconds;
 
 import io.election.api.transport.PromiseRequest;
+import io.election.tasks.Draining;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -35,14 +36,11 @@ public record Timings(
     @Nullable Duration timeoutFloor,
     Duration drainTimeout) {
 
-  /** Below Kubernetes' grace period, and below the 30 s that 0.1.0 clients wait for a transfer. */
-  public static final Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(25);
+  /** See {@link Draining#DEFAULT_TIMEOUT}. */
+  public static final Duration DEFAULT_DRAIN_TIMEOUT = Draining.DEFAULT_TIMEOUT;
 
-  /**
-   * A leader's task is interrupted when this part of a whole lease is left, to end while it lasts
-   * (rule H1).
-   */
-  public static final int PART_TO_END_IN = 4;
+  /** See {@link Draining#PART_TO_END_IN}. */
+  public static final int PART_TO_END_IN = Draining.PART_TO_END_IN;
 
   private static final Duration LONGEST = Duration.ofDays(1);
 

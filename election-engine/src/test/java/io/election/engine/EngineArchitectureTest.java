@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.election.engine.loop.ElectionLoop;
+import io.election.tasks.Draining;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
@@ -112,8 +113,9 @@ class EngineArchitectureTest {
           .that()
           .resideInAnyPackage(MACHINE)
           .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.election.engine.loop..");
+          .dependOnClassesThat(
+              resideInAnyPackage("io.election.engine.loop..", "io.election.tasks..")
+                  .and(not(type(Draining.class))));
 
   private static final ArchRule ENGINE_KNOWS_THE_API_ALONE =
       classes()
@@ -126,6 +128,7 @@ class EngineArchitectureTest {
               "javax.crypto..",
               "org.jspecify..",
               "io.election.api..",
+              "io.election.tasks..",
               "io.election.engine..");
 
   /** S4: rules about terms stand in one place. */

@@ -13,6 +13,8 @@ import io.election.api.Member;
 import io.election.api.Registration;
 import io.election.api.Role;
 import io.election.engine.View;
+import io.election.tasks.ApplicationWork;
+import io.election.tasks.LeaderCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.election.engine.loop;
 
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.election.engine.loop;
 import io.election.api.Impediment;
 import io.election.api.Role;
 import io.election.engine.View;
+import io.election.tasks.LeadershipView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -4,6 +4,7 @@ import io.election.api.store.ElectionStore;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.engine.Input;
+import io.election.tasks.Worker;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 

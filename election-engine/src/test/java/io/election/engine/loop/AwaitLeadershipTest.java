@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Leadership;
 import io.election.api.LeadershipLost;
+import io.election.api.thread.DaemonThreads;
 import io.election.api.transport.PeerResponse;
 import java.time.Duration;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.HandOverResult;
 import io.election.api.LeadershipAcquired;
 import io.election.api.transport.TimeoutNowRequest;
+import io.election.tasks.LeaderCalls;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -74,20 +75,6 @@ class OwnHandOverTest {
       node.notice();
       assertThat(node.loop.monitor().isDraining()).isFalse();
     }
-  }
-
-  /** A call that goes on elsewhere does not end because its first thread does something else. */
-  @Test
-  void callIsWaitedForWhoseThreadWaitsAfterIt() throws Exception {
-    LeaderCalls calls = new LeaderCalls();
-    CompletableFuture<Void> call = calls.begin();
-    calls.proceed(call, () -> "it goes on elsewhere");
-
-    HeldUp<String> another = new HeldUp<>();
-    another.complete("handed over");
-    another.join();
-
-    assertThat(calls.ended()).isNotDone();
   }
 
   private static CompletableFuture<HandOverResult> resign(RunningNode node) {

@@ -5,7 +5,7 @@ import io.election.api.Leader;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
-import io.election.engine.loop.LeaderCalls;
+import io.election.tasks.LeaderCalls;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Any;

@@ -1,8 +1,8 @@
 package io.election.simulator;
 
-import io.election.engine.schedule.CronJob;
-import io.election.engine.schedule.CronJob.Decision;
-import io.election.engine.schedule.IntervalJob;
+import io.election.tasks.schedule.CronJob;
+import io.election.tasks.schedule.CronJob.Decision;
+import io.election.tasks.schedule.IntervalJob;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

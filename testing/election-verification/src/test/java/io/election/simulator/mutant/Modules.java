@@ -18,7 +18,12 @@ final class Modules {
 
   static String source(String file) {
     for (String module :
-        List.of("election-api", "election-engine", "tools/election-simulator", "election-client")) {
+        List.of(
+            "election-api",
+            "election-tasks",
+            "election-engine",
+            "tools/election-simulator",
+            "election-client")) {
       Path source =
           verification().resolve("../..").resolve(module).resolve("src/main/java").resolve(file);
       if (Files.exists(source)) {

@@ -11,7 +11,7 @@ import io.election.cli.output.ExitCode;
 import io.election.client.ClusterClient;
 import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
-import io.election.engine.loop.SuspensionAwareClock;
+import io.election.tasks.SuspensionAwareClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.election.quarkus.runtime;
 
 import io.election.api.Election;
 import io.election.api.Leadership;
-import io.election.engine.loop.LeaderCalls;
-import io.election.engine.schedule.CronJob;
-import io.election.engine.schedule.CronJob.Decision;
 import io.election.quarkus.QueuedJbossLogger;
+import io.election.tasks.LeaderCalls;
+import io.election.tasks.schedule.CronJob;
+import io.election.tasks.schedule.CronJob.Decision;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Trigger;

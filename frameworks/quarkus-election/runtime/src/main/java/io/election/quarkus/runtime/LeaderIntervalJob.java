@@ -1,8 +1,8 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.Election;
-import io.election.engine.schedule.IntervalJob;
 import io.election.quarkus.QueuedJbossLogger;
+import io.election.tasks.schedule.IntervalJob;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;

@@ -2,10 +2,10 @@ package io.election.quarkus.runtime;
 
 import io.election.api.DurationFormat;
 import io.election.api.Election;
-import io.election.engine.schedule.CronJob;
-import io.election.engine.schedule.IntervalJob;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.metrics.Measures;
+import io.election.tasks.schedule.CronJob;
+import io.election.tasks.schedule.IntervalJob;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.FailedExecution;

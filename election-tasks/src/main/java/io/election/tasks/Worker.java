@@ -1,0 +1,34 @@
+package io.election.tasks;
+
+import io.election.api.thread.DaemonThreads;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** One thread that does what it is given, in order. It never keeps the process alive. */
+public final class Worker implements AutoCloseable {
+
+  private final ExecutorService thread;
+
+  public Worker(String name) {
+    this.thread = Executors.newSingleThreadExecutor(DaemonThreads.factory(name));
+  }
+
+  /**
+   * @throws java.util.concurrent.RejectedExecutionException if it is closed
+   */
+  public void execute(Runnable task) {
+    thread.execute(task);
+  }
+
+  /** Waits for what it was given, at most a second; what takes longer is left behind. */
+  @Override
+  public void close() {
+    thread.shutdown();
+    try {
+      thread.awaitTermination(1, TimeUnit.SECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
