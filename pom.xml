@@ -35,6 +35,7 @@
     <module>storage-h2</module>
     <module>election-http</module>
     <module>transport-rest</module>
+    <module>election-node</module>
     <module>frameworks/election-quarkus</module>
     <module>frameworks/quarkus-election/runtime</module>
     <module>frameworks/quarkus-election/deployment</module>

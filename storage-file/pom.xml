@@ -21,9 +21,11 @@
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
     </dependency>
+    <!-- The factory is a bean where there is CDI, and a service everywhere. -->
     <dependency>
       <groupId>jakarta.enterprise</groupId>
       <artifactId>jakarta.enterprise.cdi-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.election</groupId>

@@ -27,6 +27,10 @@
       <artifactId>election-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-node</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-arc</artifactId>
     </dependency>

@@ -52,6 +52,11 @@
       </dependency>
       <dependency>
         <groupId>io.election</groupId>
+        <artifactId>election-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.election</groupId>
         <artifactId>election-quarkus</artifactId>
         <version>${project.version}</version>
       </dependency>

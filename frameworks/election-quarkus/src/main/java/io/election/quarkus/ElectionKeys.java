@@ -10,8 +10,8 @@ import java.util.Map;
  * these comments.
  *
  * <p>Values come as they were written, so that a refusal can name the key, what stands there and
- * the way out; {@link NodeConfiguration} is what they mean. Nothing injects this: the container
- * would check it first, with words of its own.
+ * the way out; {@link io.election.member.runtime.NodeConfiguration} is what they mean. Nothing
+ * injects this: the container would check it first, with words of its own.
  */
 @ConfigMapping(prefix = "election")
 public interface ElectionKeys {

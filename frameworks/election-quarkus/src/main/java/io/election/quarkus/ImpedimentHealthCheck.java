@@ -1,8 +1,8 @@
 package io.election.quarkus;
 
 import io.election.api.ElectionMonitor;
-import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
+import io.election.member.runtime.MemberRuntime;
 import io.smallrye.health.api.AsyncHealthCheck;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.inject.Instance;
@@ -51,20 +51,7 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
               Impediment.Kind.ENGINE,
               "the server of the election engine fails; the log and /election say why");
     }
-    return hasNode ? impediment(monitor.get().status()) : null;
-  }
-
-  /**
-   * A node without a record can't know yet whether its data directory was lost, in which case it
-   * has to be admitted first (rule C11). Were it ready until then, a rolling restart with empty
-   * directories would take the next one down too early.
-   */
-  static @Nullable Impediment impediment(ElectionStatus status) {
-    boolean isUnaware = status.configuration().birth() == 0 && status.leader() == null;
-    return isUnaware && status.impediment() == null
-        ? new Impediment(
-            Impediment.Kind.NO_MAJORITY, "its data directory is new, and no leader was heard yet")
-        : status.impediment();
+    return hasNode ? MemberRuntime.impediment(monitor.get().status()) : null;
   }
 
   /**

@@ -3,6 +3,8 @@ package io.election.quarkus;
 import io.election.api.Engine;
 import io.election.api.named.ElectionName;
 import io.election.api.transport.SharedSecret;
+import io.election.member.keys.KeySource;
+import io.election.member.keys.Settings;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
@@ -10,13 +12,12 @@ import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.NoSuchElementException;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the values of {@link ElectionKeys}. What cannot be used is refused in one line that names
@@ -26,13 +27,8 @@ public final class KeyValues {
 
   private static final ConfigClass MAPPING = ConfigClass.configClass(ElectionKeys.class);
 
-  /** Every key, with its default if it has one. */
-  static final Map<String, String> DEFAULTS = new TreeMap<>(MAPPING.getProperties());
-
   /** The engine that is nobody else's: nodes decide. */
   public static final String RAFT = Engine.RAFT.name();
-
-  private static final String ENGINE = "election.engine";
 
   private KeyValues() {}
 
@@ -42,9 +38,25 @@ public final class KeyValues {
    * @throws StartRefused if there is an unknown one
    */
   public static ElectionKeys keys(SmallRyeConfig config) {
-    KeyNames.refuseUnknown(config);
-    ConfigMappings.registerConfigMappings(config, Set.of(MAPPING));
+    settings(config);
     return config.getConfigMapping(ElectionKeys.class);
+  }
+
+  /**
+   * The same keys as the node reads them. See {@link StartRefused#translate} for their refusals.
+   *
+   * @throws StartRefused if there is an unknown one
+   */
+  public static Settings settings(Config written) {
+    SmallRyeConfig config = written.unwrap(SmallRyeConfig.class);
+    Settings settings = StartRefused.translate(() -> Settings.of(new ConfigKeys(config)));
+    // The defaults become part of the configuration.
+    ConfigMappings.registerConfigMappings(config, Set.of(MAPPING));
+    return settings;
+  }
+
+  static Settings unchecked(Config config) {
+    return Settings.unchecked(new ConfigKeys(config.unwrap(SmallRyeConfig.class)));
   }
 
   /**
@@ -53,10 +65,10 @@ public final class KeyValues {
    * would need a cluster, or even take names from the one in production.
    */
   public static boolean areOfClient(Config written) {
-    SmallRyeConfig config = written.unwrap(SmallRyeConfig.class);
+    Settings keys = unchecked(written);
     return LaunchMode.current() == LaunchMode.NORMAL
-        && optional(look(config, "node.id"), Function.identity()).isEmpty()
-        && optional(look(config, "election.client.urls"), Function.identity()).isPresent();
+        && StartRefused.translate(
+            () -> keys.text("node.id").isEmpty() && keys.text("election.client.urls").isPresent());
   }
 
   /**
@@ -64,8 +76,7 @@ public final class KeyValues {
    * In dev mode and in tests, the extension hides an engine that is set only for production.
    */
   public static Optional<String> otherEngine(Config written) {
-    return optional(look(written.unwrap(SmallRyeConfig.class), ENGINE), KeyFormat::name)
-        .filter(engine -> !engine.equals(RAFT));
+    return StartRefused.translate(unchecked(written)::otherEngine);
   }
 
   /** Whether this process has a node, unless the application brings an election of its own. */
@@ -88,44 +99,28 @@ public final class KeyValues {
     }
   }
 
-  static ConfigValue look(SmallRyeConfig config, String key) {
-    try {
-      return config.getConfigValue(key);
-    } catch (IllegalArgumentException | NoSuchElementException unreadable) {
-      throw new StartRefused(
-          unreadable,
-          "%s cannot be used: what it refers to cannot be read, or leads back to itself",
-          key);
-    }
-  }
-
   /**
    * The file that a key names, if it names one.
    *
    * @throws StartRefused if the name cannot be used
    */
   public static Optional<Path> file(ConfigValue written) {
-    return optional(written, KeyFormat::path);
+    return read(written, keys -> keys.file(written.getName()));
   }
 
   /** The secret that members share, if they do. It follows its file. */
   public static Optional<SharedSecret> sharedSecret(ElectionKeys.Security keys) {
-    try {
-      return file(keys.sharedSecretFile()).map(SharedSecret::inFile);
-    } catch (IllegalArgumentException unusable) {
-      throw new StartRefused(
-          unusable, "%s: %s", keys.sharedSecretFile().getName(), unusable.getMessage());
-    }
+    return read(keys.sharedSecretFile(), Settings::sharedSecret);
   }
 
   /** The largest relative error between two clocks' rates that leases allow for. */
   public static double maxClockDrift(ElectionKeys keys) {
-    return value(keys.maxClockDrift(), KeyFormat::drift);
+    return read(keys.maxClockDrift(), Settings::maxClockDrift);
   }
 
   /** How long a leader that gives up voluntarily waits for its work (rule R3). */
   public static Duration drainTimeout(ElectionKeys keys) {
-    return value(keys.drainTimeout(), KeyFormat::drainTimeout);
+    return read(keys.drainTimeout(), Settings::drainTimeout);
   }
 
   /** The meaning of a key that has a default. */
@@ -139,30 +134,28 @@ public final class KeyValues {
    * @param meaning throws an {@link IllegalArgumentException} that says what to write instead
    */
   public static <T> Optional<T> optional(ConfigValue written, Function<String, T> meaning) {
-    String text = written.getValue() == null ? "" : written.getValue().strip();
-    if (text.isEmpty()) {
-      refuseUnsetVariable(written);
-      text = DEFAULTS.get(written.getName());
-    }
-    try {
-      return Optional.ofNullable(text).map(meaning);
-    } catch (IllegalArgumentException unusable) {
-      throw new StartRefused(
-          unusable,
-          "%s='%s' cannot be used: %s",
-          written.getName(),
-          written.getValue(),
-          unusable.getMessage());
-    }
+    return read(written, keys -> keys.optional(written.getName(), meaning));
   }
 
-  /** The default in place of an unset variable could be another node's directory. */
-  private static void refuseUnsetVariable(ConfigValue written) {
-    if (written.getRawValue() != null && written.getRawValue().contains("${")) {
-      throw new StartRefused(
-          "%s='%s' cannot be used: it names a variable that is not set",
-          written.getName(),
-          written.getName().endsWith(".password") ? "..." : written.getRawValue());
+  private static <T> T read(ConfigValue written, Function<Settings, T> reader) {
+    return StartRefused.translate(() -> reader.apply(Settings.unchecked(new OneKey(written))));
+  }
+
+  private record OneKey(ConfigValue written) implements KeySource {
+
+    @Override
+    public @Nullable String value(String key) {
+      return written.getValue();
+    }
+
+    @Override
+    public @Nullable String rawValue(String key) {
+      return written.getRawValue();
+    }
+
+    @Override
+    public Collection<String> names() {
+      return Set.of(written.getName());
     }
   }
 }

@@ -2,6 +2,11 @@ package io.election.quarkus;
 
 import io.election.api.Member;
 import io.election.api.transport.Loopback;
+import io.election.member.keys.KeySource;
+import io.election.member.keys.MemberAddresses;
+import io.election.member.keys.Settings;
+import io.election.member.keys.StartRefusedException;
+import io.election.member.runtime.NodeConfiguration;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
@@ -42,7 +47,7 @@ public final class ListenAddress implements ConfigSourceInterceptor {
   /** Below every source that a person writes. */
   private static final int ORDINAL = 50;
 
-  /** Names are looked up once, here; this key tells {@link NodeConfiguration} which are ours. */
+  /** Names are looked up once, here; this key tells {@link QuarkusHosting} which are ours. */
   private static final String NAMES_ON_LOOPBACK = "io.election.names-on-loopback";
 
   /** Nobody has translated the names of the environment at this time. */
@@ -90,7 +95,8 @@ public final class ListenAddress implements ConfigSourceInterceptor {
 
   private static Map<String, String> read(ConfigSourceInterceptorContext context) {
     try {
-      List<Member> members = MemberAddresses.read(addresses(context));
+      List<Member> members =
+          MemberAddresses.orDefault(Settings.unchecked(KeySource.of(addresses(context))).members());
       String nodeId = value(context, "node.id");
       String tls = value(context, "election.security.tls-configuration");
       return members.stream()
@@ -98,25 +104,22 @@ public final class ListenAddress implements ConfigSourceInterceptor {
           .findFirst()
           .map(self -> settings(self, members, tls, Loopback::addressOf))
           .orElse(Map.of());
-    } catch (StartRefused | IllegalArgumentException unusable) {
+    } catch (StartRefusedException | IllegalArgumentException unusable) {
       // Told when the node reads its configuration, before it listens.
       return Map.of();
     }
   }
 
-  private static Map<String, ConfigValue> addresses(ConfigSourceInterceptorContext context) {
-    Map<String, ConfigValue> addresses = new HashMap<>();
+  private static Map<String, String> addresses(ConfigSourceInterceptorContext context) {
+    Map<String, String> addresses = new HashMap<>();
     context
         .iterateNames()
         .forEachRemaining(
             name -> {
               Matcher member = MEMBER.matcher(name);
               if (member.matches()) {
-                String id = member.group(1);
-                ConfigValue address = context.proceed(MemberAddresses.PREFIX + id);
-                if (address != null) {
-                  addresses.put(id, address);
-                }
+                String key = MemberAddresses.PREFIX + member.group(1);
+                addresses.put(key, value(context, key));
               }
             });
     return addresses;

@@ -1,5 +1,7 @@
 package io.election.quarkus;
 
+import io.election.member.keys.KeySpelling;
+import io.election.member.keys.Settings;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import java.io.IOException;
@@ -30,7 +32,7 @@ public final class MovedDataDirectory {
    * @param formerText the text of the file as that version decodes it
    */
   public static Map<String, String> mark(Map<String, String> keys, String formerText) {
-    String key = keys.containsKey(KEY) ? KEY : KeyNames.asVariable(KEY);
+    String key = keys.containsKey(KEY) ? KEY : KeySpelling.asVariable(KEY);
     if (!keys.containsKey(key)) {
       return keys;
     }
@@ -40,7 +42,7 @@ public final class MovedDataDirectory {
     } catch (IOException | IllegalArgumentException neverStarted) {
       return keys;
     }
-    String former = formerKeys.getProperty(key, KeyValues.DEFAULTS.get(KEY)).strip();
+    String former = formerKeys.getProperty(key, Settings.defaults().get(KEY)).strip();
     Map<String, String> marked = new HashMap<>(keys);
     if (!former.equals(keys.get(key))) {
       marked.put(FORMER, former);
@@ -54,9 +56,9 @@ public final class MovedDataDirectory {
    * @param directory of this node, below {@code election.data-dir}
    */
   static void refuse(SmallRyeConfig config, Path directory) {
-    ConfigValue former = KeyValues.look(config, FORMER);
+    ConfigValue former = config.getConfigValue(FORMER);
     if (former.getValue() == null
-        || !Objects.equals(former.getSourceName(), KeyValues.look(config, KEY).getSourceName())
+        || !Objects.equals(former.getSourceName(), config.getConfigValue(KEY).getSourceName())
         || Files.exists(directory)) {
       return;
     }

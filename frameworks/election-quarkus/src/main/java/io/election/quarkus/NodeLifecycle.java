@@ -3,6 +3,7 @@ package io.election.quarkus;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.log.LogQueue;
+import io.election.member.runtime.MemberRuntime;
 import io.election.quarkus.metrics.Measures;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
@@ -46,7 +47,7 @@ class NodeLifecycle {
 
   private final Instance<Election> elections;
   private final Instance<Election> namedElections;
-  private final Instance<ElectionNode> nodes;
+  private final Instance<MemberRuntime> nodes;
   private final Instance<ElectionMonitor> monitor;
   private final Instance<Measures.Factory> measures;
   private final BeanManager container;
@@ -54,13 +55,12 @@ class NodeLifecycle {
   private final Instance<SmallRyeHealthReporter> health;
   private final boolean hasNodes;
   private final boolean isOnOtherEngine;
-  private @Nullable HealthWatch healthWatch;
 
   NodeLifecycle(
       Config config,
       Instance<Election> elections,
       @Any Instance<Election> namedElections,
-      Instance<ElectionNode> nodes,
+      Instance<MemberRuntime> nodes,
       Instance<ElectionMonitor> monitor,
       Instance<Measures.Factory> measures,
       BeanManager container,
@@ -82,17 +82,14 @@ class NodeLifecycle {
   void start(
       @Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent startup, OpenPort port) {
     if (hasNode()) {
-      ElectionNode node = nodes.get();
+      MemberRuntime node = nodes.get();
       node.election().subscribe(events(null, node.listenerFailures()::add));
       if (node.listensFirst()) {
         port.whenOpen(node::start);
       } else {
         node.start();
       }
-      if (node.resignsWhenUnhealthy()) {
-        healthWatch = new HealthWatch(node.monitor(), node.control(), this::isHealthy);
-        healthWatch.start();
-      }
+      node.watchHealth(this::isHealthy);
     } else if (!NodeProducer.offers(elections)) {
       LOG.info("the application provides its own Election: no node is started");
       elections.get().subscribe(events(null, LOG::warn));
@@ -159,10 +156,8 @@ class NodeLifecycle {
   void beginRelease(
       @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE)
           ShutdownDelayInitiatedEvent shutdown) {
-    if (healthWatch != null) {
-      healthWatch.close();
-    }
     if (hasNode()) {
+      nodes.get().stopWatchingHealth();
       CompletableFuture.delayedExecutor(HEAD_START_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
           .execute(nodes.get()::beginRelease);
     }

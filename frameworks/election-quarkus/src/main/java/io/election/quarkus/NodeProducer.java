@@ -13,9 +13,12 @@ import io.election.api.store.ElectionStoreFactory;
 import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.member.runtime.EngineMonitor;
+import io.election.member.runtime.MemberRuntime;
+import io.election.member.runtime.NodeConfiguration;
+import io.election.member.runtime.Providers;
 import io.election.quarkus.metrics.Measures;
 import io.quarkus.arc.DefaultBean;
-import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -38,7 +41,7 @@ class NodeProducer {
   @Singleton
   NodeConfiguration configuration(Config config) {
     SmallRyeConfig written = config.unwrap(SmallRyeConfig.class);
-    NodeConfiguration configuration = NodeConfiguration.read(written);
+    NodeConfiguration configuration = QuarkusHosting.read(written);
     Stream.concat(UserKeys.check(written).stream(), KeyNames.warnings(written).stream())
         .forEach(new QueuedJbossLogger()::warn);
     return configuration;
@@ -52,7 +55,7 @@ class NodeProducer {
 
   @Produces
   @Singleton
-  ElectionNode node(
+  MemberRuntime node(
       Config config,
       NodeConfiguration configuration,
       @Any Instance<ElectionStoreFactory> stores,
@@ -60,16 +63,17 @@ class NodeProducer {
       Instance<Measures.Factory> measures,
       ApplicationContainer application) {
     ListenAddress.requireFree(config, configuration);
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    Measures.Factory metrics = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
     try {
-      return new ElectionNode(
-          configuration,
-          LaunchMode.current() == LaunchMode.TEST
-              ? Stream.concat(stores.stream(), Stream.of(new MemoryStoreFactory())).toList()
-              : stores.stream().toList(),
-          transports.stream().toList(),
-          NodeTokenFloor.read(KeyValues.keys(config.unwrap(SmallRyeConfig.class))),
-          measures.isResolvable() ? measures.get() : Measures.Factory.NONE,
-          application);
+      return StartRefused.translate(
+          () ->
+              new MemberRuntime(
+                  configuration,
+                  Providers.stores(stores.stream().toList(), loader),
+                  Providers.transports(transports.stream().toList(), loader),
+                  metrics::measure,
+                  application));
     } finally {
       // A start that is refused closes the log without any event.
       LogQueue.shared().flush();
@@ -79,7 +83,7 @@ class NodeProducer {
   @Produces
   @DefaultBean
   @Singleton
-  Election election(Config config, Instance<ElectionNode> node, Instance<Elections> elections) {
+  Election election(Config config, Instance<MemberRuntime> node, Instance<Elections> elections) {
     return KeyValues.haveNode(config) || !elections.isResolvable()
         ? node.get().election()
         // The replicas of one application elect a leader there as they would in a cluster.
@@ -91,7 +95,7 @@ class NodeProducer {
   @Singleton
   ElectionMonitor monitor(
       Config config,
-      Instance<ElectionNode> node,
+      Instance<MemberRuntime> node,
       Instance<Election> election,
       Instance<Elections> elections) {
     Optional<String> engine = KeyValues.otherEngine(config);
@@ -99,7 +103,7 @@ class NodeProducer {
       return node.get().monitor();
     }
     String name = KeyValues.applicationName(config);
-    int id = NodeConfiguration.givenId(config).orElse(0);
+    int id = StartRefused.translate(KeyValues.unchecked(config)::nodeId).orElse(0);
     if (offers(election)
         && elections.isResolvable()
         && elections.get() instanceof BackendElections server) {
@@ -121,26 +125,26 @@ class NodeProducer {
   @Produces
   @DefaultBean
   @Singleton
-  ElectionControl control(ElectionNode node) {
+  ElectionControl control(MemberRuntime node) {
     return node.control();
   }
 
   @Produces
   @DefaultBean
   @Singleton
-  MembersControl membersControl(ElectionNode node) {
+  MembersControl membersControl(MemberRuntime node) {
     return node.control();
   }
 
   @Produces
   @Singleton
-  PeerRequestHandler requestHandler(ElectionNode node) {
+  PeerRequestHandler requestHandler(MemberRuntime node) {
     return node.requestHandler();
   }
 
   @Produces
   @Singleton
-  NamedRequestHandler namedRequestHandler(ElectionNode node) {
+  NamedRequestHandler namedRequestHandler(MemberRuntime node) {
     return node.named();
   }
 
@@ -149,7 +153,7 @@ class NodeProducer {
     return elections.getHandle().getBean().getBeanClass() == NodeProducer.class;
   }
 
-  void dispose(@Disposes ElectionNode node) {
+  void dispose(@Disposes MemberRuntime node) {
     node.close();
   }
 }

@@ -3,6 +3,9 @@ package io.election.quarkus;
 import io.election.api.Member;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreLocation;
+import io.election.member.keys.Settings;
+import io.election.member.runtime.MemberRuntime;
+import io.election.member.runtime.NodeConfiguration;
 import io.smallrye.config.SmallRyeConfig;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,10 +27,13 @@ public record NodeStorage(StoreLocation location, ElectionStoreFactory stores) {
    * @throws StartRefused if one of the keys cannot be used
    */
   public static NodeStorage in(Config config, List<ElectionStoreFactory> choices) {
-    SmallRyeConfig written = config.unwrap(SmallRyeConfig.class);
+    Settings keys = KeyValues.settings(config);
+    StoreLocation location = StartRefused.translate(() -> NodeConfiguration.storeLocation(keys));
+    MovedDataDirectory.refuse(config.unwrap(SmallRyeConfig.class), location.directory());
     return new NodeStorage(
-        NodeConfiguration.storeLocation(written),
-        ElectionNode.chooseStore(NodeConfiguration.storage(KeyValues.keys(written)), choices));
+        location,
+        StartRefused.translate(
+            () -> MemberRuntime.chooseStore(NodeConfiguration.storage(keys), choices)));
   }
 
   /**
@@ -37,10 +43,10 @@ public record NodeStorage(StoreLocation location, ElectionStoreFactory stores) {
    * @throws StartRefused if one of them cannot be used
    */
   public static List<String> addressesIn(Config config) {
-    ElectionKeys keys = KeyValues.keys(config.unwrap(SmallRyeConfig.class));
-    return Stream.concat(
-            MemberAddresses.written(keys.members()).stream().map(Member::address),
-            KeyValues.optional(keys.join(), KeyFormat::addresses).orElse(List.of()).stream())
-        .toList();
+    Settings keys = KeyValues.settings(config);
+    return StartRefused.translate(
+        () ->
+            Stream.concat(keys.members().stream().map(Member::address), keys.join().stream())
+                .toList());
   }
 }

@@ -1,8 +1,8 @@
 package io.election.quarkus;
 
-import io.election.api.file.TextFile;
+import io.election.member.keys.StartRefusedException;
 import io.quarkus.runtime.configuration.ConfigurationException;
-import java.util.Locale;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +12,10 @@ import org.jspecify.annotations.Nullable;
 public final class StartRefused extends ConfigurationException {
 
   /** So the line is known for what it is in the output of an application. */
-  public static final String BEGINNING = "election: cannot start: ";
+  public static final String BEGINNING = StartRefusedException.BEGINNING;
 
   /** Nobody said which member this is. */
-  public static final String NO_NODE_ID =
-      "node.id is missing; say which member this is, like -Dnode.id=2";
+  public static final String NO_NODE_ID = StartRefusedException.NO_NODE_ID;
 
   private static final long serialVersionUID = 1L;
 
@@ -24,7 +23,7 @@ public final class StartRefused extends ConfigurationException {
    * @param format as of {@link String#format}; numbers are written alike in every locale
    */
   public StartRefused(String format, @Nullable Object... arguments) {
-    super(BEGINNING + oneLine(String.format(Locale.ROOT, format, arguments)));
+    super(new StartRefusedException(format, arguments).getMessage());
   }
 
   /**
@@ -41,12 +40,12 @@ public final class StartRefused extends ConfigurationException {
     return String.valueOf(getMessage()).substring(BEGINNING.length());
   }
 
-  /** Keys and values are repeated as they were written, and may hold anything. */
-  private static String oneLine(String message) {
-    return TextFile.visible(message)
-        .codePoints()
-        .map(character -> Character.isISOControl(character) ? '?' : character)
-        .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-        .toString();
+  /** Returns the result of a step of the start, and throws its refusal in the form of Quarkus. */
+  public static <T> T translate(Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (StartRefusedException refused) {
+      throw new StartRefused(refused, "%s", refused.reason());
+    }
   }
 }

@@ -1,12 +1,11 @@
 package io.election.quarkus;
 
-import io.smallrye.config.ConfigValue;
+import io.election.member.keys.KeySpelling;
 import io.smallrye.config.SmallRyeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Checks the keys {@code election.security.elect.USER}. A key that misses its user leaves that user
@@ -28,20 +27,21 @@ public final class UserKeys {
   public static List<String> check(SmallRyeConfig config) {
     List<String> users = List.copyOf(keys(config, USERS).keySet());
     List<String> warnings = new ArrayList<>();
-    keys(config, KeyNames.NAMES_OF_USERS)
+    keys(config, KeySpelling.NAMES_OF_USERS)
         .forEach(
             (user, key) -> {
-              ConfigValue written = KeyValues.look(config, key);
-              if (KeyValues.optional(written, Function.identity()).isEmpty()
+              if (StartRefused.translate(() -> KeyValues.unchecked(config).text(key)).isEmpty()
                   || users.isEmpty()
                   || users.contains(user)) {
                 return;
               }
               List<String> alike =
                   users.stream()
-                      .filter(other -> KeyNames.asVariable(other).equals(KeyNames.asVariable(user)))
+                      .filter(
+                          other ->
+                              KeySpelling.asVariable(other).equals(KeySpelling.asVariable(user)))
                       .toList();
-              if (KeyNames.isEnvironment(written.getSourceName()) && !alike.isEmpty()) {
+              if (new ConfigKeys(config).isVariable(key) && !alike.isEmpty()) {
                 // A variable has neither case nor dashes.
                 return;
               }

@@ -1,7 +1,7 @@
 /**
- * Makes a node part of a Quarkus application: reads the configuration, chooses a store and a
- * transport, runs the engine and offers it to CDI. {@link io.election.quarkus.ElectionNode} is the
- * core abstraction. Applications use {@code io.election.api} and need nothing of this package.
+ * Makes the member of {@code election-node} part of a Quarkus application: gives it the
+ * configuration, the beans and the life cycle of the application, and offers it to CDI.
+ * Applications use {@code io.election.api} and need nothing of this package.
  */
 @NullMarked
 package io.election.quarkus;

@@ -2,12 +2,16 @@ package io.election.quarkus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.member.keys.Settings;
+import io.smallrye.config.ConfigMappings.ConfigClass;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -31,8 +35,21 @@ class ConfigurationReferenceTest {
   void theTableIsWhatTheKeysSay() throws IOException {
     List<String> table = table(Files.readString(KEYS));
 
-    assertThat(table).hasSize(KeyValues.DEFAULTS.size());
+    assertThat(table).hasSize(mapping().size());
     assertThat(Files.readString(PAGE)).contains(String.join("\n", table));
+  }
+
+  @Test
+  void theNodeKnowsTheSameKeysAndDefaults() {
+    Map<String, String> fixed = new TreeMap<>();
+    mapping().forEach((key, value) -> fixed.put(key, value == null ? "" : value));
+    fixed.keySet().removeIf(key -> key.endsWith("*"));
+
+    assertThat(Settings.defaults()).as("KeyTable in election-node").isEqualTo(fixed);
+  }
+
+  private static Map<String, String> mapping() {
+    return ConfigClass.configClass(ElectionKeys.class).getProperties();
   }
 
   private static List<String> table(String source) {

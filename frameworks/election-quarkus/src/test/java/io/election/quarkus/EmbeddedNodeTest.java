@@ -10,6 +10,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.HandOverResult.NotHandedOver;
 import io.election.api.LeadershipAcquired;
+import io.election.member.runtime.MemberRuntime;
 import io.election.test.RealNode;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -54,7 +55,7 @@ class EmbeddedNodeTest {
   @Inject Election election;
   @Inject ElectionMonitor monitor;
   @Inject ElectionControl control;
-  @Inject ElectionNode node;
+  @Inject MemberRuntime node;
   @Inject ElectionObservers observers;
   @Inject LeaderWork work;
   @Inject RequestState state;

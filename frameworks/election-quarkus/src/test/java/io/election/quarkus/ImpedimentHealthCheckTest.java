@@ -7,6 +7,7 @@ import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.Role;
+import io.election.member.runtime.MemberRuntime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,8 @@ class ImpedimentHealthCheckTest {
   void aNewDirectoryIsNotReadyBeforeALeaderWasHeard() {
     Configuration first = Configuration.first(List.of(new Member(1, "host", 7101)));
 
-    assertThat(ImpedimentHealthCheck.impediment(status(first))).isNotNull();
-    assertThat(ImpedimentHealthCheck.impediment(status(first.electedIn(1, 7, first.members()))))
-        .isNull();
+    assertThat(MemberRuntime.impediment(status(first))).isNotNull();
+    assertThat(MemberRuntime.impediment(status(first.electedIn(1, 7, first.members())))).isNull();
   }
 
   private static ElectionStatus status(Configuration configuration) {

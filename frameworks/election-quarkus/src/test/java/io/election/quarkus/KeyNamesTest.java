@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Member;
+import io.election.member.runtime.NodeConfiguration;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -28,7 +29,7 @@ class KeyNamesTest {
   }
 
   private static NodeConfiguration read(String key, String value) {
-    return NodeConfiguration.read(config(Map.of(key, value), Map.of()));
+    return QuarkusHosting.read(config(Map.of(key, value), Map.of()));
   }
 
   @ParameterizedTest
@@ -64,7 +65,7 @@ class KeyNamesTest {
         config(
             Map.of(), Map.of("ELECTION_MEMBERS_1", "127.0.0.1:7101", variable, "127.0.0.1:7100"));
 
-    assertThatThrownBy(() -> NodeConfiguration.read(config))
+    assertThatThrownBy(() -> QuarkusHosting.read(config))
         .isInstanceOf(StartRefused.class)
         .hasMessageContaining("unknown variable " + variable + ";");
   }

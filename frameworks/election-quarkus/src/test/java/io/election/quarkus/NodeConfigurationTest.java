@@ -8,7 +8,10 @@ import io.election.api.Member;
 import io.election.api.transport.LastWords;
 import io.election.api.transport.PeerSecurity;
 import io.election.engine.Founding;
+import io.election.engine.TermFloor;
 import io.election.engine.Timings;
+import io.election.member.runtime.Hosting;
+import io.election.member.runtime.NodeConfiguration;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
@@ -32,7 +35,7 @@ class NodeConfigurationTest {
   @TempDir private Path directory;
 
   private static NodeConfiguration read(Map<String, String> properties) {
-    return NodeConfiguration.read(config(properties, Map.of()));
+    return QuarkusHosting.read(config(properties, Map.of()));
   }
 
   private static SmallRyeConfig config(
@@ -77,7 +80,9 @@ class NodeConfigurationTest {
                 false,
                 LastWords.OFF,
                 Path.of("data", "node-2"),
-                Duration.ofSeconds(15)));
+                Duration.ofSeconds(15),
+                new TermFloor(0),
+                Hosting.Mode.NORMAL));
   }
 
   @Test
@@ -170,7 +175,7 @@ class NodeConfigurationTest {
                 "ELECTION_SECURITY_INSECURE", "true",
                 "ELECTION_TIMEOUT_MAX", "3s"));
 
-    NodeConfiguration configuration = NodeConfiguration.read(config);
+    NodeConfiguration configuration = QuarkusHosting.read(config);
 
     assertThat(configuration.members())
         .containsExactly(new Member(1, "one.example", 9001), new Member(2, "two.example", 9002));
@@ -208,7 +213,7 @@ class NodeConfigurationTest {
   void listensAtOnePortWhereOthersLookForIt() {
     SmallRyeConfig config = config(nodeOneAnd("quarkus.http.port", "0"), Map.of());
 
-    assertThatThrownBy(() -> ListenAddress.requireFree(config, NodeConfiguration.read(config)))
+    assertThatThrownBy(() -> ListenAddress.requireFree(config, QuarkusHosting.read(config)))
         .isInstanceOf(StartRefused.class)
         .hasMessageStartingWith("election: cannot start: quarkus.http.port=0 cannot be used:")
         .hasMessageEndingWith("where election.members.1 says");
@@ -258,7 +263,7 @@ class NodeConfigurationTest {
     SmallRyeConfig config =
         config(Map.of("node.id", "1"), Map.of("ELECTION_URL", "http://127.0.0.1:7101"));
 
-    assertThat(NodeConfiguration.read(config).nodeId()).isEqualTo(1);
+    assertThat(QuarkusHosting.read(config).nodeId()).isEqualTo(1);
   }
 
   @Test
@@ -277,7 +282,7 @@ class NodeConfigurationTest {
             "ELECTION_MEMBERS_SERVICE_HOST", "10.0.0.1",
             "ELECTION_MEMBERS_PORT_7101_TCP", "tcp://10.0.0.1:7101");
 
-    assertThat(NodeConfiguration.read(config(Map.of("node.id", "1"), environment)).members())
+    assertThat(QuarkusHosting.read(config(Map.of("node.id", "1"), environment)).members())
         .hasSize(3);
   }
 

@@ -9,6 +9,7 @@ import io.election.api.transport.ClusterId;
 import io.election.api.transport.PromiseRequest;
 import io.election.engine.Timings;
 import io.election.fuzzing.PlainText;
+import io.election.member.runtime.NodeConfiguration;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ class NodeConfigurationFuzzTest {
   }
 
   private static NodeConfiguration read(Map<String, String> properties) {
-    return NodeConfiguration.read(
+    return QuarkusHosting.read(
         new SmallRyeConfigBuilder()
             .addDefaultInterceptors()
             .withSources(new PropertiesConfigSource(properties, "fuzzing", 400))

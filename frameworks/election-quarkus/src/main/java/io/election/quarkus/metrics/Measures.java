@@ -2,73 +2,27 @@ package io.election.quarkus.metrics;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
-import io.election.api.store.ElectionStore;
-import io.election.api.transport.PeerTransport;
-import io.election.engine.loop.ElectionMeter;
-import io.election.engine.loop.NamedTally;
+import io.election.member.metrics.Instruments;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** What is measured of one node: nothing, unless the application has Micrometer. */
-public interface Measures extends AutoCloseable {
+/** The {@link Instruments} of a node in Quarkus: none, unless the application has Micrometer. */
+public interface Measures extends Instruments {
 
-  /** Counts what the node goes through. */
-  default ElectionMeter electionMeter() {
-    return ElectionMeter.NONE;
-  }
-
-  /** The same transport with every call timed. */
-  default PeerTransport timed(PeerTransport transport) {
-    return transport;
-  }
-
-  /** The same store with every write timed. */
-  default ElectionStore timed(ElectionStore store) {
-    return store;
-  }
-
-  /**
-   * Lets whoever asks for measures look at the node. To be called once.
-   *
-   * @param monitor answers from memory
-   * @param listenerFailures how often a listener failed so far
-   * @param missingTasks how many tasks the node leads without
-   * @param named what is counted of named elections
-   */
-  default void show(
-      ElectionMonitor monitor,
-      LongSupplier listenerFailures,
-      LongSupplier missingTasks,
-      NamedTally named) {}
-
-  /** Measures no longer. Closing twice does no harm. */
-  @Override
-  default void close() {}
-
-  /** Begins to measure a node. */
+  /** An {@link Instruments.Factory} as a bean. */
   @FunctionalInterface
   interface Factory {
 
     /** Where there are no metrics. */
     Factory NONE = (nodeId, peers) -> new Measures() {};
 
-    /**
-     * @param nodeId the value of the tag {@code node}
-     * @param peers the other members
-     */
+    /** See {@link Instruments.Factory#measure}. */
     Measures measure(int nodeId, List<Member> peers);
 
-    /**
-     * Shows who leads where another engine decides and there is no node, as long as the application
-     * runs.
-     */
+    /** See {@link Instruments.Factory#showReplica}. */
     default void showReplica(ElectionMonitor monitor) {}
 
-    /**
-     * Shows how many firings of a cron job were missed (rule J3), as long as the application runs.
-     *
-     * @param job the value of the tag {@code method}
-     */
+    /** See {@link Instruments.Factory#showMissedFirings}. */
     default void showMissedFirings(String job, LongSupplier missed) {}
   }
 }

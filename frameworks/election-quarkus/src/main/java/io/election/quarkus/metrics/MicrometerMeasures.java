@@ -3,7 +3,7 @@ package io.election.quarkus.metrics;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
 import io.election.api.transport.RouteTemplates;
-import io.micrometer.core.instrument.FunctionCounter;
+import io.election.member.metrics.MicrometerInstruments;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
@@ -45,18 +45,14 @@ class MicrometerMeasures implements Measures.Factory {
   @Override
   public void showMissedFirings(String job, LongSupplier missed) {
     if (registries.isResolvable()) {
-      // The registry holds the first argument weakly, and the function strongly.
-      FunctionCounter.builder("election.schedule.missed", missed, unused -> missed.getAsLong())
-          .description("Cron firings that this replica skipped while it knew no other leader")
-          .tag("method", job)
-          .register(registries.get());
+      MicrometerInstruments.factory(registries.get()).showMissedFirings(job, missed);
     }
   }
 
   @Override
   public void showReplica(ElectionMonitor monitor) {
     if (registries.isResolvable()) {
-      StateMeters.register(new NodeMeters(registries.get(), monitor.status().nodeId()), monitor);
+      MicrometerInstruments.factory(registries.get()).showReplica(monitor);
     }
   }
 }

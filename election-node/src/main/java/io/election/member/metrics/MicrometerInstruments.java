@@ -1,0 +1,120 @@
+package io.election.member.metrics;
+
+import io.election.api.ElectionMonitor;
+import io.election.api.Member;
+import io.election.api.store.ElectionStore;
+import io.election.api.transport.PeerTransport;
+import io.election.engine.loop.ElectionMeter;
+import io.election.engine.loop.NamedTally;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that is measured of one node. Every meter is there with every value of its tags, at zero,
+ * before anything happens. Measuring holds up no election, whatever the registry does (rule S3).
+ */
+public class MicrometerInstruments implements Instruments {
+
+  private final NodeMeters meters;
+  private final ExecutorService recording;
+  private final List<Member> peers;
+  private final ElectionMeter electionMeter;
+  private final PeerCallMeter peerCallMeter;
+  private final Timer storeWrites;
+  private volatile @Nullable ElectionMonitor shown;
+
+  /**
+   * Registers the meters that count and time; {@link #show} registers those that look at the node.
+   *
+   * @param nodeId the value of the tag {@code node}
+   * @param peers the other members
+   */
+  public MicrometerInstruments(MeterRegistry registry, int nodeId, List<Member> peers) {
+    this(registry, nodeId, peers, RecordingThread.start(nodeId));
+  }
+
+  MicrometerInstruments(
+      MeterRegistry registry, int nodeId, List<Member> peers, ExecutorService recording) {
+    this.meters = new NodeMeters(registry, nodeId);
+    this.recording = recording;
+    this.peers = List.copyOf(peers);
+    this.electionMeter = new CountingElectionMeter(meters, recording);
+    this.peerCallMeter = new PeerCallMeter(meters, this.peers, recording, this::show);
+    this.storeWrites =
+        meters.timer(
+            "election.store.write",
+            "Writes of term and vote to disk, those that fail too",
+            Tags.empty());
+  }
+
+  /** Returns a factory whose meters go into this registry. */
+  public static Instruments.Factory factory(MeterRegistry registry) {
+    return new Instruments.Factory() {
+      @Override
+      public Instruments measure(int nodeId, List<Member> peers) {
+        return new MicrometerInstruments(registry, nodeId, peers);
+      }
+
+      @Override
+      public void showMissedFirings(String job, LongSupplier missed) {
+        // The registry holds the first argument weakly, and the function strongly.
+        FunctionCounter.builder("election.schedule.missed", missed, unused -> missed.getAsLong())
+            .description("Cron firings that this replica skipped while it knew no other leader")
+            .tag("method", job)
+            .register(registry);
+      }
+
+      @Override
+      public void showReplica(ElectionMonitor monitor) {
+        StateMeters.register(new NodeMeters(registry, monitor.status().nodeId()), monitor);
+      }
+    };
+  }
+
+  @Override
+  public ElectionMeter electionMeter() {
+    return electionMeter;
+  }
+
+  @Override
+  public PeerTransport timed(PeerTransport transport) {
+    return new TimedTransport(transport, peerCallMeter);
+  }
+
+  @Override
+  public ElectionStore timed(ElectionStore store) {
+    return new TimedStore(store, storeWrites, recording);
+  }
+
+  @Override
+  public void show(
+      ElectionMonitor monitor,
+      LongSupplier listenerFailures,
+      LongSupplier missingTasks,
+      NamedTally named) {
+    shown = monitor;
+    StateMeters.register(meters, peers, monitor, listenerFailures, missingTasks);
+    StateMeters.register(meters, named);
+  }
+
+  /** A member was added while this node runs. */
+  private void show(int peer) {
+    ElectionMonitor monitor = shown;
+    if (monitor != null) {
+      StateMeters.register(meters, peer, monitor);
+    }
+  }
+
+  /** Takes all meters out of the registry. Closing twice does no harm. */
+  @Override
+  public void close() {
+    recording.shutdown();
+    meters.close();
+  }
+}

@@ -1,0 +1,312 @@
+package io.election.member.runtime;
+
+import io.election.api.Election;
+import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus;
+import io.election.api.HandOverResult;
+import io.election.api.Impediment;
+import io.election.api.named.NamedRequestHandler;
+import io.election.api.store.ElectionStore;
+import io.election.api.store.ElectionStoreFactory;
+import io.election.api.store.StoreException;
+import io.election.api.store.StoreLocation;
+import io.election.api.transport.PeerRequestHandler;
+import io.election.api.transport.PeerTransport;
+import io.election.api.transport.PeerTransportFactory;
+import io.election.api.transport.TransportSettings;
+import io.election.engine.Timings;
+import io.election.engine.loop.Container;
+import io.election.engine.loop.ElectionLoop;
+import io.election.engine.loop.LoopControl;
+import io.election.engine.loop.NodeDescription;
+import io.election.member.keys.StartRefusedException;
+import io.election.member.metrics.Instruments;
+import io.election.tasks.ListenerFailures;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node with its store, its transport and its engine, from opening the data directory to closing
+ * it.
+ */
+public final class MemberRuntime implements AutoCloseable {
+
+  private final ElectionStore store;
+  private final PeerTransport transport;
+  private final Instruments metrics;
+  private final ElectionLoop loop;
+  private final PeerWatch monitor;
+  private final FoundingWatch founding;
+  private final boolean listensFirst;
+  private final Duration releasePatience;
+  private final boolean handsOverOnShutdown;
+  private final boolean resignsWhenUnhealthy;
+  private @Nullable HealthWatch health;
+  private @Nullable CompletableFuture<HandOverResult> released;
+
+  /**
+   * Opens the store, counts this start in the record there and prepares everything; {@link #start}
+   * sets the node going.
+   *
+   * @param measures measures this node
+   * @param application runs what the application hands in
+   * @throws StartRefusedException if there is no such store or transport, or it cannot be used
+   */
+  public MemberRuntime(
+      NodeConfiguration configuration,
+      List<ElectionStoreFactory> stores,
+      List<PeerTransportFactory> transports,
+      Instruments.Factory measures,
+      Container application) {
+    Timings timings = configuration.timings();
+    handsOverOnShutdown = configuration.releaseOnShutdown();
+    releasePatience =
+        timings
+            .drainTimeout()
+            .plus(configuration.longestTtl())
+            .plus(timings.timeoutMax().multipliedBy(3));
+    resignsWhenUnhealthy = configuration.resignWhenUnhealthy();
+    if (configuration.isDoorOpen()) {
+      NodeLog.warn(
+          "node %s accepts messages from anybody, since election.security.insecure=true: anybody on its network can disrupt the election",
+          configuration.nodeId());
+    }
+    NodeTokenFloor floor = new NodeTokenFloor(configuration.tokenFloor());
+    ElectionStoreFactory storeFactory =
+        chooseStore(configuration.storage(), withMemoryInTests(configuration.mode(), stores));
+    transport =
+        open(
+            choose(
+                "election.transport",
+                "transport",
+                configuration.transport(),
+                transports,
+                PeerTransportFactory::name),
+            configuration.transportSettings());
+    ElectionStore openedStore = null;
+    Instruments registered = null;
+    boolean ready = false;
+    try {
+      store = openedStore = storeFactory.open(configuration.storeLocation());
+      RandomGenerator random = new SecureRandom();
+      NodeRecord record = NodeRecord.countStart(store, configuration, floor.floor().term(), random);
+      if (record.isFresh()) {
+        warnOfOtherRecords(storeFactory, stores, configuration.storeLocation());
+      }
+      NodeDescription description =
+          new NodeDescription(
+              configuration.clusterId(),
+              configuration.nodeId(),
+              configuration.members(),
+              configuration.timings(),
+              configuration.priority(),
+              configuration.storage(),
+              configuration.named());
+      metrics = registered = measures.measure(description.nodeId(), description.peers());
+      PeerTroubles peers = new PeerTroubles(metrics.timed(transport));
+      loop =
+          new ElectionLoop(
+              description,
+              floor.raise(record.restored(), store, configuration.nodeId()),
+              metrics.timed(store),
+              peers,
+              metrics.electionMeter(),
+              random,
+              application);
+      monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
+      founding = new FoundingWatch(monitor, configuration);
+      listensFirst = record.restored().listensAlone(configuration.nodeId());
+      if (!configuration.storage().equals(MemoryStoreFactory.NAME)) {
+        loop.keepSupersessionBy(new SupersessionFile(configuration.directory())::write);
+      }
+      metrics.show(monitor, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
+      ready = true;
+    } catch (StoreException refused) {
+      throw new StartRefusedException(refused, "%s", refused.getMessage());
+    } finally {
+      if (!ready) {
+        close(transport, registered, openedStore);
+      }
+    }
+  }
+
+  private static List<ElectionStoreFactory> withMemoryInTests(
+      Hosting.Mode mode, List<ElectionStoreFactory> stores) {
+    return mode == Hosting.Mode.TEST || mode == Hosting.Mode.IN_MEMORY
+        ? Stream.concat(stores.stream(), Stream.of(new MemoryStoreFactory())).toList()
+        : stores;
+  }
+
+  private static PeerTransport open(PeerTransportFactory factory, TransportSettings settings) {
+    try {
+      return factory.open(settings);
+    } catch (IllegalArgumentException unusable) {
+      throw new StartRefusedException(unusable, "%s", unusable.getMessage());
+    }
+  }
+
+  /**
+   * @throws StartRefusedException if none has this name
+   */
+  public static ElectionStoreFactory chooseStore(String name, List<ElectionStoreFactory> stores) {
+    return choose("election.storage", "store", name, stores, ElectionStoreFactory::name);
+  }
+
+  private static <T> T choose(
+      String key, String kind, String name, List<T> choices, Function<T, String> nameOf) {
+    return choices.stream()
+        .filter(candidate -> nameOf.apply(candidate).equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new StartRefusedException(
+                    "%s='%s' is not a %s on the class path; there are %s",
+                    key, name, kind, names(choices, nameOf)));
+  }
+
+  private static <T> String names(List<T> choices, Function<T, String> nameOf) {
+    return choices.stream().map(nameOf).sorted().collect(Collectors.joining(", "));
+  }
+
+  private static void warnOfOtherRecords(
+      ElectionStoreFactory chosen, List<ElectionStoreFactory> all, StoreLocation location) {
+    List<ElectionStoreFactory> others =
+        all.stream().filter(other -> other != chosen && other.hasRecord(location)).toList();
+    if (!others.isEmpty()) {
+      NodeLog.warn(
+          "node %s: store %s holds another record of this node in %s, which is left alone and not"
+              + " used; switch stores only while the cluster is down",
+          location.nodeId(), names(others, ElectionStoreFactory::name), location.directory());
+    }
+  }
+
+  /** Whether the node is to be started only when peers can reach it (rule B1). */
+  public boolean listensFirst() {
+    return listensFirst;
+  }
+
+  public void start() {
+    founding.look();
+    loop.election().subscribe(event -> founding.look());
+    transport.prepare();
+    loop.start();
+    monitor.start();
+  }
+
+  /**
+   * Applies {@code election.resign-when-unhealthy}. To be called once at most.
+   *
+   * @param healthy whether the application is healthy at present; may block
+   */
+  public synchronized void watchHealth(BooleanSupplier healthy) {
+    if (resignsWhenUnhealthy) {
+      health = new HealthWatch(monitor(), control(), healthy);
+      health.start();
+    }
+  }
+
+  /** Stops reacting to the health of the application, which is about to stop. */
+  public synchronized void stopWatchingHealth() {
+    if (health != null) {
+      health.close();
+    }
+  }
+
+  /**
+   * Returns the reason why a node is not ready, or null. A node without a record cannot know yet
+   * whether its data directory was lost, in which case it has to be admitted first (rule C11). Were
+   * it ready until then, a rolling restart with empty directories would take the next one down too
+   * early.
+   */
+  public static @Nullable Impediment impediment(ElectionStatus status) {
+    boolean isUnaware = status.configuration().birth() == 0 && status.leader() == null;
+    return isUnaware && status.impediment() == null
+        ? new Impediment(
+            Impediment.Kind.NO_MAJORITY, "its data directory is new, and no leader was heard yet")
+        : status.impediment();
+  }
+
+  public Election election() {
+    return loop.election();
+  }
+
+  public ListenerFailures listenerFailures() {
+    return loop.listenerFailures();
+  }
+
+  public ElectionMonitor monitor() {
+    return founding;
+  }
+
+  public LoopControl control() {
+    return loop.control();
+  }
+
+  /** Begins to drain and to hand over, if this node leads (rule H4). Only the first call counts. */
+  public synchronized CompletableFuture<HandOverResult> beginRelease() {
+    if (released == null) {
+      LoopControl control = loop.control();
+      released =
+          (handsOverOnShutdown ? control.handOverBeforeStop() : control.drainBeforeStop())
+              .toCompletableFuture();
+    }
+    return released;
+  }
+
+  /** The same, and waits for the result. */
+  public void release() {
+    try {
+      HandOverResult result = beginRelease().get(releasePatience.toMillis(), TimeUnit.MILLISECONDS);
+      NodeLog.debug("before the stop: %s", result);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException stuck) {
+      NodeLog.debug(stuck, "stopping without handing over");
+    }
+  }
+
+  public PeerRequestHandler requestHandler() {
+    return loop;
+  }
+
+  public NamedRequestHandler named() {
+    return loop.named();
+  }
+
+  /** Gives leadership up, stops, releases the data directory. Closing twice does no harm. */
+  @Override
+  public void close() {
+    stopWatchingHealth();
+    monitor.close();
+    try {
+      loop.close();
+    } finally {
+      close(transport, metrics, store);
+    }
+  }
+
+  private static void close(
+      PeerTransport transport, @Nullable Instruments metrics, @Nullable ElectionStore store) {
+    try {
+      transport.close();
+      if (metrics != null) {
+        metrics.close();
+      }
+    } finally {
+      if (store != null) {
+        store.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.election.member.runtime;
+
+import io.election.api.store.ElectionStoreFactory;
+import io.election.api.transport.PeerTransportFactory;
+import io.election.member.keys.StartRefusedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+
+/** Finds stores and transports. One that the caller brings hides a service of the same name. */
+public final class Providers {
+
+  private Providers() {}
+
+  /** Returns these stores and those that are services. */
+  public static List<ElectionStoreFactory> stores(
+      List<ElectionStoreFactory> given, ClassLoader loader) {
+    return withServices(given, ElectionStoreFactory.class, ElectionStoreFactory::name, loader);
+  }
+
+  /** Returns these transports and those that are services. */
+  public static List<PeerTransportFactory> transports(
+      List<PeerTransportFactory> given, ClassLoader loader) {
+    return withServices(given, PeerTransportFactory.class, PeerTransportFactory::name, loader);
+  }
+
+  private static <T> List<T> withServices(
+      List<T> given, Class<T> type, Function<T, String> nameOf, ClassLoader loader) {
+    List<T> all = new ArrayList<>(given);
+    try {
+      for (T service : ServiceLoader.load(type, loader)) {
+        if (all.stream().map(nameOf).noneMatch(nameOf.apply(service)::equals)) {
+          all.add(service);
+        }
+      }
+    } catch (ServiceConfigurationError broken) {
+      throw new StartRefusedException(broken, "%s", broken.getMessage());
+    }
+    return all;
+  }
+}

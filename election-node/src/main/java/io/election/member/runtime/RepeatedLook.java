@@ -1,0 +1,51 @@
+package io.election.member.runtime;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs a watcher's look once a second on a thread of its own. An executor would silently end the
+ * watcher at its first exception; this logs the first of a series and goes on.
+ */
+final class RepeatedLook implements AutoCloseable {
+
+  private final String name;
+  private final Runnable look;
+  private final ScheduledExecutorService looks;
+  private boolean isFailing;
+
+  RepeatedLook(String name, Runnable look) {
+    this.name = name;
+    this.look = look;
+    this.looks =
+        Executors.newSingleThreadScheduledExecutor(
+            work -> {
+              Thread thread = new Thread(work, name);
+              thread.setDaemon(true);
+              return thread;
+            });
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // It never fails, and close() ends it.
+  void start() {
+    looks.scheduleWithFixedDelay(this::lookOnce, 1, 1, TimeUnit.SECONDS);
+  }
+
+  void lookOnce() {
+    try {
+      look.run();
+      isFailing = false;
+    } catch (RuntimeException | Error failure) {
+      if (!isFailing && !looks.isShutdown()) {
+        NodeLog.warn(failure, "%s failed, and tries again each second", name);
+      }
+      isFailing = true;
+    }
+  }
+
+  @Override
+  public void close() {
+    looks.shutdownNow();
+  }
+}
