@@ -20,11 +20,13 @@
   <modules>
     <module>release/election-bom</module>
     <module>election-api</module>
-    <module>testing/election-test</module>
     <module>election-tasks</module>
     <module>election-engine</module>
     <module>tools/election-simulator</module>
+    <module>testing/election-fixtures</module>
     <module>election-client</module>
+    <module>testing/election-contracts</module>
+    <module>testing/election-test</module>
     <module>tools/election-cli</module>
     <module>backends/engine-jdbc</module>
     <module>backends/engine-etcd</module>
@@ -92,6 +94,11 @@
         <version>${project.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.election</groupId>
+        <artifactId>election-fixtures</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>
@@ -221,25 +228,6 @@
                 <goal>integration-test</goal>
                 <goal>verify</goal>
               </goals>
-            </execution>
-          </executions>
-        </plugin>
-        <!-- Tests that several modules share: each names in contract.module where they stand, and compiles them. -->
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
-          <executions>
-            <execution>
-              <id>contract-tests</id>
-              <goals>
-                <goal>add-test-source</goal>
-              </goals>
-              <configuration>
-                <sources>
-                  <source>${maven.multiModuleProjectDirectory}/${contract.module}/src/contract/java</source>
-                </sources>
-              </configuration>
             </execution>
           </executions>
         </plugin>

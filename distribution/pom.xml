@@ -13,7 +13,6 @@
   <description>The node: everything put together as distribution/node.jar.</description>
 
   <properties>
-    <contract.module>transport-rest</contract.module>
     <!-- It is in the bundle and in the image; nobody depends on it. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <classes.at.a.time>3</classes.at.a.time>
@@ -147,6 +146,11 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -164,10 +168,6 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
@@ -333,7 +333,7 @@
                     <taskdef name="forbiddenapis" classname="de.thetaphi.forbiddenapis.ant.AntTask" classpathref="maven.plugin.classpath"/>
                     <forbiddenapis classpathref="maven.compile.classpath" failOnMissingClasses="false">
                       <bundledsignatures name="jdk-unsafe-17"/>
-                      <fileset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes/**/*.class */*/target/classes/**/*.class" excludes="testing/storage-tck/** examples/**"/>
+                      <fileset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes/**/*.class */*/target/classes/**/*.class" excludes="testing/storage-tck/** testing/election-contracts/** testing/election-fixtures/** testing/election-benchmarks/** examples/**"/>
                     </forbiddenapis>
                   </target>
                 </configuration>
@@ -348,7 +348,7 @@
                   <target>
                     <property name="bugs" location="${project.build.directory}/spotbugs.txt"/>
                     <pathconvert property="classes" pathsep=" ">
-                      <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes */*/target/classes" excludes="testing/storage-tck/** examples/**"/>
+                      <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes */*/target/classes" excludes="testing/storage-tck/** testing/election-contracts/** testing/election-fixtures/** testing/election-benchmarks/** examples/**"/>
                     </pathconvert>
                     <java classname="edu.umd.cs.findbugs.FindBugs2" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
                       <!-- A short run: what a second compiler makes of it comes too late. -->

@@ -14,7 +14,6 @@
 
   <properties>
     <module.name>election.engine</module.name>
-    <contract.module>testing/election-test</contract.module>
   </properties>
 
   <dependencies>
@@ -73,10 +72,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
       </plugin>
       <!-- The engine's log is the JDK's; what tests log is in target/surefire-reports. -->
       <plugin>

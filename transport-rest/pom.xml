@@ -14,7 +14,6 @@
 
   <properties>
     <module.name>transport.rest</module.name>
-    <contract.module>transport-rest</contract.module>
   </properties>
 
   <dependencies>
@@ -68,14 +67,15 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>io.smallrye</groupId>
         <artifactId>jandex-maven-plugin</artifactId>

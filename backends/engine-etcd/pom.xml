@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>engine.etcd</module.name>
-    <contract.module>election-client</contract.module>
   </properties>
 
   <dependencies>
@@ -191,6 +190,16 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -198,10 +207,6 @@
       <plugin>
         <groupId>io.smallrye</groupId>
         <artifactId>jandex-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
       </plugin>
       <!-- What tests log is in target/surefire-reports. -->
       <plugin>

@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>engine.jdbc</module.name>
-    <contract.module>election-client</contract.module>
     <hikari.version>6.3.3</hikari.version>
     <tomcat-jdbc.version>11.0.29</tomcat-jdbc.version>
   </properties>
@@ -111,6 +110,16 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -118,10 +127,6 @@
       <plugin>
         <groupId>io.smallrye</groupId>
         <artifactId>jandex-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
       </plugin>
       <!-- What tests log is in target/surefire-reports. -->
       <plugin>

@@ -107,6 +107,11 @@
       </dependency>
       <dependency>
         <groupId>io.election</groupId>
+        <artifactId>election-contracts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.election</groupId>
         <artifactId>storage-tck</artifactId>
         <version>${project.version}</version>
       </dependency>

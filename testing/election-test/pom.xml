@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>election.test</module.name>
-    <contract.module>testing/election-test</contract.module>
   </properties>
 
   <dependencies>
@@ -39,14 +38,10 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
 </project>

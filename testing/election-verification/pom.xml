@@ -14,7 +14,6 @@
   <description>What is done to the engine for minutes: campaign, wrong engines, exhaustive search, transcripts, specification.</description>
 
   <properties>
-    <contract.module>election-client</contract.module>
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -51,15 +50,15 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- What every server has to pass by whose leases others elect: mutants are tried with it. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-      </plugin>
       <!-- There are only tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

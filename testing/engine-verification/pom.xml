@@ -14,7 +14,6 @@
   <description>The same faults and measurements for every engine, on real processes and real servers.</description>
 
   <properties>
-    <contract.module>election-client</contract.module>
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -61,14 +60,20 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-      </plugin>
       <!-- ConsumerTest starts the Maven that runs this build. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -3,8 +3,8 @@ package io.election.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.election.certificates.CertificateAuthority;
-import io.election.certificates.CertificateAuthority.Identity;
+import io.election.fixtures.certificates.CertificateAuthority;
+import io.election.fixtures.certificates.CertificateAuthority.Identity;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,6 +1,6 @@
 package io.election.process;
 
-import io.election.certificates.CertificateAuthority.Identity;
+import io.election.fixtures.certificates.CertificateAuthority.Identity;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;

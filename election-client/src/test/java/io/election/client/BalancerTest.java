@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.election.api.file.TextFile;
 import io.election.client.NodeException.Problem;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,6 +2,7 @@ package io.election.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.nodes.ScriptedNode;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

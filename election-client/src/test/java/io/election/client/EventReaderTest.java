@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.election.client.EventReader.Event;
 import io.election.client.NodeException.Problem;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;

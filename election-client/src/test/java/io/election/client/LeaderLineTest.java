@@ -18,6 +18,8 @@ import io.election.api.named.Operation;
 import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
 import io.election.client.named.ClientSession;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -8,6 +8,7 @@ import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Attached;
 import io.election.api.named.NamedResponse.Reason;
 import io.election.api.named.NamedResponse.Refused;
+import io.election.fixtures.nodes.ScriptedNode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

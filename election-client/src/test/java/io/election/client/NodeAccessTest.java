@@ -3,6 +3,7 @@ package io.election.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.client.NodeReply.Unanswered;
+import io.election.fixtures.nodes.ScriptedNode;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;

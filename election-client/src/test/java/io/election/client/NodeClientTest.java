@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.election.api.Role;
 import io.election.client.NodeException.Problem;
 import io.election.client.WorkStream.Word;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

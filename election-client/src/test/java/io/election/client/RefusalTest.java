@@ -2,6 +2,8 @@ package io.election.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.election.client;
 
+import io.election.fixtures.nodes.ScriptedNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

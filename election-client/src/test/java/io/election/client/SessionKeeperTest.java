@@ -13,6 +13,7 @@ import io.election.api.LossReason;
 import io.election.api.named.Client;
 import io.election.client.named.ClientSession;
 import io.election.engine.loop.Container;
+import io.election.fixtures.nodes.ScriptedLeader;
 import io.election.tasks.ApplicationThreads;
 import io.election.tasks.Draining;
 import java.time.Duration;
@@ -49,7 +50,7 @@ class SessionKeeperTest {
           LEASE.toNanos(),
           Draining.DEFAULT_TIMEOUT,
           clock::get,
-          leader,
+          new ScriptedLine(leader),
           network::add);
   private final ApplicationThreads threads =
       new ApplicationThreads("test", "client me", clock::get, Duration.ofDays(1), Container.NONE);
@@ -86,7 +87,7 @@ class SessionKeeperTest {
             ttl.toNanos(),
             Draining.DEFAULT_TIMEOUT,
             clock::get,
-            new ScriptedLeader(false),
+            new ScriptedLine(new ScriptedLeader(false)),
             network::add);
     List<String> warnings = new ArrayList<>();
     asking.onTrouble(warnings::add);

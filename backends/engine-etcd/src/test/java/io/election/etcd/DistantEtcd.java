@@ -2,12 +2,12 @@ package io.election.etcd;
 
 import com.google.protobuf.Message;
 import io.election.api.lease.LeaseException;
-import io.election.client.lease.Network;
+import io.election.contracts.lease.LeaseNetwork;
 import java.util.List;
 import java.util.Optional;
 
 /** An etcd at the other end of a network. */
-record DistantEtcd(Etcd etcd, Network network) implements Etcd {
+record DistantEtcd(Etcd etcd, LeaseNetwork network) implements Etcd {
 
   @Override
   public List<Reply> ask(List<? extends Message> requests) throws LeaseException {

@@ -3,8 +3,8 @@ package io.election.etcd;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.client.LeasedElections;
-import io.election.client.lease.GoodGuestContract;
-import io.election.client.servers.EtcdServers;
+import io.election.contracts.lease.GoodGuestContract;
+import io.election.fixtures.servers.EtcdServers;
 import java.io.IOException;
 
 /** The whole client on a real etcd, where that is installed. */

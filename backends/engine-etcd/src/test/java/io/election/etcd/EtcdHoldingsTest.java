@@ -8,7 +8,7 @@ import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
-import io.election.client.servers.EtcdServers;
+import io.election.fixtures.servers.EtcdServers;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;

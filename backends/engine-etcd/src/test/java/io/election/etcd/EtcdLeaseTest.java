@@ -3,10 +3,10 @@ package io.election.etcd;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.api.lease.LeaseBackend;
-import io.election.client.lease.LeaseBackendContract;
-import io.election.client.lease.LeaseServer;
-import io.election.client.lease.Network;
-import io.election.client.servers.EtcdServers;
+import io.election.contracts.lease.LeaseBackendContract;
+import io.election.contracts.lease.LeaseNetwork;
+import io.election.contracts.lease.LeaseServer;
+import io.election.fixtures.servers.EtcdServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -26,7 +26,7 @@ class EtcdLeaseTest extends LeaseBackendContract {
   private record Server(EtcdServers servers) implements LeaseServer {
 
     @Override
-    public LeaseBackend connect(LongSupplier clock, Network network) {
+    public LeaseBackend connect(LongSupplier clock, LeaseNetwork network) {
       return new EtcdLeases(
           new DistantEtcd(
               new EtcdConnection(EtcdCluster.at(servers.addresses()), PATIENCE), network),

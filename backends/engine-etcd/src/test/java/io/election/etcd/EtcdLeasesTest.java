@@ -10,10 +10,10 @@ import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.api.log.LogQueue;
-import io.election.client.servers.EtcdServers;
-import io.election.client.servers.FaultyLink;
-import io.election.client.servers.LocalHost;
-import io.election.client.servers.Wires;
+import io.election.contracts.FaultyLink;
+import io.election.contracts.FaultyLink.State;
+import io.election.fixtures.servers.EtcdServers;
+import io.election.fixtures.servers.LocalHost;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;
@@ -203,12 +203,12 @@ class EtcdLeasesTest {
 
   @Test
   void silentMemberIsPassedOver() throws Exception {
-    try (Wires silent = new Wires(servers.ports());
+    try (FaultyLink silent = new FaultyLink(servers.ports().get(0));
         EtcdLeases leases =
             new EtcdLeases(
-                EtcdCluster.at(EtcdServers.addresses(silent.ports()) + "," + servers.addresses()),
+                EtcdCluster.at(silent.address() + "," + servers.addresses()),
                 Duration.ofSeconds(2))) {
-      silent.cut();
+      silent.become(State.SILENT);
       LocalHost.await(() -> answers(leases));
     }
   }
@@ -297,8 +297,8 @@ class EtcdLeasesTest {
   @Test
   void certificateIsChecked(@TempDir Path directory) throws Exception {
     SSLContext certificate = certificate(directory.resolve("etcd.p12"));
-    try (Wires wires = new Wires(servers.ports(), certificate.getServerSocketFactory())) {
-      EtcdCluster cluster = EtcdCluster.at("https://127.0.0.1:" + wires.ports().get(0));
+    try (FaultyLink link = new FaultyLink(servers.ports().get(0), certificate)) {
+      EtcdCluster cluster = EtcdCluster.at("https://127.0.0.1:" + link.port());
       try (EtcdLeases trusting = new EtcdLeases(cluster.withTls(certificate), TTL);
           EtcdLeases stranger = new EtcdLeases(cluster, TTL)) {
         assertThat(trusting.acquire(List.of("billing"), ada, TTL)).hasSize(1);
@@ -319,12 +319,12 @@ class EtcdLeasesTest {
             return loaded.get();
           }
         };
-    try (Wires wires = new Wires(servers.ports(), renewed.getServerSocketFactory());
+    try (FaultyLink link = new FaultyLink(servers.ports().get(0), renewed);
         LeaseBackend leases =
             EtcdLeaseBackendFactoryTest.open(
                 Map.of(
                     "election.etcd.endpoints",
-                    "https://127.0.0.1:" + wires.ports().get(0),
+                    "https://127.0.0.1:" + link.port(),
                     "election.etcd.tls-configuration",
                     "etcd"),
                 Map.of("etcd", reloading))) {

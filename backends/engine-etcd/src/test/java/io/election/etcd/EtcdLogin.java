@@ -1,7 +1,7 @@
 package io.election.etcd;
 
 import com.google.protobuf.ByteString;
-import io.election.client.servers.EtcdServers;
+import io.election.fixtures.servers.EtcdServers;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthRoleAddRequest;

@@ -2,7 +2,7 @@ package io.election.etcd;
 
 import com.google.protobuf.Message;
 import io.election.api.lease.LeaseException;
-import io.election.client.servers.EtcdServers;
+import io.election.fixtures.servers.EtcdServers;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import java.time.Duration;

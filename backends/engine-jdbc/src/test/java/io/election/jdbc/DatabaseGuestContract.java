@@ -1,7 +1,7 @@
 package io.election.jdbc;
 
 import io.election.client.LeasedElections;
-import io.election.client.lease.GoodGuestContract;
+import io.election.contracts.lease.GoodGuestContract;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.sql.Connection;

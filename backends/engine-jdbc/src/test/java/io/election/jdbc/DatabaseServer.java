@@ -1,10 +1,10 @@
 package io.election.jdbc;
 
 import io.election.api.lease.LeaseBackend;
-import io.election.client.lease.DistantRecords;
-import io.election.client.lease.LeaseServer;
-import io.election.client.lease.Network;
 import io.election.client.lease.RecordBackend;
+import io.election.contracts.lease.DistantRecords;
+import io.election.contracts.lease.LeaseNetwork;
+import io.election.contracts.lease.LeaseServer;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
@@ -15,7 +15,7 @@ record DatabaseServer(DataSource database, Runnable restarting) implements Lease
   private static final Duration TTL = Duration.ofMinutes(1);
 
   @Override
-  public LeaseBackend connect(LongSupplier clock, Network network) {
+  public LeaseBackend connect(LongSupplier clock, LeaseNetwork network) {
     return new RecordBackend(new DistantRecords(new LeaseTable(database, TTL), network), clock);
   }
 

@@ -9,7 +9,7 @@ import io.election.api.log.LogQueue;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseRecords.Stored;
-import io.election.client.servers.LocalHost;
+import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.sql.Connection;

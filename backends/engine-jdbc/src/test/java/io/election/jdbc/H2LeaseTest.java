@@ -1,7 +1,7 @@
 package io.election.jdbc;
 
-import io.election.client.lease.LeaseBackendContract;
-import io.election.client.lease.LeaseServer;
+import io.election.contracts.lease.LeaseBackendContract;
+import io.election.contracts.lease.LeaseServer;
 import java.util.UUID;
 import org.h2.jdbcx.JdbcConnectionPool;
 

@@ -2,9 +2,10 @@ package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.client.servers.LocalHost;
-import io.election.client.servers.ServerPrograms;
-import io.election.client.servers.Wires;
+import io.election.contracts.FaultyLink;
+import io.election.contracts.FaultyLink.State;
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.ServerPrograms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,14 +73,13 @@ class H2ServerTest extends LeaseTableContract {
 
   @Test
   void callEndsWithItsThreadWhenTheConnectionDiesSilently() throws Exception {
-    Wires wires = closedLater(new Wires(List.of(PORT)));
+    FaultyLink link = closedLater(new FaultyLink(PORT));
     // This pool does not validate a connection, so the statement finds it dead.
     LeaseTable table =
-        table(
-            pool(Pool.TOMCAT, url.replace(":" + PORT, ":" + wires.ports().get(0)), 1, true), HASTY);
+        table(pool(Pool.TOMCAT, url.replace(":" + PORT, ":" + link.port()), 1, true), HASTY);
     eventually(() -> renew(table));
 
-    wires.cut();
+    link.become(State.SILENT);
 
     eventually(() -> failure(() -> renew(table)).startsWith("the database does not answer: "));
     table.close();

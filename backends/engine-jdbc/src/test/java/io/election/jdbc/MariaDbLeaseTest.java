@@ -1,8 +1,8 @@
 package io.election.jdbc;
 
-import io.election.client.lease.LeaseBackendContract;
-import io.election.client.lease.LeaseServer;
-import io.election.client.servers.MySql;
+import io.election.contracts.lease.LeaseBackendContract;
+import io.election.contracts.lease.LeaseServer;
+import io.election.fixtures.servers.MySql;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

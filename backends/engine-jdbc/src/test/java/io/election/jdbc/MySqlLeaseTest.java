@@ -1,6 +1,6 @@
 package io.election.jdbc;
 
-import io.election.client.servers.MySql;
+import io.election.fixtures.servers.MySql;
 import org.junit.jupiter.api.Tag;
 
 /** Leases in a MySQL database, where that is installed. */

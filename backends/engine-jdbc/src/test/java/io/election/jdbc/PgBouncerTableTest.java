@@ -1,6 +1,6 @@
 package io.election.jdbc;
 
-import io.election.client.servers.PgBouncer;
+import io.election.fixtures.servers.PgBouncer;
 import org.junit.jupiter.api.Tag;
 
 /** The table in PostgreSQL behind PgBouncer in transaction mode. */

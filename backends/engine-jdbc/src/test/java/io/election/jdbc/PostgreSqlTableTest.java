@@ -3,8 +3,8 @@ package io.election.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.client.lease.LeaseRecords.WriteResults;
-import io.election.client.servers.PostgreSql;
-import io.election.client.servers.Wires;
+import io.election.contracts.FaultyLink;
+import io.election.fixtures.servers.PostgreSql;
 import java.sql.Connection;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -197,17 +197,17 @@ class PostgreSqlTableTest extends ServerTableContract {
   @EnumSource(names = {"HIKARI", "AGROAL"})
   void connectionThatDiesSilentlyIsReplaced(Pool kind) throws Exception {
     int port = Servers.postgreSql().port();
-    Wires wires = closedLater(new Wires(List.of(port)));
-    String wired = directUrl().replace(":" + port, ":" + wires.ports().get(0));
+    FaultyLink link = closedLater(new FaultyLink(port));
+    String wired = directUrl().replace(":" + port, ":" + link.port());
     Spy spy = new Spy(pool(kind, wired + "&sslmode=disable", 1, true));
     LeaseTable table = table(spy.source(), HASTY);
     eventually(() -> renew(table));
 
     // The request to cancel has a connection of its own, and does not name a user.
-    spy.listen(sql -> wires.cutThoseThatSay("user"));
+    spy.listen(sql -> link.silenceConnectionsThatSay("user"));
     eventually(() -> failure(() -> renew(table)).startsWith("the database does not answer: "));
     spy.listen(sql -> {});
-    wires.cutThoseThatSay("nothing");
+    link.silenceConnectionsThatSay("nothing");
 
     eventually(() -> renew(table));
   }

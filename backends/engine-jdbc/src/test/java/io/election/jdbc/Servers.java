@@ -2,8 +2,8 @@ package io.election.jdbc;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.election.client.servers.MySql;
-import io.election.client.servers.PostgreSql;
+import io.election.fixtures.servers.MySql;
+import io.election.fixtures.servers.PostgreSql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

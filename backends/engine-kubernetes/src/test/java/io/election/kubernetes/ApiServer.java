@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.election.api.lease.LeaseBackend;
-import io.election.client.lease.DistantRecords;
-import io.election.client.lease.LeaseServer;
-import io.election.client.lease.Network;
 import io.election.client.lease.RecordBackend;
+import io.election.contracts.lease.DistantRecords;
+import io.election.contracts.lease.LeaseNetwork;
+import io.election.contracts.lease.LeaseServer;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.io.IOException;
@@ -176,7 +176,7 @@ final class ApiServer implements LeaseServer {
   }
 
   @Override
-  public LeaseBackend connect(LongSupplier clock, Network network) {
+  public LeaseBackend connect(LongSupplier clock, LeaseNetwork network) {
     LeaseObjects objects = new LeaseObjects(access(), Duration.ofMinutes(1));
     return new RecordBackend(new DistantRecords(objects, network), clock);
   }

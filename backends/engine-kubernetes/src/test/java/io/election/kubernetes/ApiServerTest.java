@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.lease.LeaseException;
-import io.election.client.lease.LeaseBackendContract;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
-import io.election.client.lease.LeaseServer;
+import io.election.contracts.lease.LeaseBackendContract;
+import io.election.contracts.lease.LeaseServer;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.client.LeasedElections;
-import io.election.client.servers.LocalHost;
+import io.election.fixtures.servers.LocalHost;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.election.kubernetes;
 
 import io.election.client.LeasedElections;
-import io.election.client.lease.GoodGuestContract;
+import io.election.contracts.lease.GoodGuestContract;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.net.URI;
 

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
-import io.election.client.lease.DistantRecords;
-import io.election.client.lease.LeaseBackendContract;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
-import io.election.client.lease.LeaseServer;
-import io.election.client.lease.Network;
 import io.election.client.lease.RecordBackend;
+import io.election.contracts.lease.DistantRecords;
+import io.election.contracts.lease.LeaseBackendContract;
+import io.election.contracts.lease.LeaseNetwork;
+import io.election.contracts.lease.LeaseServer;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
@@ -54,7 +54,7 @@ class LeaseObjectsTest extends LeaseBackendContract {
     }
 
     @Override
-    public LeaseBackend connect(LongSupplier clock, Network network) {
+    public LeaseBackend connect(LongSupplier clock, LeaseNetwork network) {
       return new RecordBackend(new DistantRecords(connect(), network), clock);
     }
 

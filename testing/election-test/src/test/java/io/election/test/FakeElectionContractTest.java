@@ -1,8 +1,8 @@
 package io.election.test;
 
 import io.election.api.Election;
-import io.election.api.ElectionContract;
 import io.election.api.ElectionMonitor;
+import io.election.contracts.ElectionContract;
 
 /** The election for tests keeps what a real one promises. */
 class FakeElectionContractTest extends ElectionContract {

@@ -1,10 +1,10 @@
 package io.election.simulator;
 
-import io.election.client.lease.LeaseTrial;
-import io.election.client.lease.RecordsInMemory;
-import io.election.client.lease.World;
+import io.election.contracts.lease.LeaseTrial;
+import io.election.contracts.lease.RecordsInMemory;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.function.LongUnaryOperator;
 
 /** Tries the contract of other servers' leases in the world of a mutant. */
 public final class LeaseHarness implements Callable<String> {
@@ -16,7 +16,9 @@ public final class LeaseHarness implements Callable<String> {
   public String call() {
     for (int seed = 1; seed <= MOST_SEEDS; seed++) {
       try {
-        new LeaseTrial(new RecordsInMemory(), Duration.ofSeconds(1), World.VIRTUAL, seed).run(20);
+        new LeaseTrial(
+                new RecordsInMemory(), Duration.ofSeconds(1), LongUnaryOperator.identity(), seed)
+            .run(20);
       } catch (LeaseTrial.Violation violation) {
         return "seed %d: %s".formatted(seed, violation.getMessage());
       }

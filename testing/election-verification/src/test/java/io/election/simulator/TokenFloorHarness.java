@@ -1,8 +1,8 @@
 package io.election.simulator;
 
 import io.election.api.lease.LeaseException;
-import io.election.client.lease.RecordsInMemory;
-import io.election.client.lease.TokenFloorContract;
+import io.election.contracts.lease.RecordsInMemory;
+import io.election.contracts.lease.TokenFloorContract;
 import java.util.concurrent.Callable;
 
 /** Tries the contract of the floor for tokens in the world of a mutant. */

@@ -1,6 +1,6 @@
 package io.election.engines;
 
-import io.election.client.servers.LocalHost;
+import io.election.fixtures.servers.LocalHost;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.election.engines;
 
-import io.election.client.servers.LocalHost;
 import io.election.engines.Candidates.Reign;
+import io.election.fixtures.servers.LocalHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,13 @@
 package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.election.client.servers.EtcdServers;
-import io.election.client.servers.LocalHost;
-import io.election.client.servers.PostgreSql;
-import io.election.client.servers.Wires;
+import io.election.contracts.FaultyLink.State;
 import io.election.engines.Candidates.Reign;
+import io.election.fixtures.servers.EtcdServers;
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.PostgreSql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -29,20 +30,24 @@ class FailOverTest {
   @ValueSource(strings = {"etcd", "jdbc"})
   void leaderIsFrozenCutOffAndKilled(String engine) throws Exception {
     try (Server server = Server.of(engine);
-        Wires one = new Wires(server.ports());
-        Wires other = new Wires(server.ports());
+        Links one = new Links();
+        Links other = new Links();
         Candidates candidates = new Candidates(engine, TTL)) {
-      Map<Process, Wires> wires =
-          Map.of(candidates.start(one.ports()), one, candidates.start(other.ports()), other);
+      Map<Process, Links> links =
+          Map.of(
+              candidates.start(one.to(server.ports())),
+              one,
+              candidates.start(other.to(server.ports())),
+              other);
 
       Reign frozen = candidates.awaitLeaderAt(System.nanoTime());
       LocalHost.signal("STOP", frozen.leader().pid());
       Reign cutOff = successor(candidates, frozen);
       LocalHost.signal("CONT", frozen.leader().pid());
 
-      wires.get(cutOff.leader()).cut();
+      links.get(cutOff.leader()).become(State.SILENT);
       Reign killed = successor(candidates, cutOff);
-      wires.get(cutOff.leader()).mend();
+      links.get(cutOff.leader()).become(State.WORKING);
 
       killed.leader().destroyForcibly();
       successor(candidates, killed);
@@ -99,16 +104,19 @@ class FailOverTest {
   @Test
   @Tag("long")
   void leaderOfEtcdIsKilledFrozenAndPartitioned() throws Exception {
-    try (EtcdServers etcd = Server.Etcd.started(3);
+    assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
+    try (Links betweenMembers = new Links();
+        EtcdServers etcd = EtcdServers.of(3, betweenMembers::to);
         Candidates candidates = new Candidates("etcd", TTL)) {
       // The first knows only the member that will believe for a while that it still leads etcd.
       int isolated = etcd.awaitLeader();
       candidates.start(List.of(etcd.ports().get(isolated)));
       Reign first = candidates.awaitLeaderAt(System.nanoTime());
       candidates.start(etcd.ports());
-      etcd.isolate(isolated);
+      // A call between members names both ends. Clients still reach the member.
+      betweenMembers.silenceConnectionsThatSay(etcd.peerAddress(isolated));
       successor(candidates, first);
-      etcd.reunite();
+      betweenMembers.become(State.WORKING);
 
       int killed = etcd.awaitLeaderOtherThan(isolated);
       etcd.kill(killed);

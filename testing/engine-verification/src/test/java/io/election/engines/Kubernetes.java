@@ -3,8 +3,8 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.election.client.servers.EtcdServers;
-import io.election.client.servers.LocalHost;
+import io.election.fixtures.servers.EtcdServers;
+import io.election.fixtures.servers.LocalHost;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

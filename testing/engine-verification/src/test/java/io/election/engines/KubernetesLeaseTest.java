@@ -7,14 +7,14 @@ import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
-import io.election.client.lease.DistantRecords;
-import io.election.client.lease.LeaseBackendContract;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
-import io.election.client.lease.LeaseServer;
-import io.election.client.lease.Network;
 import io.election.client.lease.RecordBackend;
-import io.election.client.servers.LocalHost;
+import io.election.contracts.lease.DistantRecords;
+import io.election.contracts.lease.LeaseBackendContract;
+import io.election.contracts.lease.LeaseNetwork;
+import io.election.contracts.lease.LeaseServer;
+import io.election.fixtures.servers.LocalHost;
 import io.election.kubernetes.LeaseObjects;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -62,7 +62,7 @@ class KubernetesLeaseTest extends LeaseBackendContract {
     kubernetes.administrator().leases().delete();
     return new LeaseServer() {
       @Override
-      public LeaseBackend connect(LongSupplier clock, Network network) {
+      public LeaseBackend connect(LongSupplier clock, LeaseNetwork network) {
         return new RecordBackend(
             new DistantRecords(new LeaseObjects(as(Kubernetes.POD).build(), PATIENT), network),
             clock);

@@ -2,7 +2,7 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.client.servers.LocalHost;
+import io.election.fixtures.servers.LocalHost;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.Probe;

@@ -2,7 +2,7 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.client.servers.LocalHost;
+import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

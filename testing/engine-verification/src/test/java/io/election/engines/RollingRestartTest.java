@@ -2,8 +2,8 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.client.servers.EtcdServers;
-import io.election.client.servers.LocalHost;
+import io.election.fixtures.servers.EtcdServers;
+import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

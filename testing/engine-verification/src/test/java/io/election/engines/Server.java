@@ -2,8 +2,8 @@ package io.election.engines;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.election.client.servers.EtcdServers;
-import io.election.client.servers.PostgreSql;
+import io.election.fixtures.servers.EtcdServers;
+import io.election.fixtures.servers.PostgreSql;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

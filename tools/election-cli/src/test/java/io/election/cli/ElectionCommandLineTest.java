@@ -2,8 +2,8 @@ package io.election.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.client.ScriptedNode;
-import io.election.client.ScriptedNodes;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

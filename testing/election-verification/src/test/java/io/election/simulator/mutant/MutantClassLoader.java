@@ -22,7 +22,8 @@ public final class MutantClassLoader extends ClassLoader {
           "io.election.client.finder.",
           "io.election.client.named.",
           "io.election.client.participation.",
-          "io.election.client.lease.");
+          "io.election.client.lease.",
+          "io.election.contracts.lease.");
 
   private final Map<String, byte[]> mutated;
 

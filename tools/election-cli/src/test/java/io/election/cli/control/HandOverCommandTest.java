@@ -3,8 +3,8 @@ package io.election.cli.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.cli.Ran;
-import io.election.client.ScriptedNode;
-import io.election.client.ScriptedNodes;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

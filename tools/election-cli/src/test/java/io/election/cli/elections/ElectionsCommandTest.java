@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.election.cli.Ran;
-import io.election.client.ScriptedNode;
-import io.election.client.ScriptedNodes;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

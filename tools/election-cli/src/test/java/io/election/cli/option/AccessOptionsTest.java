@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
-import io.election.client.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.cli.Ran;
-import io.election.client.ScriptedNode;
-import io.election.client.ScriptedNodes;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

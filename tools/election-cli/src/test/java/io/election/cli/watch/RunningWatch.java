@@ -1,7 +1,7 @@
 package io.election.cli.watch;
 
 import io.election.cli.Ran;
-import io.election.client.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PipedReader;

@@ -3,7 +3,7 @@ package io.election.transport.rest.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.election.certificates.CertificateAuthority;
+import io.election.fixtures.certificates.CertificateAuthority;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.Refusal;
 import io.election.api.transport.SharedSecret;
-import io.election.certificates.CertificateAuthority;
+import io.election.fixtures.certificates.CertificateAuthority;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,0 +1,49 @@
+package io.election.contracts.lease;
+
+import io.election.api.lease.CallPolicy;
+import io.election.api.lease.LeaseException;
+import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.LeaseRecords;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Records at the other end of a network. */
+public record DistantRecords(LeaseRecords records, LeaseNetwork network) implements LeaseRecords {
+
+  @Override
+  public Map<String, Stored> read(Collection<String> names) throws LeaseException {
+    return network.ask(() -> records.read(names));
+  }
+
+  @Override
+  public boolean write(LeaseRecord record, String version) throws LeaseException {
+    return network.ask(() -> records.write(record, version));
+  }
+
+  @Override
+  public WriteResults writeAll(List<Stored> writes) throws LeaseException {
+    return network.ask(() -> records.writeAll(writes));
+  }
+
+  @Override
+  public Optional<Stored> lastWritten(String name) {
+    return records.lastWritten(name);
+  }
+
+  @Override
+  public CallPolicy callPolicy() {
+    return records.callPolicy();
+  }
+
+  @Override
+  public String description() {
+    return records.description();
+  }
+
+  @Override
+  public void close() {
+    records.close();
+  }
+}

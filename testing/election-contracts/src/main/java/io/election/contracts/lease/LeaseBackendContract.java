@@ -1,0 +1,225 @@
+package io.election.contracts.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Leader;
+import io.election.api.lease.Grant;
+import io.election.api.lease.LeaseBackend;
+import io.election.api.lease.LeaseException;
+import io.election.api.lease.Owner;
+import io.election.api.lease.Renewal;
+import io.election.client.LeasedElections;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What every server promises by which leaders are elected. */
+public abstract class LeaseBackendContract extends TokenFloorContract {
+
+  private static final List<String> BILLING = List.of("billing");
+
+  private final Owner ada = new Owner("ada", "n1:8080", "1");
+  private final Owner bob = new Owner("bob", "", "2");
+  private World world;
+  private LeaseServer server;
+  private LeaseBackend first;
+  private LeaseBackend second;
+
+  /** A server without any record. */
+  @Override
+  protected abstract LeaseServer startServer() throws Exception;
+
+  /** Seeds of the trial; more where the server is quick. */
+  protected abstract int seeds();
+
+  /** How long everything fails in the trial, in ttls of the most patient client. */
+  protected int ttls() {
+    return 20;
+  }
+
+  /**
+   * Waits until a time, in nanoseconds since the test began, and returns the time then. The default
+   * does not wait. Override it if the clock of the server ends leases.
+   */
+  protected LongUnaryOperator passing() {
+    return World.VIRTUAL;
+  }
+
+  /** The shortest that the server can have. */
+  protected Duration ttl() {
+    return Duration.ofSeconds(1);
+  }
+
+  @BeforeEach
+  void connect() throws Exception {
+    server = startServer();
+    world = new World(passing(), () -> {});
+    first = connected(1);
+    second = connected(2);
+  }
+
+  private LeaseBackend connected(long seed) {
+    LeaseNetwork network = new LeaseNetwork(world, new SplittableRandom(seed), ttl().toNanos() / 8);
+    return server.connect(world::nowNanos, network);
+  }
+
+  @AfterEach
+  void stop() {
+    first.close();
+    second.close();
+    server.close();
+  }
+
+  private Grant ledByAda() throws LeaseException {
+    List<Grant> grants = first.acquire(BILLING, ada, ttl());
+    assertThat(grants).hasSize(1);
+    return grants.get(0);
+  }
+
+  @Test
+  void nameThatIsHeldIsNotGranted() throws LeaseException {
+    Grant grant = ledByAda();
+
+    assertThat(grant.owner()).isEqualTo(ada);
+    assertThat(grant.ttl()).isEqualTo(ttl());
+    assertThat(second.acquire(List.of("billing", "other"), bob, ttl()))
+        .extracting(Grant::name)
+        .containsExactly("other");
+  }
+
+  @Test
+  void renewedNameStaysWithItsHolder() throws LeaseException {
+    Grant grant = ledByAda();
+    for (int renewal = 0; renewal < 8; renewal++) {
+      world.pass(ttl().toNanos() / 2);
+      assertThat(first.renew(List.of(grant))).isEqualTo(Map.of(grant, Renewal.RENEWED));
+      assertThat(second.acquire(BILLING, bob, ttl())).isEmpty();
+    }
+  }
+
+  @Test
+  void nameThatNobodyRenewsIsGrantedAfterItsTtlAndLostForTheFirst() throws LeaseException {
+    Grant grant = ledByAda();
+    assertThat(second.acquire(BILLING, bob, ttl())).isEmpty();
+
+    world.pass(2 * ttl().toNanos());
+
+    List<Grant> next = second.acquire(BILLING, bob, ttl());
+    assertThat(next).singleElement().extracting(Grant::token).matches(t -> t > grant.token());
+    assertThat(first.renew(List.of(grant))).isEqualTo(Map.of(grant, Renewal.LOST));
+    first.release(List.of(grant));
+    assertThat(second.renew(next)).isEqualTo(Map.of(next.get(0), Renewal.RENEWED));
+  }
+
+  @Test
+  void releasedNameIsGrantedAtOnceWithAHigherToken() throws LeaseException {
+    Grant grant = ledByAda();
+
+    first.release(List.of(grant));
+
+    assertThat(second.acquire(BILLING, bob, ttl()))
+        .singleElement()
+        .extracting(Grant::token)
+        .matches(token -> token > grant.token());
+  }
+
+  @Test
+  void ownerWhoNeverHeardOfItsGrantGetsAnotherOne() throws LeaseException {
+    Grant unheard = ledByAda();
+
+    assertThat(ledByAda().token()).isGreaterThan(unheard.token());
+    assertThat(first.renew(List.of(unheard))).isEqualTo(Map.of(unheard, Renewal.LOST));
+  }
+
+  @Test
+  void holderIsObserved() throws LeaseException {
+    assertThat(second.observe("billing")).isEmpty();
+    Grant grant = ledByAda();
+
+    Leader leader = second.observe("billing").orElseThrow();
+
+    assertThat(leader.id()).isEqualTo("ada");
+    assertThat(leader.address()).isEqualTo("n1:8080");
+    assertThat(leader.term()).isEqualTo(grant.token());
+    first.release(List.of(grant));
+    assertThat(second.observe("billing")).isEmpty();
+  }
+
+  @Test
+  void nameIsHandedOverToWhoIsWanted() throws LeaseException {
+    Grant grant = ledByAda();
+
+    second.prefer("billing", "bob");
+
+    assertThat(first.renew(List.of(grant))).isEqualTo(Map.of(grant, Renewal.WANTED_ELSEWHERE));
+    first.release(List.of(grant));
+    assertThat(first.acquire(BILLING, ada, ttl())).isEmpty();
+    List<Grant> next = second.acquire(BILLING, bob, ttl());
+    assertThat(next).hasSize(1);
+    assertThat(second.renew(next)).isEqualTo(Map.of(next.get(0), Renewal.RENEWED));
+  }
+
+  @Test
+  void whoIsWantedAndNotThereKeepsNobodyWaitingForEver() throws LeaseException {
+    Grant grant = ledByAda();
+    first.prefer("billing", "nobody");
+    first.release(List.of(grant));
+    assertThat(second.acquire(BILLING, bob, ttl())).isEmpty();
+
+    world.pass(2 * ttl().toNanos());
+
+    assertThat(second.acquire(BILLING, bob, ttl())).hasSize(1);
+  }
+
+  @Test
+  void serverThatStartsAgainForgetsNothing() throws LeaseException {
+    Grant grant = ledByAda();
+
+    server.restart();
+
+    assertThat(second.acquire(BILLING, bob, ttl())).isEmpty();
+    assertThat(first.renew(List.of(grant))).isEqualTo(Map.of(grant, Renewal.RENEWED));
+  }
+
+  @Test
+  void callsInRandomOrderKeepEveryPromise() throws Exception {
+    try (LeaseBackend observer = server.connect(System::nanoTime, LeaseNetwork.direct())) {
+      RandomCalls.Engine engine =
+          new RandomCalls.Engine() {
+            @Override
+            public RandomCalls.Client open(String name) {
+              LeasedElections client =
+                  LeasedElections.on(clock -> server.connect(clock, LeaseNetwork.direct()))
+                      .name(name)
+                      .ttl(ttl())
+                      .open();
+              return new RandomCalls.Client(client, client::close);
+            }
+
+            @Override
+            public boolean isHeld(String name) throws LeaseException {
+              return observer.observe(name).isPresent();
+            }
+          };
+      new RandomCalls(engine, Long.getLong("calls.seed", 1)).run();
+    }
+  }
+
+  @Test
+  void neverTwoLeadWhateverFails() throws Exception {
+    int leaderships = 0;
+    for (long seed = 1; seed <= seeds(); seed++) {
+      try (LeaseServer own = startServer()) {
+        leaderships += new LeaseTrial(own, ttl(), passing(), seed).run(ttls());
+      } catch (LeaseTrial.Violation violation) {
+        throw new AssertionError("seed " + seed + ": " + violation.getMessage(), violation);
+      }
+    }
+    assertThat(leaderships).isGreaterThan(ttls() / 5 * seeds());
+  }
+}

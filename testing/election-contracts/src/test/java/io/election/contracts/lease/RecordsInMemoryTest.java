@@ -1,0 +1,78 @@
+package io.election.contracts.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.lease.Grant;
+import io.election.api.lease.LeaseException;
+import io.election.api.lease.Owner;
+import io.election.client.lease.RecordBackend;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** The rule for servers that only store records, on the simplest of them. */
+class RecordsInMemoryTest extends LeaseBackendContract {
+
+  private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final Duration LONG = Duration.ofSeconds(9);
+  private static final Owner ADA = new Owner("ada", "", "1");
+  private static final Owner BOB = new Owner("bob", "", "2");
+
+  private final RecordsInMemory records = new RecordsInMemory();
+  private final AtomicLong clock = new AtomicLong();
+  private final RecordBackend backend = new RecordBackend(records, clock::get);
+  private final RecordBackend other = new RecordBackend(records, clock::get);
+
+  @Override
+  protected LeaseServer startServer() {
+    return new RecordsInMemory();
+  }
+
+  @Override
+  protected int seeds() {
+    return 100;
+  }
+
+  private static List<Grant> acquire(RecordBackend backend, Owner owner, Duration ttl)
+      throws LeaseException {
+    return backend.acquire(List.of("billing"), owner, ttl);
+  }
+
+  @Test
+  void g3WhoTakesOverHasSeenTheRecordUnchangedForTheHoldersTtl() throws LeaseException {
+    acquire(backend, ADA, LONG);
+    clock.addAndGet(LONG.toNanos());
+    assertThat(acquire(other, BOB, SHORT)).as("seen for the first time").isEmpty();
+
+    clock.addAndGet(LONG.toNanos() - 1);
+    assertThat(acquire(other, BOB, SHORT)).isEmpty();
+    clock.addAndGet(1);
+    assertThat(acquire(other, BOB, SHORT)).hasSize(1);
+  }
+
+  @Test
+  void g4DeletedRecordIsWaitedForAndItsTokenRemembered() throws LeaseException {
+    long token = acquire(backend, ADA, SHORT).get(0).token();
+    assertThat(acquire(other, BOB, SHORT)).isEmpty();
+    records.delete("billing");
+
+    assertThat(acquire(other, BOB, SHORT)).as("the holder may not know it yet").isEmpty();
+    clock.addAndGet(SHORT.toNanos());
+
+    assertThat(acquire(other, BOB, SHORT))
+        .singleElement()
+        .extracting(Grant::token)
+        .matches(next -> next > token);
+  }
+
+  @Test
+  void g4HolderWhoseRecordIsDeletedDoesNotTakeItsOwnTokenAgain() throws LeaseException {
+    long token = acquire(backend, ADA, SHORT).get(0).token();
+    records.delete("billing");
+
+    assertThat(acquire(backend, ADA, SHORT)).isEmpty();
+    clock.addAndGet(SHORT.toNanos());
+    assertThat(acquire(backend, ADA, SHORT)).extracting(Grant::token).containsExactly(token + 1);
+  }
+}
