@@ -1,6 +1,5 @@
 package io.election.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -81,9 +80,5 @@ class ModuleDependenciesTest {
 
   @ArchTest
   static final ArchRule NO_CIRCLE_BETWEEN_PACKAGES =
-      slices()
-          .matching("io.election.(**)")
-          .should()
-          .beFreeOfCycles()
-          .ignoreDependency(alwaysTrue(), CONTAINER);
+      slices().matching("io.election.(**)").should().beFreeOfCycles();
 }

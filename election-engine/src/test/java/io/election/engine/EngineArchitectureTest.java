@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.election.engine.loop.ElectionLoop;
+import io.election.engine.driver.ElectionLoop;
 import io.election.tasks.Draining;
 import java.io.File;
 import java.net.URI;
@@ -114,7 +114,7 @@ class EngineArchitectureTest {
           .resideInAnyPackage(MACHINE)
           .should()
           .dependOnClassesThat(
-              resideInAnyPackage("io.election.engine.loop..", "io.election.tasks..")
+              resideInAnyPackage("io.election.engine.driver..", "io.election.tasks..")
                   .and(not(type(Draining.class))));
 
   private static final ArchRule ENGINE_KNOWS_THE_API_ALONE =

@@ -44,7 +44,7 @@ public final class ApplicationThreads implements AutoCloseable {
     failures = new ListenerFailures(owner);
     watch = new Watch(name, clock);
     hanging = new HangingListener(patience, clock, watch, failures);
-    events = new Worker("election-events-" + name);
+    events = new Worker(work -> container.newThread("election-events-" + name, work));
     drains = new DrainLog(owner, clock);
     watch.attend(hanging);
     watch.attend(drains);

@@ -3,7 +3,6 @@ package io.election.tasks;
 import io.election.api.LeaderTask;
 import io.election.api.Leadership;
 import io.election.api.Registration;
-import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -45,7 +44,7 @@ final class TaskRun {
     this.container = container;
     this.whenOver = whenOver;
     this.thread =
-        DaemonThreads.named("election-task-" + name + "-term-" + leadership.term(), this::run);
+        container.newThread("election-task-" + name + "-term-" + leadership.term(), this::run);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.election.tasks;
 import io.election.api.thread.DaemonThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /** One thread that does what it is given, in order. It never keeps the process alive. */
@@ -11,7 +12,11 @@ public final class Worker implements AutoCloseable {
   private final ExecutorService thread;
 
   public Worker(String name) {
-    this.thread = Executors.newSingleThreadExecutor(DaemonThreads.factory(name));
+    this(DaemonThreads.factory(name));
+  }
+
+  Worker(ThreadFactory factory) {
+    this.thread = Executors.newSingleThreadExecutor(factory);
   }
 
   /**

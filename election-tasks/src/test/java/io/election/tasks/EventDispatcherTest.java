@@ -151,6 +151,34 @@ class EventDispatcherTest {
     }
   }
 
+  @Test
+  void containerMakesTheThreadsOfListenersAndTasks() {
+    Container container =
+        new Container() {
+          @Override
+          public Thread newThread(String name, Runnable work) {
+            return Container.super.newThread("managed " + name, work);
+          }
+        };
+    ShownNode shown = new ShownNode();
+    ObservedTask task = new ObservedTask();
+    CompletableFuture<String> listener = new CompletableFuture<>();
+    try (ApplicationThreads threads =
+        new ApplicationThreads("1", "node 1", shown.clock, Duration.ofDays(1), container)) {
+      ApplicationWork work =
+          new ApplicationWork(
+              shown.shown, threads, ShownNode.LEASE::toNanos, NODE_STARTED, () -> {});
+      shown.leads(3);
+      work.runAsLeader(task, OnFailure.RETRY);
+      work.subscribe(event -> listener.complete(Thread.currentThread().getName()));
+
+      ObservedTask.Run run = task.awaitRun();
+      assertThat(run.thread.getName()).isEqualTo("managed election-task-1-term-3");
+      assertThat(await(listener)).isEqualTo("managed election-events-1");
+      run.returns();
+    }
+  }
+
   private static LeadershipLost lost(long term) {
     return new LeadershipLost(2, term, Role.FOLLOWER, LossReason.TRANSFERRED, Instant.EPOCH);
   }

@@ -2,8 +2,8 @@ package io.election.member.metrics;
 
 import io.election.api.Role;
 import io.election.api.transport.Refusal;
-import io.election.engine.loop.ElectionMeter;
-import io.election.engine.loop.ElectionOutcome;
+import io.election.engine.driver.ElectionMeter;
+import io.election.engine.driver.ElectionOutcome;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;

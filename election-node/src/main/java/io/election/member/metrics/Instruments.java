@@ -4,8 +4,8 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Member;
 import io.election.api.store.ElectionStore;
 import io.election.api.transport.PeerTransport;
-import io.election.engine.loop.ElectionMeter;
-import io.election.engine.loop.NamedTally;
+import io.election.engine.driver.ElectionMeter;
+import io.election.engine.driver.NamedTally;
 import java.util.List;
 import java.util.function.LongSupplier;
 

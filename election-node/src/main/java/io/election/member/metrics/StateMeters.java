@@ -5,7 +5,7 @@ import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.log.LogQueue;
-import io.election.engine.loop.NamedTally;
+import io.election.engine.driver.NamedTally;
 import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -1,5 +1,7 @@
 package io.election.engine.loop;
 
+import io.election.api.thread.DaemonThreads;
+
 /** What runs the application around a node, as far as the threads of an election concern it. */
 public interface Container {
 
@@ -12,6 +14,14 @@ public interface Container {
    */
   default void run(Runnable work) {
     work.run();
+  }
+
+  /**
+   * Returns a thread for listeners or for a leader's task, not started yet. It must not throw: a
+   * container that has no more threads returns this default, a daemon thread.
+   */
+  default Thread newThread(String name, Runnable work) {
+    return DaemonThreads.named(name, work);
   }
 
   /**

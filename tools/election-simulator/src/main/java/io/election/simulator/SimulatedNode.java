@@ -15,7 +15,7 @@ import io.election.engine.Input;
 import io.election.engine.Supersession;
 import io.election.engine.Timings;
 import io.election.engine.View;
-import io.election.engine.loop.MachineDriver;
+import io.election.engine.driver.MachineDriver;
 import io.election.engine.named.NamedSettings;
 import java.time.Duration;
 import java.util.HashSet;

@@ -11,7 +11,7 @@ import io.election.engine.Heirs;
 import io.election.engine.Input;
 import io.election.engine.RestoredState;
 import io.election.engine.View;
-import io.election.engine.loop.MachineDriver;
+import io.election.engine.driver.MachineDriver;
 import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
 import io.election.simulator.invariant.Violation;

@@ -1,0 +1,8 @@
+/**
+ * Holds {@link io.election.engine.loop.Container}, which the builders of the clients take. It
+ * belongs to {@code io.election.tasks}, and keeps this name because released code refers to it.
+ */
+@NullMarked
+package io.election.engine.loop;
+
+import org.jspecify.annotations.NullMarked;
