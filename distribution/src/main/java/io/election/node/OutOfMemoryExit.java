@@ -1,6 +1,7 @@
 package io.election.node;
 
 import io.election.api.log.LogQueue;
+import io.election.api.thread.DaemonThreads;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.SoftReference;
@@ -32,9 +33,7 @@ final class OutOfMemoryExit extends Handler {
     // Loads now what the exit needs; there may be no memory for that later.
     LogQueue.shared().flush();
     Runtime.getRuntime().removeShutdownHook(new Thread(() -> {}));
-    Thread watch = new Thread(OutOfMemoryExit::watchHeap, "election-memory");
-    watch.setDaemon(true);
-    watch.start();
+    DaemonThreads.named("election-memory", OutOfMemoryExit::watchHeap).start();
   }
 
   private static void threadDied(Thread thread, Throwable failure) {

@@ -5,6 +5,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
 import io.election.api.named.LookalikeWarnings;
+import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
 import io.election.tasks.ApplicationThreads;
 import io.election.tasks.ApplicationWork;
@@ -52,12 +53,7 @@ final class ClientElections {
 
   /** Threads that keep no process alive, for what blocks until somebody answers. */
   static ExecutorService requestThreads() {
-    return Executors.newCachedThreadPool(
-        task -> {
-          Thread thread = new Thread(task, "election-client-request");
-          thread.setDaemon(true);
-          return thread;
-        });
+    return Executors.newCachedThreadPool(DaemonThreads.factory("election-client-request"));
   }
 
   /** What a client is called that has no name of its own. */

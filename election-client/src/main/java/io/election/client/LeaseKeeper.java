@@ -4,6 +4,7 @@ import io.election.api.Leader;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
+import io.election.api.thread.DaemonThreads;
 import io.election.client.participation.ClientEffect;
 import io.election.client.participation.ClientStates;
 import io.election.client.participation.Leases;
@@ -75,8 +76,7 @@ abstract class LeaseKeeper {
     this.clock = clock;
     this.asking = asking;
     this.lookups = new LeaderLookups(asking, this::findLeader);
-    this.thread = new Thread(this::run, "election-client");
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.named("election-client", this::run);
   }
 
   // What is known of leases. For any thread.

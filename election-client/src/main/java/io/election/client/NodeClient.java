@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.Role;
+import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -172,8 +173,7 @@ public final class NodeClient {
 
   private NewLeader handOver(String path, ObjectNode order) throws NodeException {
     FutureTask<ObjectNode> answer = new FutureTask<>(() -> order(path, order, LONGEST_HAND_OVER));
-    Thread thread = new Thread(answer, "election-hand-over");
-    thread.setDaemon(true);
+    Thread thread = DaemonThreads.named("election-hand-over", answer);
     thread.start();
     ObjectNode json = awaitWhileItAnswers(answer);
     return new NewLeader(json.path("leaderId").asInt(), json.path("term").asLong());

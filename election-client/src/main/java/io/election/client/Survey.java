@@ -2,6 +2,7 @@ package io.election.client;
 
 import io.election.api.Engine;
 import io.election.api.Role;
+import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -37,7 +38,8 @@ public record Survey(List<NodeReply> replies) {
    * @param access as whom they are asked
    */
   public static Survey of(List<URI> urls, NodeAccess access) throws InterruptedException {
-    ExecutorService threads = Executors.newFixedThreadPool(urls.size(), Survey::daemon);
+    ExecutorService threads =
+        Executors.newFixedThreadPool(urls.size(), DaemonThreads.factory("ask"));
     try {
       List<Future<NodeReply>> asked =
           threads.invokeAll(
@@ -65,12 +67,6 @@ public record Survey(List<NodeReply> replies) {
       return new Unanswered(
           new NodeException(url, Problem.NO_ANSWER, String.valueOf(exception.getCause())));
     }
-  }
-
-  private static Thread daemon(Runnable asking) {
-    Thread thread = new Thread(asking, "ask");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /**

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.election.api.lease.LeaseException;
+import io.election.api.thread.DaemonThreads;
 import io.election.jdbc.DatabaseCall.Work;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -78,8 +79,7 @@ final class DatabaseThreads {
 
   private Thread newThread(String name, Runnable task) {
     // It inherits no thread-local values, such as the tenant of the thread that happens to call.
-    Thread thread = new Thread(null, task, name, 0, false);
-    thread.setDaemon(true);
+    Thread thread = DaemonThreads.withoutInheritedValues(name, task);
     thread.setContextClassLoader(application);
     threads.removeIf(other -> other.getState() == Thread.State.TERMINATED);
     threads.add(thread);

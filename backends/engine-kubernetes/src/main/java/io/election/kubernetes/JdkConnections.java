@@ -1,5 +1,6 @@
 package io.election.kubernetes;
 
+import io.election.api.thread.DaemonThreads;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpClient;
@@ -43,10 +44,12 @@ final class JdkConnections
       "io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory";
 
   /** One thread for each request under way; {@link LeaseRequests} limits those. */
-  private final ExecutorService senders = Executors.newCachedThreadPool(JdkConnections::thread);
+  private final ExecutorService senders =
+      Executors.newCachedThreadPool(DaemonThreads.factory("election-kubernetes"));
 
   /** Runs the steps of the JDK's client, which never wait for the server. */
-  private final ExecutorService steps = Executors.newFixedThreadPool(2, JdkConnections::thread);
+  private final ExecutorService steps =
+      Executors.newFixedThreadPool(2, DaemonThreads.factory("election-kubernetes"));
 
   private final java.net.http.HttpClient jdk;
 
@@ -64,12 +67,6 @@ final class JdkConnections
   static HttpClient.Factory orThoseOfApplication() {
     HttpClient.Factory found = HttpClientUtils.getHttpClientFactory();
     return found.getClass().getName().equals(REPLACED) ? factory() : found;
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "election-kubernetes");
-    thread.setDaemon(true);
-    return thread;
   }
 
   @Override

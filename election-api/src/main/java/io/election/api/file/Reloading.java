@@ -1,6 +1,7 @@
 package io.election.api.file;
 
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -175,13 +176,7 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
   /** The thread ends when it has no files, so it does not keep an undeployed application alive. */
   private static ScheduledThreadPoolExecutor reader() {
     ScheduledThreadPoolExecutor reader =
-        new ScheduledThreadPoolExecutor(
-            1,
-            work -> {
-              Thread thread = new Thread(work, "election-credentials");
-              thread.setDaemon(true);
-              return thread;
-            });
+        new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("election-credentials"));
     reader.setKeepAliveTime(2 * PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     reader.allowCoreThreadTimeOut(true);
     return reader;

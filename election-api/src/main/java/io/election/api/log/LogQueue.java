@@ -1,5 +1,6 @@
 package io.election.api.log;
 
+import io.election.api.thread.DaemonThreads;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,8 +107,7 @@ public final class LogQueue {
 
   /** Returns null at the limit of threads, which must not end the caller. The next line retries. */
   private @Nullable Thread startWriter() {
-    Thread thread = new Thread(null, this::run, "election-log", 0, false);
-    thread.setDaemon(true);
+    Thread thread = DaemonThreads.withoutInheritedValues("election-log", this::run);
     try {
       starter.accept(thread);
       return thread;

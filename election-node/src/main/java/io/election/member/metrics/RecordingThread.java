@@ -1,5 +1,6 @@
 package io.election.member.metrics;
 
+import io.election.api.thread.DaemonThreads;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -24,11 +25,7 @@ final class RecordingThread {
         0,
         TimeUnit.SECONDS,
         new ArrayBlockingQueue<>(MOST_WAITING),
-        task -> {
-          Thread thread = new Thread(task, "election-metrics-" + nodeId);
-          thread.setDaemon(true);
-          return thread;
-        },
+        DaemonThreads.factory("election-metrics-" + nodeId),
         new ThreadPoolExecutor.DiscardPolicy());
   }
 }

@@ -1,5 +1,6 @@
 package io.election.member.runtime;
 
+import io.election.api.thread.DaemonThreads;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -18,13 +19,7 @@ final class RepeatedLook implements AutoCloseable {
   RepeatedLook(String name, Runnable look) {
     this.name = name;
     this.look = look;
-    this.looks =
-        Executors.newSingleThreadScheduledExecutor(
-            work -> {
-              Thread thread = new Thread(work, name);
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.looks = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(name));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // It never fails, and close() ends it.

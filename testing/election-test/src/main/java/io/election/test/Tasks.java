@@ -3,6 +3,7 @@ package io.election.test;
 import io.election.api.LeaderTask;
 import io.election.api.Leadership;
 import io.election.api.Registration;
+import io.election.api.thread.DaemonThreads;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Duration;
@@ -145,13 +146,12 @@ final class Tasks {
       this.whenFailed = task.whenFailed;
       this.leadership = leadership;
       this.thread =
-          new Thread(
+          DaemonThreads.named(
+              "leader-task-term-" + leadership.term(),
               () -> {
                 work();
                 task.ended(this);
-              },
-              "leader-task-term-" + leadership.term());
-      thread.setDaemon(true);
+              });
     }
 
     private void work() {

@@ -1,5 +1,6 @@
 package io.election.cli.cluster;
 
+import io.election.api.thread.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
@@ -20,9 +21,7 @@ final class StandardInput {
    */
   static BlockingQueue<String> lines(String lastLine) {
     BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    Thread thread = new Thread(() -> read(lines, lastLine), "standard input");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.named("standard input", () -> read(lines, lastLine)).start();
     return lines;
   }
 

@@ -1,6 +1,7 @@
 package io.election.cli.cluster;
 
 import io.election.api.Member;
+import io.election.api.thread.DaemonThreads;
 import io.election.cli.cluster.NodeProcess.Ending;
 import io.election.cli.cluster.NodeView.Answer;
 import io.election.cli.cluster.NodeView.State;
@@ -38,9 +39,7 @@ final class WatchedNode {
   /** Begins to ask the node, whose process has just been started. */
   static WatchedNode watch(Member member, NodeProcess process) {
     WatchedNode node = new WatchedNode(member, process);
-    Thread thread = new Thread(node::askUntilItEnds, "watch " + member.address());
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.named("watch " + member.address(), node::askUntilItEnds).start();
     return node;
   }
 

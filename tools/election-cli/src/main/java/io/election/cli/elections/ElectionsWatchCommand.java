@@ -2,6 +2,7 @@ package io.election.cli.elections;
 
 import io.election.api.Leader;
 import io.election.api.named.ElectionName;
+import io.election.api.thread.DaemonThreads;
 import io.election.cli.output.OutputReader;
 import io.election.cli.output.TimeText;
 import io.election.client.ClusterClient;
@@ -71,8 +72,8 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
       // There may be nothing to print for a long time.
       reader.whenGone(events::close);
       changes.streamBegins();
-      Thread guard = new Thread(() -> closeWhenStale(events, cluster, term), "look for the leader");
-      guard.setDaemon(true);
+      Thread guard =
+          DaemonThreads.named("look for the leader", () -> closeWhenStale(events, cluster, term));
       guard.start();
       try {
         return tellAll(events);

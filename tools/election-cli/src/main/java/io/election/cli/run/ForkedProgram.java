@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import java.io.IOException;
@@ -51,9 +52,7 @@ final class ForkedProgram extends Process {
     }
     ForkedProgram program =
         new ForkedProgram(handle.orElseThrow(), Path.of("/dev/fd", fields[1]), exit.get());
-    Thread watch = new Thread(program::exitUnlessStarted, "forked program");
-    watch.setDaemon(true);
-    watch.start();
+    DaemonThreads.named("forked program", program::exitUnlessStarted).start();
     return program;
   }
 

@@ -1,6 +1,7 @@
 package io.election.cli.run;
 
 import io.election.api.Leadership;
+import io.election.api.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -23,8 +24,7 @@ final class HeldLease implements LeaseSource {
     this.leadership = leadership;
     this.permit = permit;
     this.clock = clock;
-    this.thread = new Thread(this::run, "held lease");
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.named("held lease", this::run);
   }
 
   @Override

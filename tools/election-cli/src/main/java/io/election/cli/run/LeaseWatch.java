@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeReply;
@@ -40,8 +41,7 @@ final class LeaseWatch implements LeaseSource {
     this.access = access;
     this.permit = permit;
     this.clock = clock;
-    this.thread = new Thread(this::run, "lease watch");
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.named("lease watch", this::run);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.run.WaitLimit.Finding;
 import io.election.cli.run.WaitLimit.Obstacle;
@@ -203,17 +204,15 @@ final class LedWork {
       Start start,
       Supervision supervision,
       AtomicBoolean leads) {
-    Thread thread =
-        new Thread(
+    DaemonThreads.named(
+            "work stream",
             () -> {
               permit.end(
                   clock.getAsLong(), listenToItsEnd(stream, permit, start, supervision, leads));
               leads.set(false);
               supervision.lookUp();
-            },
-            "work stream");
-    thread.setDaemon(true);
-    thread.start();
+            })
+        .start();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.thread.DaemonThreads;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -29,19 +30,13 @@ final class Notices implements AutoCloseable {
           0,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MOST_WAITING),
-          Notices::daemon,
+          DaemonThreads.factory("notices"),
           (line, full) -> dropped.incrementAndGet());
   private @Nullable String latest;
   private @Nullable PrintStream systemErr;
 
   Notices(PrintWriter err) {
     this.err = err;
-  }
-
-  private static Thread daemon(Runnable writing) {
-    Thread thread = new Thread(writing, "notices");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Until this is closed, it also writes what libraries log to {@link System#err}. */

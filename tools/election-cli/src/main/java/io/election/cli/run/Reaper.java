@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.thread.DaemonThreads;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -38,9 +39,7 @@ final class Reaper {
   /** The first process of a container inherits every orphan, and has to reap it. */
   static void reapOrphansIfInit() {
     if (ProcessHandle.current().pid() == 1) {
-      Thread thread = new Thread(Reaper::reapOrphans, "orphans");
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.named("orphans", Reaper::reapOrphans).start();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import java.time.Duration;
@@ -67,8 +68,7 @@ final class WaitLimit {
     if (limit == null) {
       return () -> {};
     }
-    Thread thread = new Thread(() -> lookUntilDecided(probe, givenUp), "wait limit");
-    thread.setDaemon(true);
+    Thread thread = DaemonThreads.named("wait limit", () -> lookUntilDecided(probe, givenUp));
     thread.start();
     return thread::interrupt;
   }

@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -24,12 +25,7 @@ final class WorkHealth implements AutoCloseable {
   private final Leadership leadership;
   private final Notices notices;
   private final ScheduledExecutorService looks =
-      Executors.newSingleThreadScheduledExecutor(
-          look -> {
-            Thread thread = new Thread(look, "health");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("health"));
   private int badLooks;
   private boolean cameUp;
 

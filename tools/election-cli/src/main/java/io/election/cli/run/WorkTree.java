@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
@@ -63,9 +64,7 @@ final class WorkTree {
    */
   void search() {
     root.onExit().thenRun(due::release);
-    Thread thread = new Thread(this::searchUntilGone, "process search");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.named("process search", this::searchUntilGone).start();
   }
 
   private void searchUntilGone() {

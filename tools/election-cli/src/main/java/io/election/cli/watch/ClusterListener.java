@@ -1,5 +1,6 @@
 package io.election.cli.watch;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.cli.watch.NodeNews.Told;
 import io.election.client.ClusterClient;
 import io.election.client.NodeAccess;
@@ -25,7 +26,7 @@ final class ClusterListener implements AutoCloseable {
   private final List<URI> urls;
   private final NodeAccess access;
   private final Consumer<NodeNews> news;
-  private final Thread thread = new Thread(this::run, "look for the leader");
+  private final Thread thread = DaemonThreads.named("look for the leader", this::run);
 
   /** The term of the latest leader that a stream has told of. */
   private final AtomicLong toldTerm = new AtomicLong();
@@ -42,7 +43,6 @@ final class ClusterListener implements AutoCloseable {
   /** Starts to listen; what is heard is handed over on several threads. */
   static ClusterListener start(List<URI> urls, NodeAccess access, Consumer<NodeNews> news) {
     ClusterListener listener = new ClusterListener(urls, access, news);
-    listener.thread.setDaemon(true);
     listener.thread.start();
     return listener;
   }

@@ -1,5 +1,6 @@
 package io.election.cli.watch;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.cli.watch.NodeNews.Connected;
 import io.election.cli.watch.NodeNews.Disconnected;
 import io.election.cli.watch.NodeNews.Told;
@@ -38,13 +39,12 @@ final class NodeListener {
     this.url = url;
     this.access = access;
     this.news = news;
-    this.thread = new Thread(this::run, "listen to " + url);
+    this.thread = DaemonThreads.named("listen to " + url, this::run);
   }
 
   /** Starts to listen; what is heard is handed over on the listener's thread. */
   static NodeListener start(URI url, NodeAccess access, Consumer<NodeNews> news) {
     NodeListener listener = new NodeListener(url, access, news);
-    listener.thread.setDaemon(true);
     listener.thread.start();
     return listener;
   }

@@ -2,6 +2,7 @@ package io.election.transport.rest.lastwords;
 
 import io.election.api.Member;
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
 import io.election.api.transport.Bequest;
 import io.election.api.transport.LastWords;
 import io.election.transport.rest.wire.PeerMessages;
@@ -108,9 +109,7 @@ public final class BequestKeeper implements AutoCloseable {
     newest = bequest;
     if (isYetToBegin && bequest != null) {
       isYetToBegin = false;
-      Thread thread = new Thread(this::tryToBegin, "election-last-words-start");
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.named("election-last-words-start", this::tryToBegin).start();
     }
     return executor == null
         ? CompletableFuture.completedStage(null)

@@ -1,5 +1,6 @@
 package io.election.transport.rest.lastwords;
 
+import io.election.api.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,12 +33,7 @@ final class ExecutorProcess implements AutoCloseable {
 
   private final Process process;
   private final ExecutorService writer =
-      Executors.newSingleThreadExecutor(
-          task -> {
-            Thread thread = new Thread(task, "election-last-words");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadExecutor(DaemonThreads.factory("election-last-words"));
 
   private ExecutorProcess(Process process) {
     this.process = process;
