@@ -36,6 +36,7 @@
     <module>storage-file</module>
     <module>storage-h2</module>
     <module>election-http</module>
+    <module>transport-stream</module>
     <module>transport-rest</module>
     <module>election-node</module>
     <module>frameworks/election-quarkus</module>

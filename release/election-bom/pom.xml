@@ -120,6 +120,11 @@
         <artifactId>transport-rest</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.election</groupId>
+        <artifactId>transport-stream</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

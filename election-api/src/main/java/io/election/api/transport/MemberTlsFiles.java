@@ -70,6 +70,8 @@ public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities
       trust.init(trustStore);
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      // A resumed session skips the trust store, and its ticket can outlive this context.
+      context.getServerSessionContext().setSessionTimeout(1);
       return context;
     } catch (GeneralSecurityException | IOException unusable) {
       throw own.refusal("is not a chain; put this node's certificate first, then each issuer once");

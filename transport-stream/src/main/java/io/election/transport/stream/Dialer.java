@@ -1,0 +1,40 @@
+package io.election.transport.stream;
+
+import io.election.api.transport.TransportSettings;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/**
+ * What all outbound connections of a transport have in common.
+ *
+ * @param pathPrefix precedes the path of the upgrade request
+ */
+record Dialer(
+    Reactor reactor,
+    TransportSettings settings,
+    Optional<Supplier<SSLContext>> tls,
+    String pathPrefix,
+    Resolver resolver) {
+
+  /** Looks a host name up, and may block. */
+  interface Resolver {
+    InetAddress[] resolve(String host) throws UnknownHostException;
+  }
+
+  /** The secret and the TLS context with which a connection is opened. */
+  record Credentials(Optional<byte[]> secret, Optional<SSLContext> tls) {
+    boolean isSameAs(Credentials other) {
+      return tls.equals(other.tls) && Arrays.equals(secret.orElse(null), other.secret.orElse(null));
+    }
+  }
+
+  Credentials credentials() {
+    return new Credentials(
+        settings.security().sharedSecret().map(secret -> secret.bytes().get(0)),
+        tls.map(Supplier::get));
+  }
+}

@@ -1,0 +1,199 @@
+package io.election.transport.stream;
+
+import io.election.api.transport.LocalNode;
+import io.election.api.transport.TransferToken;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request to a member's own listener: an upgrade, a crash notification or a status page.
+ * Anything else gets a fixed error. There is no keep-alive and no chunked body.
+ */
+final class HttpExchange implements Wire.Receiver {
+
+  private static final int MOST_BODY_BYTES = 1024;
+  private static final Pattern REQUEST_LINE =
+      Pattern.compile("([A-Z]{1,10}) (/[^ \t?]*)(?:\\?[^ \t]*)? HTTP/1\\.[01]");
+  private static final Pattern LENGTH = Pattern.compile("[1-9][0-9]{0,3}");
+  private static final Pattern LAST_WORDS =
+      Pattern.compile(
+          "\\{\"leaderId\":([0-9]{1,10}),\"term\":([0-9]{1,19}),\"number\":\"([^\"\\\\]*)\"[,}].*");
+
+  private static final HttpReply NO_API =
+      HttpReply.problem(
+          404,
+          "this member runs inside an application and has no HTTP API; it answers only GET"
+              + " /election, /leader and /follower");
+
+  /** A node with both transports changes to this one when it gets this status. */
+  private static final HttpReply STREAM_ONLY =
+      HttpReply.problem(426, "this member speaks only the transport stream")
+          .with("Upgrade", StreamTransport.PROTOCOL);
+
+  private final LocalNode node;
+  private final Client client;
+  private final HttpHead.Reader reader = new HttpHead.Reader();
+  private @Nullable ByteBuffer body;
+  private Wire.@Nullable Receiver stream;
+  private boolean isRead;
+
+  /** The other end of the exchange. */
+  interface Client {
+    /** Sends the response, and ends the output. May be called by any thread. */
+    void reply(ByteBuffer response);
+
+    /** Decides on an upgrade request with this hello. */
+    StreamUpgrade negotiate(@Nullable String hello);
+
+    /** Sends the response to an accepted upgrade, and returns the receiver of the frames. */
+    Wire.Receiver switchProtocols(ByteBuffer response, StreamUpgrade upgrade);
+  }
+
+  HttpExchange(LocalNode node, Client client) {
+    this.node = node;
+    this.client = client;
+  }
+
+  @Override
+  public void received(ByteBuffer bytes) {
+    try {
+      if (!isRead && body == null) {
+        HttpHead head = reader.read(bytes);
+        if (head != null) {
+          route(head);
+        }
+      }
+      if (!isRead && body != null) {
+        readBody(bytes, body);
+      }
+    } catch (ProtocolException malformed) {
+      reply(HttpReply.problem(400, String.valueOf(malformed.getMessage())), true);
+    }
+    if (stream != null) {
+      stream.received(bytes);
+    }
+  }
+
+  @Override
+  public void closed() {
+    if (stream != null) {
+      stream.closed();
+    }
+  }
+
+  /** A Quarkus application may put its root path before the paths for peers. */
+  private void route(HttpHead head) throws ProtocolException {
+    Matcher request = REQUEST_LINE.matcher(head.startLine());
+    if (!request.matches()) {
+      throw new ProtocolException("the request line is malformed");
+    }
+    String method = request.group(1);
+    String path = request.group(2);
+    boolean withBody = !method.equals("HEAD");
+    if (StatusPages.PATHS.contains(path) && Set.of("GET", "HEAD", "OPTIONS").contains(method)) {
+      reply(status(path, head), withBody);
+    } else if (!path.contains("/raft/v1/")) {
+      reply(NO_API, withBody);
+    } else if (head.header("Origin") != null) {
+      reply(HttpReply.problem(403, "this endpoint is for members and refuses browsers"), withBody);
+    } else if (method.equals("POST") && path.endsWith("/raft/v1/last-words")) {
+      body = ByteBuffer.allocate(contentLength(head));
+    } else if (method.equals("GET")
+        && path.endsWith(StreamTransport.PATH)
+        && head.lists("Upgrade", StreamTransport.PROTOCOL)) {
+      upgrade(head);
+    } else {
+      reply(STREAM_ONLY, withBody);
+    }
+  }
+
+  private HttpReply status(String path, HttpHead head) {
+    return node.monitor()
+        .map(monitor -> StatusPages.answer(path, head.header("Host"), monitor))
+        .orElseGet(
+            () ->
+                HttpReply.problem(
+                    403,
+                    "this member has no logins, so it shows no status"
+                        + " (election.security.protect-reads=true)"));
+  }
+
+  private void upgrade(HttpHead head) {
+    StreamUpgrade upgrade = client.negotiate(head.header(StreamTransport.HEADER));
+    if (!upgrade.isAccepted()) {
+      reply(
+          HttpReply.problem(upgrade.status(), upgrade.refusal())
+              .with(StreamTransport.HEADER, upgrade.header()),
+          true);
+      return;
+    }
+    isRead = true;
+    String response =
+        "HTTP/1.1 101 Switching Protocols\r\nConnection: upgrade\r\nUpgrade: "
+            + StreamTransport.PROTOCOL
+            + "\r\n"
+            + StreamTransport.HEADER
+            + ": "
+            + upgrade.header()
+            + "\r\n\r\n";
+    stream = client.switchProtocols(StandardCharsets.US_ASCII.encode(response), upgrade);
+  }
+
+  private static int contentLength(HttpHead head) throws ProtocolException {
+    String length = head.header("Content-Length");
+    if (length == null
+        || head.header("Transfer-Encoding") != null
+        || !LENGTH.matcher(length).matches()
+        || Integer.parseInt(length) > MOST_BODY_BYTES) {
+      throw new ProtocolException("Content-Length must be 1 to " + MOST_BODY_BYTES);
+    }
+    return Integer.parseInt(length);
+  }
+
+  /** The number is the proof, so the sender needs no certificate and no secret (rule H5). */
+  private void readBody(ByteBuffer bytes, ByteBuffer json) throws ProtocolException {
+    while (json.hasRemaining() && bytes.hasRemaining()) {
+      json.put(bytes.get());
+    }
+    if (json.hasRemaining()) {
+      return;
+    }
+    TransferToken token = lastWords(new String(json.array(), StandardCharsets.UTF_8));
+    isRead = true;
+    node.peerRequests()
+        .hearLastWords(token)
+        .thenAccept(
+            stands ->
+                client.reply(
+                    (stands
+                            ? HttpReply.json(200, "{\"accepted\":true}")
+                            : HttpReply.problem(409, "this node does not stand for election"))
+                        .toBytes(true)));
+  }
+
+  private static TransferToken lastWords(String json) throws ProtocolException {
+    Matcher fields = LAST_WORDS.matcher(json);
+    if (!fields.matches()) {
+      throw new ProtocolException("the body is not a crash notification");
+    }
+    try {
+      return new TransferToken(
+          Integer.parseInt(fields.group(1)),
+          Long.parseLong(fields.group(2)),
+          fields.group(3),
+          true);
+    } catch (IllegalArgumentException outOfBounds) {
+      throw new ProtocolException("a value of the crash notification is out of bounds");
+    }
+  }
+
+  private void reply(HttpReply reply, boolean withBody) {
+    isRead = true;
+    client.reply(reply.toBytes(withBody));
+  }
+}

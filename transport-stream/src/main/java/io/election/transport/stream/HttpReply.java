@@ -1,0 +1,57 @@
+package io.election.transport.stream;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/**
+ * A response of a member's own listener. The connection ends after it.
+ *
+ * @param headers whole lines, each with its CR LF
+ * @param json the body
+ */
+record HttpReply(int status, String headers, String json) {
+
+  static HttpReply json(int status, String json) {
+    return new HttpReply(status, "", json).with("Content-Type", "application/json");
+  }
+
+  /** An error in the form of RFC 9457, as {@code node.jar} sends it. */
+  static HttpReply problem(int status, String detail) {
+    JsonText json = new JsonText().put("status", status).put("title", title(status));
+    return new HttpReply(status, "", json.put("detail", detail).toString())
+        .with("Content-Type", "application/problem+json");
+  }
+
+  HttpReply with(String name, Object value) {
+    return new HttpReply(status, headers + name + ": " + value + "\r\n", json);
+  }
+
+  ByteBuffer toBytes(boolean withBody) {
+    // JsonText writes only ASCII, so a character is a byte.
+    String head =
+        String.format(
+            Locale.ROOT,
+            "HTTP/1.1 %d %s\r\n%sCache-Control: no-store\r\nContent-Length: %d\r\n"
+                + "Connection: close\r\n\r\n",
+            status,
+            title(status),
+            headers,
+            json.length());
+    return StandardCharsets.US_ASCII.encode(withBody ? head + json : head);
+  }
+
+  private static String title(int status) {
+    return switch (status) {
+      case 200 -> "OK";
+      case 401 -> "Unauthorized";
+      case 403 -> "Forbidden";
+      case 404 -> "Not Found";
+      case 409 -> "Conflict";
+      case 421 -> "Misdirected Request";
+      case 426 -> "Upgrade Required";
+      case 503 -> "Service Unavailable";
+      default -> "Bad Request";
+    };
+  }
+}

@@ -1,0 +1,154 @@
+package io.election.transport.stream;
+
+import io.election.api.log.QueuedLogger;
+import io.election.api.transport.LocalNode;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/** The port of a member that has no HTTP server. Everything but binding runs on the reactor. */
+final class PortListener {
+
+  private static final System.Logger LOG = QueuedLogger.create();
+  private static final int BACKLOG = 256;
+
+  private final Reactor reactor;
+  private final LocalNode node;
+  private final InboundConnections inbound;
+  private final ServerSocketChannel server;
+  private final SelectionKey key;
+
+  /** The connections that are not upgraded, oldest first. */
+  private final Set<Visitor> visitors = new LinkedHashSet<>();
+
+  private boolean isStarted;
+  private boolean isFailing;
+
+  /** Binds the port. Connections wait in its backlog until {@link #start}. */
+  PortListener(
+      Reactor reactor, InetSocketAddress address, LocalNode node, InboundConnections inbound)
+      throws IOException {
+    this.reactor = reactor;
+    this.node = node;
+    this.inbound = inbound;
+    if (address.isUnresolved()) {
+      throw new UnknownHostException("the host name cannot be resolved");
+    }
+    server = ServerSocketChannel.open();
+    try {
+      server.bind(address, BACKLOG).configureBlocking(false);
+      key = server.register(reactor.selector(), 0, (Runnable) this::accept);
+    } catch (IOException taken) {
+      server.close();
+      throw taken;
+    }
+  }
+
+  void start() {
+    isStarted = true;
+    key.interestOps(SelectionKey.OP_ACCEPT);
+  }
+
+  /** Closes the connections whose time is up, and accepts again after a failure. */
+  void sweep(long nowNanos) {
+    for (Visitor visitor : List.copyOf(visitors)) {
+      if (nowNanos - visitor.sinceNanos > InboundConnections.HANDSHAKE_NANOS) {
+        visitor.dismiss();
+      }
+    }
+    if (isStarted) {
+      key.interestOps(SelectionKey.OP_ACCEPT);
+    }
+  }
+
+  private void accept() {
+    try {
+      SocketChannel channel = server.accept();
+      if (channel != null) {
+        if (visitors.size() >= InboundConnections.MOST_UNAUTHENTICATED) {
+          visitors.iterator().next().dismiss();
+        }
+        Visitor visitor = new Visitor(channel);
+        visitors.add(visitor);
+        visitor.wire.accept();
+        isFailing = false;
+      }
+    } catch (IOException failure) {
+      // Without a free file descriptor the port stays ready, and the reactor would spin.
+      key.interestOps(0);
+      if (!isFailing) {
+        LOG.log(Level.WARNING, "cannot accept a connection: " + failure.getMessage());
+      }
+      isFailing = true;
+    }
+  }
+
+  private static SSLEngine serverEngine(SSLContext context) {
+    SSLEngine engine = context.createSSLEngine();
+    engine.setUseClientMode(false);
+    // Load balancers and crash notifications have no certificate. An upgrade requires one.
+    engine.setWantClientAuth(true);
+    return engine;
+  }
+
+  private final class Visitor implements SocketWire.Endpoint, HttpExchange.Client {
+    private final long sinceNanos = reactor.now();
+    private final HttpExchange exchange = new HttpExchange(node, this);
+    private final String address;
+    private final SocketWire wire;
+
+    Visitor(SocketChannel channel) throws IOException {
+      address = channel.socket().getInetAddress().getHostAddress();
+      SSLEngine engine = node.tls().map(tls -> serverEngine(tls.get())).orElse(null);
+      wire = new SocketWire(reactor, channel, engine, this);
+    }
+
+    void dismiss() {
+      visitors.remove(this);
+      wire.close();
+    }
+
+    @Override
+    public void opened(SocketWire opened) {}
+
+    @Override
+    public void received(ByteBuffer bytes) {
+      exchange.received(bytes);
+    }
+
+    @Override
+    public void closed(IOException cause) {
+      visitors.remove(this);
+      exchange.closed();
+    }
+
+    @Override
+    public void reply(ByteBuffer response) {
+      wire.write(response);
+      wire.endOutput();
+    }
+
+    @Override
+    public StreamUpgrade negotiate(@Nullable String hello) {
+      return inbound.negotiate(hello, address, wire.certificate());
+    }
+
+    @Override
+    public Wire.Receiver switchProtocols(ByteBuffer response, StreamUpgrade upgrade) {
+      visitors.remove(this);
+      wire.write(response);
+      return upgrade.attach(wire);
+    }
+  }
+}
