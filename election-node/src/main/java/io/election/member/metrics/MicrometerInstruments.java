@@ -6,6 +6,7 @@ import io.election.api.store.ElectionStore;
 import io.election.api.transport.PeerTransport;
 import io.election.engine.driver.ElectionMeter;
 import io.election.engine.driver.NamedTally;
+import io.election.member.peer.ObservedTransport;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -84,7 +85,7 @@ public class MicrometerInstruments implements Instruments {
 
   @Override
   public PeerTransport timed(PeerTransport transport) {
-    return new TimedTransport(transport, peerCallMeter);
+    return new ObservedTransport(transport, peerCallMeter);
   }
 
   @Override

@@ -1,6 +1,9 @@
 package io.election.member.metrics;
 
 import io.election.api.Member;
+import io.election.api.transport.PeerRequest;
+import io.election.member.peer.CallOutcome;
+import io.election.member.peer.ObservedTransport;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -12,14 +15,14 @@ import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 
 /** Times calls, by whom they went to, what they asked and what came of them. */
-final class PeerCallMeter {
+final class PeerCallMeter implements ObservedTransport.Observer {
 
   private final NodeMeters meters;
   private final Executor recording;
   private final IntConsumer newPeer;
   private final Map<Call, Timer> timers = new HashMap<>();
 
-  private record Call(int peer, Rpc rpc, CallOutcome outcome) {}
+  private record Call(int peer, Rpc rpc, CallOutcome.Kind outcome) {}
 
   /**
    * @param recording one thread
@@ -34,7 +37,7 @@ final class PeerCallMeter {
 
   private void register(int peer) {
     for (Rpc rpc : Rpc.values()) {
-      for (CallOutcome outcome : CallOutcome.values()) {
+      for (CallOutcome.Kind outcome : CallOutcome.Kind.values()) {
         Tags tags =
             Tags.of(
                 "peer", String.valueOf(peer),
@@ -48,10 +51,12 @@ final class PeerCallMeter {
     }
   }
 
-  void called(int peer, Rpc rpc, CallOutcome outcome, Duration duration) {
+  @Override
+  public void called(Member member, PeerRequest request, CallOutcome outcome, Duration duration) {
+    int peer = member.id();
+    Call call = new Call(peer, Rpc.of(request), outcome.kind());
     recording.execute(
         () -> {
-          Call call = new Call(peer, rpc, outcome);
           Timer timer = timers.get(call);
           if (timer == null) {
             register(peer);

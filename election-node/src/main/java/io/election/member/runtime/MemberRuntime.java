@@ -21,6 +21,7 @@ import io.election.engine.driver.NodeDescription;
 import io.election.engine.loop.Container;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
+import io.election.member.peer.ObservedTransport;
 import io.election.tasks.ListenerFailures;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -114,13 +115,13 @@ public final class MemberRuntime implements AutoCloseable {
               configuration.storage(),
               configuration.named());
       metrics = registered = measures.measure(description.nodeId(), description.peers());
-      PeerTroubles peers = new PeerTroubles(metrics.timed(transport));
+      PeerHealth peers = new PeerHealth(configuration.nodeId());
       loop =
           new ElectionLoop(
               description,
               floor.raise(record.restored(), store, configuration.nodeId()),
               metrics.timed(store),
-              peers,
+              new ObservedTransport(metrics.timed(transport), peers),
               metrics.electionMeter(),
               random,
               application);

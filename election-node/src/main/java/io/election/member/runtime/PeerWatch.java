@@ -32,7 +32,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
 
   private final ElectionMonitor node;
   private final LeaseRecorder leases = new LeaseRecorder();
-  private final PeerTroubles troubles;
+  private final PeerHealth troubles;
   private final Duration patience;
   private final Set<String> toldCauses = new HashSet<>();
   private final RepeatedLook looks = new RepeatedLook("election-peers", this::look);
@@ -51,7 +51,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
    * @param troubles what is wrong with each peer
    * @param timeoutMax the longest election timeout
    */
-  PeerWatch(ElectionMonitor node, PeerTroubles troubles, Duration timeoutMax) {
+  PeerWatch(ElectionMonitor node, PeerHealth troubles, Duration timeoutMax) {
     this.node = node;
     this.troubles = troubles;
     Duration threeElections = timeoutMax.multipliedBy(3);
@@ -95,7 +95,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
     Set<Integer> before = unreached;
     Set<Integer> now = new HashSet<>();
     for (MemberStatus member : status.members()) {
-      if (!status.isLeader() || member.self() || troubles.with(member.id()).isEmpty()) {
+      if (!status.isLeader() || member.self() || troubles.troubleWith(member.id()).isEmpty()) {
         failingSince.remove(member.id());
       } else if (lasts(failingSince.computeIfAbsent(member.id(), id -> status.uptime()), status)) {
         now.add(member.id());
@@ -127,14 +127,8 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   }
 
   private String cause(MemberStatus member) {
-    String trouble = troubles.with(member.id()).orElse("it was not heard");
-    // What the other side sent is in some of them: they stay on their line.
-    return String.format(
-        Locale.ROOT,
-        "node %d at %s: %s",
-        member.id(),
-        member.address(),
-        trouble.replaceAll("\\p{Cntrl}", " "));
+    String trouble = troubles.troubleWith(member.id()).orElse("it was not heard");
+    return String.format(Locale.ROOT, "node %d at %s: %s", member.id(), member.address(), trouble);
   }
 
   @Override

@@ -20,8 +20,11 @@ import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PromiseRequest;
 import io.election.api.transport.Refusal;
 import io.election.api.transport.Sender;
+import io.election.member.peer.ObservedTransport;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +54,7 @@ class PeerWatchTest {
           "test", Sender.CURRENT_PROTOCOL_VERSION, 2, new Incarnation(1, 1, 1), Configuration.NONE);
 
   private final Transport transport = new Transport();
-  private final PeerTroubles troubles = new PeerTroubles(transport);
+  private final PeerHealth troubles = new PeerHealth(1);
   private final Node node = new Node();
   private final PeerWatch watch = new PeerWatch(node, troubles, Duration.ofSeconds(1));
 
@@ -154,9 +157,10 @@ class PeerWatchTest {
   }
 
   private void call(int peer) {
-    troubles.send(
-        new Member(peer, "host-" + peer, 7101),
-        new HeartbeatRequest(NODE_2, 1, 1, Set.of(), "a6", new PromiseRequest(1, 1, 1)));
+    new ObservedTransport(transport, troubles)
+        .send(
+            new Member(peer, "host-" + peer, 7101),
+            new HeartbeatRequest(NODE_2, 1, 1, Set.of(), "a6", new PromiseRequest(1, 1, 1)));
   }
 
   private void lookFor(Duration time) {
@@ -202,9 +206,42 @@ class PeerWatchTest {
     failed(2, new SSLHandshakeException("the certificate\nhas run out"));
     lookFor(Duration.ofSeconds(1));
 
-    assertThat(warnings()).hasSize(2);
+    assertThat(warnings()).hasSize(3);
     assertThat(warnings().get(1))
+        .isEqualTo(
+            "node 1: no TLS connection to node 2 at host-2:7101: the certificate has run out");
+    assertThat(warnings().get(2))
         .contains("node 2 at host-2:7101: no TLS connection: the certificate has run out");
+  }
+
+  @Test
+  void anUnusableAnswerIsLoggedAtOnceAndAgainOnlyAfterAGoodOne() {
+    failed(2, new ProtocolException("node 3 answers"));
+    failed(2, new TimeoutException());
+    failed(2, new CompletionException(new ProtocolException("node 3 answers")));
+    assertThat(warnings()).containsExactly("node 1: node 3 answers");
+
+    transport.answer =
+        CompletableFuture.completedStage(new HeartbeatResponse(NODE_2, 1, true, 1, 1));
+    call(2);
+    failed(2, new ProtocolException("node 3 answers"));
+
+    assertThat(warnings()).hasSize(2);
+  }
+
+  @Test
+  void aConnectionThatBreaksDuringTheHandshakeIsNotLogged() {
+    failed(2, new SSLHandshakeException("closed").initCause(new ClosedChannelException()));
+
+    assertThat(troubles.troubleWith(2)).contains("no TLS connection: ClosedChannelException");
+    assertThat(warnings()).isEmpty();
+  }
+
+  /** A default method would silently hide that of the real transport. */
+  @Test
+  void anObservedTransportForwardsEveryMethod() {
+    assertThat(ObservedTransport.class.getMethods())
+        .noneMatch(method -> method.getDeclaringClass() == PeerTransport.class);
   }
 
   @Test
@@ -215,7 +252,7 @@ class PeerWatchTest {
     call(2);
     failed(2, new RejectedExecutionException("the breaker is open"));
 
-    assertThat(troubles.with(2)).contains("it refuses this node: it is of cluster blue");
+    assertThat(troubles.troubleWith(2)).contains("it refuses this node: it is of cluster blue");
   }
 
   @Test

@@ -10,14 +10,18 @@ import io.vertx.core.http.ConnectionPoolTooBusyException;
 import jakarta.enterprise.util.TypeLiteral;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException;
 
 /**
- * Timeout, circuit breaker and spacing of one kind of call to one peer. There is no retry: the next
- * round is the retry. Any answer of the peer, a refusal too, is a success to the breaker.
+ * Deadline, circuit breaker and spacing of one kind of call to one peer. There is no retry: the
+ * next round is the retry. Any answer of the peer, a refusal too, is a success to the breaker.
  *
  * <p>A breaker must not keep a peer that came back unheard (rule M2), and it would in two ways:
  *
@@ -35,10 +39,12 @@ final class CallGuard {
 
   private final TypedGuard<Uni<PeerResponse>> guard;
   private final CallSpacing spacing;
+  private final long timeoutNanos;
   private volatile CircuitBreakerState breaker = CircuitBreakerState.CLOSED;
 
   CallGuard(String description, TransportSettings settings) {
     spacing = new CallSpacing(System::nanoTime, settings.rpcTimeout());
+    timeoutNanos = settings.rpcTimeout().toNanos();
     guard =
         TypedGuard.create(new TypeLiteral<Uni<PeerResponse>>() {})
             .withDescription(description)
@@ -56,14 +62,25 @@ final class CallGuard {
             .build();
   }
 
-  Uni<PeerResponse> call(Supplier<Uni<PeerResponse>> call) {
-    return Uni.createFrom()
-        .deferred(
-            () ->
-                spacing.begin()
-                    ? guarded(call).onTermination().invoke(spacing::end)
-                    : Uni.createFrom()
-                        .failure(new RejectedExecutionException("earlier calls still wait")));
+  /**
+   * The timeout of the guard fires on a worker, and a host application may keep all of those busy.
+   * So the result has a deadline of its own.
+   *
+   * @param call is given the result, and gives up its request when that has failed
+   */
+  CompletionStage<PeerResponse> call(Function<CompletionStage<?>, Uni<PeerResponse>> call) {
+    if (!spacing.begin()) {
+      return CompletableFuture.failedStage(
+          new RejectedExecutionException("earlier calls still wait"));
+    }
+    CompletableFuture<PeerResponse> result = new CompletableFuture<>();
+    Uni.createFrom()
+        .deferred(() -> guarded(() -> call.apply(result)))
+        .subscribe()
+        .with(result::complete, result::completeExceptionally);
+    return result
+        .orTimeout(timeoutNanos, TimeUnit.NANOSECONDS)
+        .whenComplete((response, failure) -> spacing.end());
   }
 
   private Uni<PeerResponse> guarded(Supplier<Uni<PeerResponse>> call) {

@@ -38,7 +38,6 @@ final class Peer implements AutoCloseable {
   private final TransportSettings settings;
   private final MemberTls tls;
   private final PeerSignatures signatures;
-  private final ContactLog contact;
   private final FirstContact firstContact;
   private final CallGuard votes;
   private final CallGuard heartbeats;
@@ -63,7 +62,6 @@ final class Peer implements AutoCloseable {
     this.tls = tls;
     int id = member.id();
     signatures = new PeerSignatures(member, settings);
-    contact = new ContactLog(settings.nodeId(), member);
     client = connect();
     firstContact = new FirstContact(this::askForNothing, settings.heartbeatInterval());
     votes = guards.apply("peer " + id + " request-vote");
@@ -87,7 +85,10 @@ final class Peer implements AutoCloseable {
    */
   void reconnect() {
     PeerClient next = connect();
-    next.options(path(NOTHING))
+    next.options(
+            path(NOTHING),
+            new CompletableFuture<>()
+                .orTimeout(settings.rpcTimeout().toNanos(), TimeUnit.NANOSECONDS))
         .subscribe()
         .with(answer -> replaceBy(next), failure -> replaceBy(next));
   }
@@ -108,25 +109,15 @@ final class Peer implements AutoCloseable {
     return firstContact.call();
   }
 
-  CompletionStage<PeerResponse> send(PeerRequest request) {
-    return inTime(call(request));
-  }
-
   /** Completes with nothing that means anything. */
   private CompletionStage<PeerResponse> askForNothing() {
     VoteResponse nothing = new VoteResponse(FirstContact.NOBODY, 0, false, 0);
     // Loads the classes that sign.
     signatures.sign("", NO_BODY);
-    return inTime(options.call(() -> client.options(path(NOTHING)).map(answer -> nothing)));
+    return options.call(result -> client.options(path(NOTHING), result).map(answer -> nothing));
   }
 
-  /** The guard's timeout fires on a worker, and a host application may keep all of those busy. */
-  private CompletionStage<PeerResponse> inTime(Uni<PeerResponse> call) {
-    return call.subscribeAsCompletionStage()
-        .orTimeout(settings.rpcTimeout().toNanos(), TimeUnit.NANOSECONDS);
-  }
-
-  private Uni<PeerResponse> call(PeerRequest request) {
+  CompletionStage<PeerResponse> send(PeerRequest request) {
     if (request instanceof VoteRequest vote) {
       return call(votes, "/request-vote", PeerMessages.write(vote), PeerMessages::readVoteResponse);
     }
@@ -148,17 +139,12 @@ final class Peer implements AutoCloseable {
         PeerMessages::readTimeoutNowResponse);
   }
 
-  private Uni<PeerResponse> call(
+  private CompletionStage<PeerResponse> call(
       CallGuard guard,
       String endpoint,
       byte[] body,
       Function<byte[], ? extends PeerResponse> reader) {
-    return guard
-        .call(() -> ask(path(endpoint), body, reader, true))
-        .onItem()
-        .invoke(contact::succeeded)
-        .onFailure()
-        .invoke(contact::failed);
+    return guard.call(result -> ask(path(endpoint), body, reader, true, result));
   }
 
   /** Members run the same application, so it is the same there as here. */
@@ -171,22 +157,33 @@ final class Peer implements AutoCloseable {
    *     looked at the request then
    */
   private Uni<PeerResponse> ask(
-      String path, byte[] body, Function<byte[], ? extends PeerResponse> reader, boolean mayLearn) {
+      String path,
+      byte[] body,
+      Function<byte[], ? extends PeerResponse> reader,
+      boolean mayLearn,
+      CompletionStage<?> result) {
     Optional<RequestSignature> signature = signatures.sign(path, body);
     return client
-        .post(path, signature.map(RequestSignature::toHeader).orElse(null), body)
+        .post(path, signature.map(RequestSignature::toHeader).orElse(null), body, result)
         .flatMap(
-            answer ->
-                mayLearn && signatures.learnClock(signature, answer.signature())
-                    ? ask(path, body, reader, false)
-                    : Uni.createFrom().item(read(path, answer, signature, reader)));
+            answer -> {
+              if (mayLearn && signatures.learnClock(signature, answer.signature())) {
+                return ask(path, body, reader, false, result);
+              }
+              try {
+                return Uni.createFrom().item(read(path, answer, signature, reader));
+              } catch (UnusableAnswerException unusable) {
+                return Uni.createFrom().failure(unusable);
+              }
+            });
   }
 
   private PeerResponse read(
       String path,
       PeerClient.Answer answer,
       Optional<RequestSignature> request,
-      Function<byte[], ? extends PeerResponse> reader) {
+      Function<byte[], ? extends PeerResponse> reader)
+      throws UnusableAnswerException {
     int status = answer.status();
     byte[] body = answer.body();
     boolean isProblem = status >= 400 && Problem.MEDIA_TYPE.equals(answer.type());
@@ -197,12 +194,12 @@ final class Peer implements AutoCloseable {
     if (status == 200) {
       return ofThisPeer(reader.apply(body));
     }
-    return (isProblem ? Refusals.read(body) : Optional.<Refusal>empty())
-        .map(this::ofThisPeer)
-        .orElseThrow(() -> new UnusableAnswerException(id(), status, "", isProblem, path));
+    return ofThisPeer(
+        (isProblem ? Refusals.read(body) : Optional.<Refusal>empty())
+            .orElseThrow(() -> new UnusableAnswerException(id(), status, "", isProblem, path)));
   }
 
-  private PeerResponse ofThisPeer(PeerResponse response) {
+  private PeerResponse ofThisPeer(PeerResponse response) throws UnusableAnswerException {
     int sender = response.sender().nodeId();
     if (sender != id()) {
       throw new UnusableAnswerException(member, sender);

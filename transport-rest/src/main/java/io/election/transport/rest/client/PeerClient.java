@@ -22,6 +22,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +44,6 @@ final class PeerClient implements AutoCloseable {
 
   private final Executor eventLoop;
   private final HttpClient http;
-  private final long timeoutMillis;
 
   /**
    * What a peer answers, an error too.
@@ -60,12 +60,12 @@ final class PeerClient implements AutoCloseable {
    */
   PeerClient(Vertx vertx, Member peer, TransportSettings settings, Optional<TlsConfiguration> tls) {
     eventLoop = task -> runOn(vertx, task);
-    timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
+    long timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
     URI address = address(peer, tls.isPresent());
     HttpClientOptions options =
         new HttpClientOptions()
             .setKeepAliveTimeout(UNUSED_SECONDS)
-            // The timeout of a request ends neither of these, so each round would leave one behind.
+            // A call that is given up ends neither of these, so each round would leave one behind.
             .setConnectTimeout((int) Math.min(timeoutMillis, Integer.MAX_VALUE))
             .setSslHandshakeTimeout(Math.max(timeoutMillis, SHORTEST_HANDSHAKE_MILLIS))
             .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
@@ -120,47 +120,65 @@ final class PeerClient implements AutoCloseable {
   }
 
   /** Asks for nothing and changes nothing. */
-  Uni<Answer> options(String path) {
-    return call(HttpMethod.OPTIONS, path, null, Buffer.buffer());
+  Uni<Answer> options(String path, CompletionStage<?> result) {
+    return call(HttpMethod.OPTIONS, path, null, Buffer.buffer(), result);
   }
 
   /**
    * @param path from the root of the server
+   * @param result when it fails, the request is given up
    */
-  Uni<Answer> post(String path, @Nullable String signature, byte[] body) {
-    return call(HttpMethod.POST, path, signature, Buffer.buffer(body));
+  Uni<Answer> post(
+      String path, @Nullable String signature, byte[] body, CompletionStage<?> result) {
+    return call(HttpMethod.POST, path, signature, Buffer.buffer(body), result);
   }
 
   private Uni<Answer> call(
-      HttpMethod method, String path, @Nullable String signature, Buffer body) {
-    RequestOptions request =
-        new RequestOptions().setMethod(method).setURI(path).setTimeout(timeoutMillis);
+      HttpMethod method,
+      String path,
+      @Nullable String signature,
+      Buffer body,
+      CompletionStage<?> result) {
+    RequestOptions request = new RequestOptions().setMethod(method).setURI(path);
     return Uni.createFrom()
         .completionStage(
             () ->
                 http.request(request)
-                    .compose(opened -> send(opened, signature, body))
+                    .compose(opened -> send(opened, signature, body, result))
                     .toCompletionStage())
         // A moment later the connection is free for the next call.
         .emitOn(eventLoop);
   }
 
-  private Future<Answer> send(HttpClientRequest request, @Nullable String signature, Buffer body) {
+  private Future<Answer> send(
+      HttpClientRequest request,
+      @Nullable String signature,
+      Buffer body,
+      CompletionStage<?> result) {
+    if (result.toCompletableFuture().isDone()) {
+      // The connection came too late, and serves the next call.
+      request.reset();
+      return Future.failedFuture("the call was given up");
+    }
     request.putHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON);
     if (signature != null) {
       request.putHeader(RequestSignature.HEADER, signature);
     }
-    return request.send(body).compose(this::read);
+    Future<Answer> answer = request.send(body).compose(PeerClient::read);
+    result.exceptionallyAsync(
+        failure -> {
+          if (!answer.isComplete()) {
+            request.connection().close();
+          }
+          return null;
+        },
+        eventLoop);
+    return answer;
   }
 
-  /**
-   * The timeout of a request ends with the head of its answer, and a peer may vanish after that.
-   */
-  private Future<Answer> read(HttpClientResponse response) {
+  private static Future<Answer> read(HttpClientResponse response) {
     return response
         .body()
-        .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
-        .onFailure(failure -> response.request().connection().close())
         .map(
             body ->
                 new Answer(

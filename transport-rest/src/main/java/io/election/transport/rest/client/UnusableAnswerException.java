@@ -1,13 +1,14 @@
 package io.election.transport.rest.client;
 
 import io.election.api.Member;
+import java.net.ProtocolException;
 import java.util.Locale;
 
 /**
  * What answered is not the election of the peer. The message of this exception is one line for
  * people.
  */
-final class UnusableAnswerException extends IllegalStateException {
+final class UnusableAnswerException extends ProtocolException {
 
   private static final long serialVersionUID = 1L;
 

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -43,7 +44,12 @@ class DroppedPacketsTest {
       assertThat(List.of(first, second)).allMatch(Socket::isConnected);
 
       for (int call = 0; call < CALLS; call++) {
-        assertThatThrownBy(() -> client.options("/").await().atMost(Duration.ofMinutes(1)))
+        assertThatThrownBy(
+                () ->
+                    client
+                        .options("/", new CompletableFuture<>())
+                        .await()
+                        .atMost(Duration.ofMinutes(1)))
             .hasMessageMatching("(?is).*(timeout|timed out).*");
       }
 
