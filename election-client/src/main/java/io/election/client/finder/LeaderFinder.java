@@ -2,6 +2,7 @@ package io.election.client.finder;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,12 @@ public final class LeaderFinder {
   /** Far more than a cluster has; a stranger on a node's port cannot fill the memory. */
   private static final int MOST_LEARNED = 32;
 
+  /** K10: with more overdue attempts, repeats slow down in proportion to their number. */
+  private static final int MOST_SILENCES_IN_A_HURRY = 9;
+
   private static final int STEPS_IN_PATIENCE = 5;
+  private static final int REPEATS_IN_STEP = 4;
+  private static final int PAUSES_IN_STEP = 20;
   private static final int PATIENCES_IN_TTL = 5;
   private static final int TTLS_BETWEEN_LISTS = 2;
   private static final Duration SHORTEST_PATIENCE = Duration.ofMillis(250);
@@ -36,12 +42,15 @@ public final class LeaderFinder {
   final long stepNanos;
 
   /** A silent address is left alone for so long. */
-  final long restNanos;
+  private final long restNanos;
 
   private final List<URI> given;
 
   /** The given ones first. */
   private final Map<URI, Address> addresses = new LinkedHashMap<>();
+
+  /** When attempts at a balancer have become overdue, within the last patience. */
+  private final List<Long> silences = new ArrayList<>();
 
   private @Nullable Address leader;
   private @Nullable URI lastLeader;
@@ -152,19 +161,24 @@ public final class LeaderFinder {
     return leader;
   }
 
-  void asked(Address address) {
+  void asked(Address address, long nowNanos) {
     address.lastAttempt = ++attempts;
+    if (address.isDoubtful && !address.isGiven) {
+      // K10: otherwise every search has a connection to every address that cannot be reached.
+      address.restsUntilNanos = nowNanos + restNanos;
+    }
   }
 
   void led(Address address, long nowNanos) {
     answered(address);
     hurry(nowNanos);
-    if (nowNanos >= listDueNanos) {
+    if (lastLeader != null && leader != address) {
+      // Not at once: all clients come to a new leader at the same time, and the list would take the
+      // one connection to it that a balancer has given, which the next request needs.
+      listDueNanos = nowNanos + patienceNanos;
+    } else if (nowNanos >= listDueNanos) {
       listSource = address.url;
       listDueNanos = nowNanos + TTLS_BETWEEN_LISTS * PATIENCES_IN_TTL * patienceNanos;
-    } else if (!address.url.equals(lastLeader)) {
-      // Not at once: all clients come to a new leader at the same time.
-      listDueNanos = Math.min(listDueNanos, nowNanos + patienceNanos);
     }
     leader = address;
     lastLeader = address.url;
@@ -190,7 +204,7 @@ public final class LeaderFinder {
   /** K7: it is left alone until then, unless every address is doubtful. */
   void failed(Address address, long restsUntilNanos) {
     address.isDoubtful = true;
-    address.restsUntilNanos = Math.max(address.restsUntilNanos, restsUntilNanos);
+    address.restsUntilNanos = restsUntilNanos;
     if (address == leader) {
       leader = null;
     }
@@ -200,13 +214,39 @@ public final class LeaderFinder {
     hurriesUntilNanos = nowNanos + PATIENCES_IN_TTL * patienceNanos;
   }
 
-  /**
-   * The pause after a node has named another one as the leader. It is short where the next
-   * connection may reach that leader, and while a lease may still be saved.
-   */
+  /** The pause after a node has named another one as the leader. */
   long pauseAfterReferralNanos(Address address, long nowNanos) {
+    return shortenedStepNanos(address, PAUSES_IN_STEP, nowNanos);
+  }
+
+  /** How long an address may be silent when it is asked again for the same request. */
+  long waitForRepeatNanos(Address address, long nowNanos) {
+    forgetOldSilences(nowNanos);
+    return silences.size() < MOST_SILENCES_IN_A_HURRY
+        ? shortenedStepNanos(address, REPEATS_IN_STEP, nowNanos)
+        : stepNanos * silences.size() / MOST_SILENCES_IN_A_HURRY;
+  }
+
+  /** An attempt has become overdue, and keeps its connection for up to a patience. */
+  void wasSilent(Address address, long nowNanos) {
+    failed(address, nowNanos + restNanos);
+    if (mayBeBalancer(address.url)) {
+      forgetOldSilences(nowNanos);
+      silences.add(nowNanos);
+    }
+  }
+
+  private void forgetOldSilences(long nowNanos) {
+    silences.removeIf(atNanos -> nowNanos - atNanos >= patienceNanos);
+  }
+
+  /**
+   * K8: a balancer may choose a follower or a frozen node many times in a row, so it is asked at a
+   * higher rate while a lease may still be saved.
+   */
+  private long shortenedStepNanos(Address address, int parts, long nowNanos) {
     return mayBeBalancer(address.url) && nowNanos < hurriesUntilNanos
-        ? Math.min(stepNanos, stepNanos * given.size() / 4)
+        ? Math.min(stepNanos, stepNanos * given.size() / parts)
         : stepNanos;
   }
 }

@@ -88,15 +88,19 @@ public final class LeaderSearch {
     }
     boolean isRepeat = !asked.add(address);
     long waitNanos = address == mayWait ? Math.max(0, waitEndNanos - nowNanos) : 0;
+    long stepNanos =
+        isRepeat
+            ? finder.waitForRepeatNanos(address, nowNanos)
+            : finder.stepNanos;
     Attempt attempt =
         new Attempt(
             address,
             waitNanos,
-            nowNanos + waitNanos + finder.stepNanos,
+            nowNanos + waitNanos + stepNanos,
             // K8: an address that may be unreachable delays no other.
             !address.isDoubtful || (isRepeat && address.isGiven && areAllDoubtful()));
     open.add(attempt);
-    finder.asked(address);
+    finder.asked(address, nowNanos);
     if (address == named) {
       named = null;
     }
@@ -109,7 +113,7 @@ public final class LeaderSearch {
       if (!attempt.isOverdue && nowNanos >= attempt.overdueAtNanos) {
         attempt.isOverdue = true;
         referring.remove(attempt.address);
-        finder.failed(attempt.address, nowNanos + finder.restNanos);
+        finder.wasSilent(attempt.address, nowNanos);
       }
     }
   }

@@ -56,7 +56,43 @@ class LeaderFinderTest {
     search.next(0);
 
     assertThat(search.next(200 * MILLI).url()).isEqualTo(A);
-    assertThat(search.next(399 * MILLI)).isNull();
+    assertThat(search.next(249 * MILLI)).isNull();
+  }
+
+  @Test
+  void balancerThatKeepsChoosingAFrozenNodeIsAskedQuicklyAndThenMoreSlowly() {
+    LeaderSearch search = finderLedByA(A).search(0, 0);
+
+    IntStream attempts = IntStream.range(0, 1_200).filter(now -> search.next(now * MILLI) != null);
+
+    assertThat(attempts).containsExactly(0, 200, 250, 300, 350, 400, 450, 500, 550, 600, 800, 1_023);
+  }
+
+  @Test
+  void unreachableMemberIsAskedByOneSearchAtATime() {
+    LeaderFinder finder = finderLedByA(A);
+    finder.learn(List.of(B));
+    LeaderSearch first = finder.search(0, 0);
+    first.doesNotLead(first.next(0), B, 0);
+    assertThat(first.next(0).url()).isEqualTo(B);
+
+    LeaderSearch second = finder.search(0, 0);
+    second.doesNotLead(second.next(0), B, 0);
+
+    assertThat(second.next(0)).isNull();
+  }
+
+  @Test
+  void listOfMembersDoesNotTakeTheConnectionToANewLeader() {
+    LeaderFinder finder = finderLedByA(A);
+    assertThat(finder.takeListSource()).isEqualTo(A);
+    long listIsDue = 10_000 * MILLI;
+    LeaderSearch search = finder.search(0, listIsDue);
+    search.next(listIsDue);
+
+    search.answered(search.next(listIsDue + 200 * MILLI), listIsDue + 200 * MILLI);
+
+    assertThat(finder.takeListSource()).isNull();
   }
 
   @Test

@@ -32,7 +32,7 @@ final class ClientRoutes {
     ONE_MEMBER,
     /** One for each member; the members' own cannot be reached. */
     TRANSLATED,
-    /** A balancer that takes turns with each connection; the members' own cannot be reached. */
+    /** A balancer that chooses a node for each connection; the members' own cannot be reached. */
     TCP_BALANCER,
     /** The same with each request. */
     HTTP_BALANCER,
@@ -69,7 +69,7 @@ final class ClientRoutes {
   private final boolean drops;
 
   private final Deque<SimulatedNode> idle = new ArrayDeque<>();
-  private int turn;
+  private final SplittableRandom random;
   private int open;
   private int mostOpen;
 
@@ -89,7 +89,7 @@ final class ClientRoutes {
     this.network = network;
     this.founders = founders;
     this.drops = random.nextBoolean();
-    this.turn = random.nextInt(founders.size());
+    this.random = random;
     this.direct = new int[cluster.nodes().size() + 1];
     List<SimulatedNode> order = new ArrayList<>(founders);
     Collections.shuffle(order, new Random(random.nextLong()));
@@ -174,7 +174,8 @@ final class ClientRoutes {
     }
     if (url.equals(BALANCER)) {
       idle.removeIf(node -> !node.runs());
-      return idle.isEmpty() ? founders.get(turn++ % founders.size()) : idle.pop();
+      // Other clients take turns too, so any node may be next.
+      return idle.isEmpty() ? founders.get(random.nextInt(founders.size())) : idle.pop();
     }
     return given.contains(url) || !(isBalanced() || kind == Kind.TRANSLATED)
         ? cluster.node(url.getPort())
