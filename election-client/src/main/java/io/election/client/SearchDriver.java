@@ -186,6 +186,8 @@ final class SearchDriver {
         answer = done.value();
         if (done.isOfLeader()) {
           search.answered(attempt, now);
+        } else {
+          search.end(attempt);
         }
       } else if (outcome instanceof NotLeading<T> other) {
         search.doesNotLead(attempt, other.leader(), now);

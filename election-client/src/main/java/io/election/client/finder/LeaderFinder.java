@@ -2,11 +2,12 @@ package io.election.client.finder;
 
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +23,13 @@ public final class LeaderFinder {
   /** Far more than a cluster has; a stranger on a node's port cannot fill the memory. */
   private static final int MOST_LEARNED = 32;
 
-  /** K10: with more overdue attempts, repeats slow down in proportion to their number. */
-  private static final int MOST_SILENCES_IN_A_HURRY = 9;
+  /** K10: with so many attempts under way, repeats are not hurried. */
+  private static final int MOST_OPEN_IN_A_HURRY = 15;
+
+  /** K10: with so many, only the known leader is asked. */
+  private static final int MOST_OPEN_IN_A_SEARCH = 19;
+
+  private static final int MOST_OPEN = 23;
 
   private static final int STEPS_IN_PATIENCE = 5;
   private static final int REPEATS_IN_STEP = 4;
@@ -42,15 +48,15 @@ public final class LeaderFinder {
   final long stepNanos;
 
   /** A silent address is left alone for so long. */
-  private final long restNanos;
+  final long restNanos;
 
   private final List<URI> given;
 
   /** The given ones first. */
   private final Map<URI, Address> addresses = new LinkedHashMap<>();
 
-  /** When attempts at a balancer have become overdue, within the last patience. */
-  private final List<Long> silences = new ArrayList<>();
+  /** When each attempt without an outcome times out, also those of searches that have ended. */
+  private final Queue<Long> openUntilNanos = new PriorityQueue<>();
 
   private @Nullable Address leader;
   private @Nullable URI lastLeader;
@@ -161,7 +167,26 @@ public final class LeaderFinder {
     return leader;
   }
 
-  void asked(Address address, long nowNanos) {
+  /** K10: whether another attempt may begin. */
+  boolean hasRoomFor(Address address, long nowNanos) {
+    openUntilNanos.removeIf(timeout -> timeout < nowNanos);
+    return openUntilNanos.size() < (address == leader ? MOST_OPEN : MOST_OPEN_IN_A_SEARCH);
+  }
+
+  /** When there is room again at the latest, if there is none now. */
+  long roomAtNanos(long nowNanos) {
+    openUntilNanos.removeIf(timeout -> timeout < nowNanos);
+    return openUntilNanos.size() < MOST_OPEN_IN_A_SEARCH
+        ? Long.MAX_VALUE
+        : openUntilNanos.element() + 1;
+  }
+
+  void ended(long timeoutAtNanos) {
+    openUntilNanos.remove(timeoutAtNanos);
+  }
+
+  void asked(Address address, long timeoutAtNanos, long nowNanos) {
+    openUntilNanos.add(timeoutAtNanos);
     address.lastAttempt = ++attempts;
     if (address.isDoubtful && !address.isGiven) {
       // K10: otherwise every search has a connection to every address that cannot be reached.
@@ -221,23 +246,9 @@ public final class LeaderFinder {
 
   /** How long an address may be silent when it is asked again for the same request. */
   long waitForRepeatNanos(Address address, long nowNanos) {
-    forgetOldSilences(nowNanos);
-    return silences.size() < MOST_SILENCES_IN_A_HURRY
+    return openUntilNanos.size() < MOST_OPEN_IN_A_HURRY
         ? shortenedStepNanos(address, REPEATS_IN_STEP, nowNanos)
-        : stepNanos * silences.size() / MOST_SILENCES_IN_A_HURRY;
-  }
-
-  /** An attempt has become overdue, and keeps its connection for up to a patience. */
-  void wasSilent(Address address, long nowNanos) {
-    failed(address, nowNanos + restNanos);
-    if (mayBeBalancer(address.url)) {
-      forgetOldSilences(nowNanos);
-      silences.add(nowNanos);
-    }
-  }
-
-  private void forgetOldSilences(long nowNanos) {
-    silences.removeIf(atNanos -> nowNanos - atNanos >= patienceNanos);
+        : stepNanos;
   }
 
   /**

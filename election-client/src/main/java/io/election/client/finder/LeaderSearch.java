@@ -46,16 +46,23 @@ public final class LeaderSearch {
     private final Address address;
     private final long waitNanos;
     private final long overdueAtNanos;
+    private final long timeoutAtNanos;
 
     /** Whether the next attempt waits until this one has ended or is overdue. */
     private final boolean isAwaited;
 
     private boolean isOverdue;
 
-    private Attempt(Address address, long waitNanos, long overdueAtNanos, boolean isAwaited) {
+    private Attempt(
+        Address address,
+        long waitNanos,
+        long overdueAtNanos,
+        long timeoutAtNanos,
+        boolean isAwaited) {
       this.address = address;
       this.waitNanos = waitNanos;
       this.overdueAtNanos = overdueAtNanos;
+      this.timeoutAtNanos = timeoutAtNanos;
       this.isAwaited = isAwaited;
     }
 
@@ -83,24 +90,22 @@ public final class LeaderSearch {
   public @Nullable Attempt next(long nowNanos) {
     noteSilence(nowNanos);
     Address address = isOver(nowNanos) ? null : choose(nowNanos);
-    if (address == null) {
+    if (address == null || !finder.hasRoomFor(address, nowNanos)) {
       return null;
     }
     boolean isRepeat = !asked.add(address);
     long waitNanos = address == mayWait ? Math.max(0, waitEndNanos - nowNanos) : 0;
-    long stepNanos =
-        isRepeat
-            ? finder.waitForRepeatNanos(address, nowNanos)
-            : finder.stepNanos;
+    long stepNanos = isRepeat ? finder.waitForRepeatNanos(address, nowNanos) : finder.stepNanos;
     Attempt attempt =
         new Attempt(
             address,
             waitNanos,
             nowNanos + waitNanos + stepNanos,
+            nowNanos + waitNanos + finder.patienceNanos,
             // K8: an address that may be unreachable delays no other.
             !address.isDoubtful || (isRepeat && address.isGiven && areAllDoubtful()));
     open.add(attempt);
-    finder.asked(address, nowNanos);
+    finder.asked(address, attempt.timeoutAtNanos, nowNanos);
     if (address == named) {
       named = null;
     }
@@ -113,7 +118,7 @@ public final class LeaderSearch {
       if (!attempt.isOverdue && nowNanos >= attempt.overdueAtNanos) {
         attempt.isOverdue = true;
         referring.remove(attempt.address);
-        finder.wasSilent(attempt.address, nowNanos);
+        finder.failed(attempt.address, nowNanos + finder.restNanos);
       }
     }
   }
@@ -168,7 +173,7 @@ public final class LeaderSearch {
 
   /** The leader has answered this attempt, which ends the search. */
   public void answered(Attempt attempt, long nowNanos) {
-    open.remove(attempt);
+    end(attempt);
     finder.led(attempt.address, nowNanos);
   }
 
@@ -179,7 +184,7 @@ public final class LeaderSearch {
    * @param leader the address of the leader that it names; null if it knows none
    */
   public void doesNotLead(Attempt attempt, @Nullable URI leader, long nowNanos) {
-    open.remove(attempt);
+    end(attempt);
     finder.doesNotLead(attempt.address, leader);
     if (leader == null) {
       referring.remove(attempt.address);
@@ -193,7 +198,7 @@ public final class LeaderSearch {
 
   /** The attempt has timed out, or has ended without an answer that is of use. */
   public void failed(Attempt attempt, long nowNanos) {
-    open.remove(attempt);
+    end(attempt);
     // An overdue one was counted then, and its address may have answered another since.
     if (!attempt.isOverdue) {
       referring.remove(attempt.address);
@@ -202,6 +207,12 @@ public final class LeaderSearch {
         repeatAtNanos = Math.max(repeatAtNanos, nowNanos + finder.stepNanos / 4);
       }
     }
+  }
+
+  /** The attempt has ended. Call it only for an answer that any node would have given. */
+  public void end(Attempt attempt) {
+    open.remove(attempt);
+    finder.ended(attempt.timeoutAtNanos);
   }
 
   /** Whether the time is up, or every address was tried and no node knows of a leader. */
@@ -223,6 +234,6 @@ public final class LeaderSearch {
     for (Address address : finder.addresses()) {
       next = address.restsUntilNanos > nowNanos ? Math.min(next, address.restsUntilNanos) : next;
     }
-    return next;
+    return Math.min(next, finder.roomAtNanos(nowNanos));
   }
 }

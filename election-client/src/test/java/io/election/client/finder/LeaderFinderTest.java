@@ -65,7 +65,22 @@ class LeaderFinderTest {
 
     IntStream attempts = IntStream.range(0, 1_200).filter(now -> search.next(now * MILLI) != null);
 
-    assertThat(attempts).containsExactly(0, 200, 250, 300, 350, 400, 450, 500, 550, 600, 800, 1_023);
+    assertThat(attempts)
+        .containsExactly(
+            0, 200, 250, 300, 350, 400, 450, 500, 550, 600, 650, 700, 750, 800, 850, 900, 1_100);
+  }
+
+  @Test
+  void attemptsOfAllSearchesAreLimitedUntilOneTimesOut() {
+    LeaderFinder finder = finderLedByA(A);
+    assertThat(IntStream.range(0, 30).filter(each -> finder.search(0, 0).next(0) != null))
+        .hasSize(23);
+
+    LeaderSearch search = finder.search(0, 0);
+    long room = search.wakeUpAtNanos(0);
+
+    assertThat(room).isEqualTo(1_000 * MILLI + 1);
+    assertThat(search.next(room)).isNotNull();
   }
 
   @Test

@@ -24,7 +24,7 @@ class LeaderFindingTest {
     "MEMBERS, K5",
     "MEMBER, K5",
     "TRANSLATED, K",
-    "TCP_BALANCER, K8",
+    "TCP_BALANCER, K",
     "ONE_MEMBER, K",
   })
   void oneNodeAtATimeIsNotEnough(Kind kind, String rule) {

@@ -24,6 +24,8 @@ final class ClientRoutes {
   /** The JDK keeps so many idle connections to one address, and reuses the latest. */
   private static final int MOST_IDLE = 5;
 
+  private static final int MIXED_ROUNDS = 3;
+
   /** The addresses that the user has given. */
   enum Kind {
     /** Those of all members, in any order. */
@@ -70,7 +72,7 @@ final class ClientRoutes {
 
   private final Deque<SimulatedNode> idle = new ArrayDeque<>();
   private final SplittableRandom random;
-  private int open;
+  private final List<SimulatedNode> turns = new ArrayList<>();
   private int mostOpen;
 
   /** How many requests each node has got at an address of its own, by its id. */
@@ -116,6 +118,11 @@ final class ClientRoutes {
   /** The most requests that were under way at one time. */
   int mostOpen() {
     return mostOpen;
+  }
+
+  /** One process of the client has so many requests under way. */
+  void noteOpen(int open) {
+    mostOpen = Math.max(mostOpen, open);
   }
 
   int directRequestsTo(SimulatedNode node) {
@@ -174,12 +181,19 @@ final class ClientRoutes {
     }
     if (url.equals(BALANCER)) {
       idle.removeIf(node -> !node.runs());
-      // Other clients take turns too, so any node may be next.
-      return idle.isEmpty() ? founders.get(random.nextInt(founders.size())) : idle.pop();
+      return idle.isEmpty() ? nextTurn() : idle.pop();
     }
     return given.contains(url) || !(isBalanced() || kind == Kind.TRANSLATED)
         ? cluster.node(url.getPort())
         : null;
+  }
+
+  /** Other clients take turns too, so any node may be next, but none is passed over for ever. */
+  private SimulatedNode nextTurn() {
+    if (turns.isEmpty()) {
+      Collections.nCopies(MIXED_ROUNDS, founders).forEach(turns::addAll);
+    }
+    return turns.remove(random.nextInt(turns.size()));
   }
 
   /** One request on one connection. */
@@ -196,7 +210,6 @@ final class ClientRoutes {
       this.node = connect(url);
       this.failure = failure;
       this.asker = asker;
-      mostOpen = Math.max(mostOpen, ++open);
       cluster.agenda().after(timeoutNanos, () -> end(failure, false));
     }
 
@@ -221,7 +234,6 @@ final class ClientRoutes {
         return;
       }
       hasEnded = true;
-      open--;
       if (keepsConnection
           && node != null
           && kind == Kind.TCP_BALANCER

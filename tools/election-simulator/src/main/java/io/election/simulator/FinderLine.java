@@ -24,6 +24,7 @@ final class FinderLine implements ClientLine {
   private final LeaderFinder finder;
   private final List<Request> requests = new ArrayList<>();
   private long wakeUps;
+  private int open;
 
   FinderLine(ClientRoutes routes, Agenda agenda, SimulatedClock clock, Duration ttl) {
     Duration patience = LeaderFinder.patienceFor(ttl);
@@ -82,12 +83,14 @@ final class FinderLine implements ClientLine {
   }
 
   private void send(Request request, Attempt attempt) {
+    routes.noteOpen(++open);
     routes.ask(
         attempt.url(),
         Polls.copy(request.request, attempt.waitNanos()),
-        patienceNanos + attempt.waitNanos(),
+        clock.untilItShows(clock.read() + patienceNanos + attempt.waitNanos()),
         finder.mayBeBalancer(attempt.url()),
         reply -> {
+          open--;
           if (requests.contains(request)) {
             take(request, attempt, reply);
             readMembers();
@@ -113,7 +116,14 @@ final class FinderLine implements ClientLine {
   private void readMembers() {
     URI source = finder.takeListSource();
     if (source != null && routes.kind != ClientRoutes.Kind.MEMBER) {
-      routes.askForMembers(source, patienceNanos, finder::learn);
+      routes.noteOpen(++open);
+      routes.askForMembers(
+          source,
+          patienceNanos,
+          members -> {
+            open--;
+            finder.learn(members);
+          });
     }
   }
 

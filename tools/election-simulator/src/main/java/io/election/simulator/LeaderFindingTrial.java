@@ -27,8 +27,8 @@ public final class LeaderFindingTrial implements Trial {
   /** One round of an election. After a split vote, a lease may be too short for any client. */
   private static final long ELECTION_NANOS = 1_100 * MILLI;
 
-  /** Four requests, with one attempt for each step of the patience, and a list of members. */
-  private static final int MOST_CONNECTIONS = 4 * 6 + 1;
+  /** The finder's limit of attempts, and two lists of members. */
+  private static final int MOST_CONNECTIONS = 23 + 2;
 
   private static final int FAULTS = 3;
 
