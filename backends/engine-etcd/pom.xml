@@ -22,7 +22,6 @@
       <groupId>io.election</groupId>
       <artifactId>election-api</artifactId>
     </dependency>
-    <!-- Only its client of our own nodes reads JSON. -->
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-client</artifactId>

@@ -36,7 +36,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The rule for servers that only store records. Only the client of a cluster reads JSON. -->
+    <!-- The rule for servers that only store records. -->
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-client</artifactId>

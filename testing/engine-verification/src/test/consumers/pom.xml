@@ -9,6 +9,8 @@
   <packaging>pom</packaging>
 
   <modules>
+    <module>client</module>
+    <module>client-with-jackson</module>
     <module>etcd</module>
     <module>jdbc</module>
     <module>kubernetes</module>

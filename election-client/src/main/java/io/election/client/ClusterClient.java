@@ -1,7 +1,6 @@
 package io.election.client;
 
 import io.election.api.Role;
-import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.SearchDriver.Done;
 import io.election.client.SearchDriver.Failed;
@@ -28,8 +27,6 @@ public final class ClusterClient {
   private ClusterClient(List<URI> urls, NodeAccess access) {
     this.driver = new SearchDriver(urls, NodeClient.USUAL_TIMEOUT, null);
     this.access = access.onlyAt(urls);
-    // In a new JVM this takes a while, which must not count as the silence of a node.
-    NodeJson.MAPPER.readerFor(NodeStatus.class);
   }
 
   /**
@@ -78,12 +75,10 @@ public final class ClusterClient {
    * @param followed the leaders that nodes have named in this search
    */
   private Outcome<NodeReply> status(URI url, Set<NewLeader> followed) throws NodeException {
-    NodeReply reply = at(url).ask();
-    if (reply instanceof Unanswered unanswered) {
-      throw unanswered.failure();
-    }
-    NodeStatus status = ((Answered) reply).status();
-    if (new Survey(List.of(reply)).otherEngine().isPresent()) {
+    NodeClient.Status answer = at(url).askForStatus();
+    NodeReply reply = answer.reply();
+    NodeStatus status = answer.reply().status();
+    if (NodeJson.otherEngine(answer.engine()).isPresent()) {
       return new Done<>(reply, false);
     }
     // A leader that drains shows no lease, and neither does one that was deposed.

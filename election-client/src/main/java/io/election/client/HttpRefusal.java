@@ -1,6 +1,6 @@
 package io.election.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.json.JsonValue;
 import io.election.client.NodeException.Problem;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param httpStatus 400 or more
  * @param problem the whole {@code application/problem+json}, empty if the answer had none
  */
-record HttpRefusal(URI url, String path, int httpStatus, ObjectNode problem) {
+record HttpRefusal(URI url, String path, int httpStatus, JsonValue problem) {
 
   /** HTTP's "misdirected request". */
   private static final int ASK_ANOTHER = 421;
@@ -38,20 +38,20 @@ record HttpRefusal(URI url, String path, int httpStatus, ObjectNode problem) {
 
   /** The leader that the node names; null if it names none. */
   @Nullable URI leader() {
-    return Survey.urlOfMember(problem.path("leaderAddress").asText(), url).orElse(null);
+    return Survey.urlOfMember(problem.get("leaderAddress").text(), url).orElse(null);
   }
 
   boolean hasWords() {
-    return problem.hasNonNull("detail");
+    return !problem.get("detail").isNull();
   }
 
   /** What it says of the members has one beside its words, for programs. */
   private String reason() {
-    return problem.path("reason").asText();
+    return problem.get("reason").text();
   }
 
   String words() {
-    return problem.path("detail").asText("HTTP " + httpStatus);
+    return hasWords() ? NodeJson.printable(problem.get("detail")) : "HTTP " + httpStatus;
   }
 
   /**
@@ -97,8 +97,8 @@ record HttpRefusal(URI url, String path, int httpStatus, ObjectNode problem) {
     if (hasWords()) {
       return words();
     }
-    return problem.hasNonNull("leaderId")
-        ? "does not lead, node " + problem.get("leaderId").asInt() + " does"
+    return problem.get("leaderId").scalar() instanceof Long leader
+        ? "does not lead, node " + leader + " does"
         : "does not lead, and knows no leader";
   }
 

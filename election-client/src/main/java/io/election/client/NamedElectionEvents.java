@@ -1,10 +1,8 @@
 package io.election.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
+import io.election.api.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -56,16 +54,16 @@ public final class NamedElectionEvents implements AutoCloseable {
   public @Nullable Batch nextBatch() throws NodeException {
     EventReader.Event event;
     while ((event = events.next()) != null) {
-      ObjectNode json = NodeJson.withNames(event.data().getBytes(StandardCharsets.UTF_8));
+      JsonValue json = NodeJson.object(event.data());
       // Any other event is of a later version.
       if (event.name().equals("election-changed")) {
         return new Batch(List.of(NamedElectionStatus.of(json)), null);
       } else if (event.name().equals("elections")) {
-        List<NamedElectionStatus> page = new ArrayList<>();
-        json.path("elections").forEach(each -> page.add(NamedElectionStatus.of((ObjectNode) each)));
         return new Batch(
-            List.copyOf(page),
-            json.hasNonNull("next") ? null : Duration.ofMillis(json.path("inheritingMs").asLong()));
+            json.get("elections").elements().stream().map(NamedElectionStatus::of).toList(),
+            json.get("next").isNull()
+                ? Duration.ofMillis(NodeJson.numberOrZero(json, "inheritingMs"))
+                : null);
       }
     }
     return null;

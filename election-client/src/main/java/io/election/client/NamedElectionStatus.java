@@ -1,10 +1,12 @@
 package io.election.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.Leader;
+import io.election.api.json.JsonValue;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,22 +20,22 @@ import org.jspecify.annotations.Nullable;
  * @param json the whole answer
  */
 public record NamedElectionStatus(
-    String name, String state, @Nullable Leader holder, int waiting, ObjectNode json) {
+    String name, String state, @Nullable Leader holder, int waiting, @Nullable ObjectNode json) {
 
-  static NamedElectionStatus of(ObjectNode json) {
-    JsonNode holder = json.path("holder");
+  static NamedElectionStatus of(JsonValue json) {
+    JsonValue holder = json.get("holder");
     return new NamedElectionStatus(
-        json.path("name").asText(),
-        NodeJson.printable(json.path("state").asText()),
+        json.get("name").text(),
+        NodeJson.printable(json.get("state")),
         holder.isObject()
             ? new Leader(
-                NodeJson.printable(holder.path("name").asText()),
-                NodeJson.printable(holder.path("address").asText("")),
-                json.path("token").asLong(),
-                instant(json.path("since").asText()))
+                NodeJson.printable(holder.get("name")),
+                NodeJson.printable(holder.get("address")),
+                NodeJson.numberOrZero(json, "token"),
+                instant(json.get("since").text()))
             : null,
-        json.path("waiting").asInt(),
-        json);
+        (int) NodeJson.numberOrZero(json, "waiting"),
+        JacksonTrees.of(json));
   }
 
   /** A change does not say since when: that is now. */
@@ -47,5 +49,44 @@ public record NamedElectionStatus(
 
   Optional<Leader> leader() {
     return Optional.ofNullable(holder);
+  }
+
+  /**
+   * Returns the answer as a tree of Jackson 2.
+   *
+   * @throws IllegalStateException if Jackson 2 is not on the class path
+   */
+  @Override
+  public ObjectNode json() {
+    return JacksonTrees.required(json);
+  }
+
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof NamedElectionStatus that && components().equals(that.components());
+  }
+
+  @Override
+  public final int hashCode() {
+    return components().hashCode();
+  }
+
+  @Override
+  public final String toString() {
+    return "NamedElectionStatus[name="
+        + name
+        + ", state="
+        + state
+        + ", holder="
+        + holder
+        + ", waiting="
+        + waiting
+        + ", json="
+        + String.valueOf(json)
+        + "]";
+  }
+
+  private List<@Nullable Object> components() {
+    return Arrays.<@Nullable Object>asList(name, state, holder, waiting, json);
   }
 }

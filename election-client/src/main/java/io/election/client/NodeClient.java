@@ -1,9 +1,7 @@
 package io.election.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.Role;
+import io.election.api.json.JsonValue;
 import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
@@ -106,28 +104,28 @@ public final class NodeClient {
 
   /** What the node knows: {@code GET /election}. */
   public NodeStatus status() throws NodeException {
-    NodeReply reply = ask();
-    if (reply instanceof Unanswered unanswered) {
-      throw unanswered.failure();
-    }
-    return ((Answered) reply).status();
+    return askForStatus().reply().status();
   }
 
   /** The same for who asks again and again, and is not surprised by a node that does not answer. */
   public NodeReply ask() {
     try {
-      return answered(exchange("GET", "/election", null, timeout, this::isStatusOfFollower));
+      return askForStatus().reply();
     } catch (NodeException failure) {
       return new Unanswered(failure);
     }
   }
 
+  /** A reply, and the engine that it names. */
+  record Status(Answered reply, String engine) {}
+
   private boolean isStatusOfFollower(Answer answer) {
-    return !NodeJson.object(answer.body()).path("role").asText().equals(Role.LEADER.name());
+    return !NodeJson.object(answer.body()).get("role").text().equals(Role.LEADER.name());
   }
 
-  private Answered answered(Answer answer) throws NodeException {
-    ObjectNode json = NodeJson.object(answer.body());
+  Status askForStatus() throws NodeException {
+    Answer answer = exchange("GET", "/election", null, timeout, this::isStatusOfFollower);
+    JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       HttpRefusal refusal = new HttpRefusal(url, "/election", answer.httpStatus(), json);
       throw refusal.isOfLogin() && refusal.hasWords()
@@ -142,9 +140,10 @@ public final class NodeClient {
                       : ""));
     }
     try {
-      NodeStatus status = NodeJson.MAPPER.treeToValue(json, NodeStatus.class);
-      return new Answered(url, status, NodeJson.withNames(answer.body()), answer.uptimeNanos());
-    } catch (JsonProcessingException noStatus) {
+      return new Status(
+          new Answered(url, NodeJson.status(json), JacksonTrees.of(json), answer.uptimeNanos()),
+          json.get("engine").text());
+    } catch (IllegalArgumentException noStatus) {
       throw noAnswer(NO_NODE);
     }
   }
@@ -154,7 +153,7 @@ public final class NodeClient {
    * that one leads; while it drains, for as long as it answers other requests.
    */
   public NewLeader transfer() throws NodeException {
-    return handOver("/election/transfer", NodeJson.MAPPER.createObjectNode());
+    return handOver("/election/transfer", JsonValue.object());
   }
 
   /**
@@ -163,23 +162,24 @@ public final class NodeClient {
    * @param successor its id
    */
   public NewLeader transfer(int successor) throws NodeException {
-    return handOver("/election/transfer", NodeJson.MAPPER.createObjectNode().put("to", successor));
+    return handOver("/election/transfer", JsonValue.object("to", successor));
   }
 
   /** Has the node, which leads, give leadership away; otherwise like {@link #transfer()}. */
   public NewLeader resign() throws NodeException {
-    return handOver("/election/resign", NodeJson.MAPPER.createObjectNode());
+    return handOver("/election/resign", JsonValue.object());
   }
 
-  private NewLeader handOver(String path, ObjectNode order) throws NodeException {
-    FutureTask<ObjectNode> answer = new FutureTask<>(() -> order(path, order, LONGEST_HAND_OVER));
+  private NewLeader handOver(String path, JsonValue order) throws NodeException {
+    FutureTask<JsonValue> answer = new FutureTask<>(() -> order(path, order, LONGEST_HAND_OVER));
     Thread thread = DaemonThreads.named("election-hand-over", answer);
     thread.start();
-    ObjectNode json = awaitWhileItAnswers(answer);
-    return new NewLeader(json.path("leaderId").asInt(), json.path("term").asLong());
+    JsonValue json = awaitWhileItAnswers(answer);
+    return new NewLeader(
+        (int) NodeJson.numberOrZero(json, "leaderId"), NodeJson.numberOrZero(json, "term"));
   }
 
-  private ObjectNode awaitWhileItAnswers(FutureTask<ObjectNode> answer) throws NodeException {
+  private JsonValue awaitWhileItAnswers(FutureTask<JsonValue> answer) throws NodeException {
     while (true) {
       try {
         return answer.get(HAND_OVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -201,12 +201,12 @@ public final class NodeClient {
 
   /** Keeps the node from standing for election until it is resumed. It still votes. */
   public void pause() throws NodeException {
-    order("/election/pause", NodeJson.MAPPER.createObjectNode(), timeout);
+    order("/election/pause", JsonValue.object(), timeout);
   }
 
   /** Lets the node stand for election again. */
   public void resume() throws NodeException {
-    order("/election/resume", NodeJson.MAPPER.createObjectNode(), timeout);
+    order("/election/resume", JsonValue.object(), timeout);
   }
 
   /**
@@ -217,10 +217,10 @@ public final class NodeClient {
    * @param kind {@code VOTER}, {@code WITNESS} or {@code LEARNER}: what it is to be
    */
   public void addMember(int id, String address, String kind) throws NodeException {
-    ObjectNode order = NodeJson.MAPPER.createObjectNode().put("id", id).put("address", address);
-    if (!kind.equals("VOTER")) {
-      order.put(kind.toLowerCase(Locale.ROOT), true);
-    }
+    JsonValue order =
+        kind.equals("VOTER")
+            ? JsonValue.object("id", id, "address", address)
+            : JsonValue.object("id", id, "address", address, kind.toLowerCase(Locale.ROOT), true);
     changeMembers("POST", "/election/members", order);
   }
 
@@ -229,13 +229,12 @@ public final class NodeClient {
    * may belong to a cluster.
    */
   public void initCluster() throws NodeException {
-    order("/election/members/init", NodeJson.MAPPER.createObjectNode(), HAND_OVER_TIMEOUT);
+    order("/election/members/init", JsonValue.object(), HAND_OVER_TIMEOUT);
   }
 
   /** Has the node, which leads, let a learner or a witness vote and lead. */
   public void promoteMember(int id) throws NodeException {
-    changeMembers(
-        "POST", "/election/members/" + id + "/promote", NodeJson.MAPPER.createObjectNode());
+    changeMembers("POST", "/election/members/" + id + "/promote", JsonValue.object());
   }
 
   /**
@@ -244,10 +243,7 @@ public final class NodeClient {
    * @param address as {@code host:port}
    */
   public void moveMember(int id, String address) throws NodeException {
-    changeMembers(
-        "PUT",
-        "/election/members/" + id,
-        NodeJson.MAPPER.createObjectNode().put("address", address));
+    changeMembers("PUT", "/election/members/" + id, JsonValue.object("address", address));
   }
 
   /** Has the node, which leads, take another member off the list. */
@@ -255,7 +251,7 @@ public final class NodeClient {
     changeMembers("DELETE", "/election/members/" + id, null);
   }
 
-  private void changeMembers(String method, String path, @Nullable ObjectNode order)
+  private void changeMembers(String method, String path, @Nullable JsonValue order)
       throws NodeException {
     Answer answer = askLeader(method, path, order, HAND_OVER_TIMEOUT);
     if (!answer.isDone()) {
@@ -264,14 +260,16 @@ public final class NodeClient {
     }
   }
 
-  private ObjectNode order(String path, ObjectNode order, Duration patience) throws NodeException {
+  private JsonValue order(String path, JsonValue order, Duration patience) throws NodeException {
     Answer answer = askLeader("POST", path, order, patience);
-    ObjectNode json = NodeJson.object(answer.body());
+    JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       HttpRefusal refusal = new HttpRefusal(url, path, answer.httpStatus(), json);
-      throw order.has("to") ? refusal.explainedForMember(access) : refusal.explained(access);
+      throw order.members().containsKey("to")
+          ? refusal.explainedForMember(access)
+          : refusal.explained(access);
     }
-    if (json.isEmpty()) {
+    if (json.members().isEmpty()) {
       throw noAnswer(NO_NODE);
     }
     return json;
@@ -296,22 +294,21 @@ public final class NodeClient {
   public void elections(String prefix, Consumer<NamedElectionStatus> each) throws NodeException {
     String after = "";
     while (true) {
-      ObjectNode page =
+      JsonValue page =
           ask("GET", "/elections?prefix=" + encoded(prefix) + "&after=" + encoded(after), null);
-      for (JsonNode election : page.path("elections")) {
-        each.accept(NamedElectionStatus.of((ObjectNode) election));
+      for (JsonValue election : page.get("elections").elements()) {
+        each.accept(NamedElectionStatus.of(election));
       }
-      if (!page.hasNonNull("next")) {
+      if (page.get("next").isNull()) {
         return;
       }
-      after = page.get("next").asText();
+      after = page.get("next").text();
     }
   }
 
   /** Has the node, which leads, take a name from whoever leads it. */
   public NamedElectionStatus releaseElection(String name) throws NodeException {
-    return NamedElectionStatus.of(
-        ask("POST", pathOf(name) + "/release", NodeJson.MAPPER.createObjectNode()));
+    return NamedElectionStatus.of(ask("POST", pathOf(name) + "/release", JsonValue.object()));
   }
 
   /** Who leads the names that begin so, as it changes. The node has to lead. */
@@ -330,13 +327,10 @@ public final class NodeClient {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  private ObjectNode ask(String method, String path, @Nullable ObjectNode order)
+  private JsonValue ask(String method, String path, @Nullable JsonValue order)
       throws NodeException {
     Answer answer = askLeader(method, path, order, timeout);
-    ObjectNode json =
-        path.startsWith("/elections") && answer.isDone()
-            ? NodeJson.withNames(answer.body())
-            : NodeJson.object(answer.body());
+    JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       throw new HttpRefusal(url, path, answer.httpStatus(), json).explained(access);
     }
@@ -377,8 +371,7 @@ public final class NodeClient {
   }
 
   /** Sends a request that takes effect at most once, whatever happens to the connection. */
-  private Answer askLeader(
-      String method, String path, @Nullable ObjectNode order, Duration patience)
+  private Answer askLeader(String method, String path, @Nullable JsonValue order, Duration patience)
       throws NodeException {
     for (int connections = 1; ; connections++) {
       Answer answer =
@@ -402,10 +395,10 @@ public final class NodeClient {
    * streamed. A second {@code resign} would depose the next leader, too.
    */
   private Answer exchangeOnce(
-      String method, String path, @Nullable ObjectNode order, Duration patience)
+      String method, String path, @Nullable JsonValue order, Duration patience)
       throws NodeException {
     try {
-      byte[] body = order == null ? new byte[0] : NodeJson.MAPPER.writeValueAsBytes(order);
+      byte[] body = order == null ? new byte[0] : order.toString().getBytes(StandardCharsets.UTF_8);
       HttpURLConnection connection = connect(path, patience);
       connection.setRequestMethod(method);
       connection.setFixedLengthStreamingMode(body.length);
@@ -430,7 +423,7 @@ public final class NodeClient {
    *
    * @param order what is sent; null for nothing
    */
-  Answer exchange(String method, String path, @Nullable ObjectNode order, Duration patience)
+  Answer exchange(String method, String path, @Nullable JsonValue order, Duration patience)
       throws NodeException {
     return exchange(method, path, order, patience, this::isRefusalOfFollower);
   }
@@ -438,7 +431,7 @@ public final class NodeClient {
   private Answer exchange(
       String method,
       String path,
-      @Nullable ObjectNode order,
+      @Nullable JsonValue order,
       Duration patience,
       Predicate<Answer> isOfFollower)
       throws NodeException {
@@ -446,7 +439,7 @@ public final class NodeClient {
       HttpURLConnection connection = connect(path, patience);
       connection.setRequestMethod(method);
       if (order != null) {
-        send(connection, NodeJson.MAPPER.writeValueAsBytes(order));
+        send(connection, order.toString().getBytes(StandardCharsets.UTF_8));
       }
       return receive(connection, isOfFollower);
     } catch (IOException exception) {

@@ -1,7 +1,9 @@
 package io.election.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
+import io.election.api.json.JsonValue;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +34,49 @@ public final class NodeEvents implements AutoCloseable {
       long term,
       @Nullable Integer leaderId,
       String reason,
-      ObjectNode json) {}
+      @Nullable ObjectNode json) {
+
+    /**
+     * Returns the answer as a tree of Jackson 2.
+     *
+     * @throws IllegalStateException if Jackson 2 is not on the class path
+     */
+    @Override
+    public ObjectNode json() {
+      return JacksonTrees.required(json);
+    }
+
+    @Override
+    public final boolean equals(@Nullable Object other) {
+      return other instanceof NodeEvent that && components().equals(that.components());
+    }
+
+    @Override
+    public final int hashCode() {
+      return components().hashCode();
+    }
+
+    @Override
+    public final String toString() {
+      return "NodeEvent[id="
+          + id
+          + ", name="
+          + name
+          + ", term="
+          + term
+          + ", leaderId="
+          + leaderId
+          + ", reason="
+          + reason
+          + ", json="
+          + String.valueOf(json)
+          + "]";
+    }
+
+    private List<@Nullable Object> components() {
+      return Arrays.<@Nullable Object>asList(id, name, term, leaderId, reason, json);
+    }
+  }
 
   /**
    * Waits for the next event.
@@ -43,16 +87,16 @@ public final class NodeEvents implements AutoCloseable {
   public @Nullable NodeEvent next() throws NodeException {
     EventReader.Event event;
     while ((event = events.next()) != null) {
-      ObjectNode json = NodeJson.object(event.data());
+      JsonValue json = NodeJson.object(event.data());
       // What has no term is no event of a node, and says nothing that could be told on.
-      if (json.path("term").isNumber()) {
+      if (json.get("term").scalar() instanceof Long term) {
         return new NodeEvent(
             event.id(),
             event.name(),
-            json.get("term").asLong(),
-            json.hasNonNull("leaderId") ? json.get("leaderId").asInt() : null,
-            json.path("reason").asText(""),
-            NodeJson.withNames(event.data().getBytes(StandardCharsets.UTF_8)));
+            term,
+            json.get("leaderId").scalar() instanceof Long id ? id.intValue() : null,
+            NodeJson.printable(json.get("reason")),
+            JacksonTrees.of(json));
       }
     }
     return null;

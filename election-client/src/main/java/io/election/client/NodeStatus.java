@@ -1,6 +1,5 @@
 package io.election.client;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.election.api.Role;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param impediment what keeps the node from taking part in elections; null if nothing does
  */
 public record NodeStatus(
-    @JsonProperty(required = true) int nodeId,
-    @JsonProperty(required = true) Role role,
-    @JsonProperty(required = true) long term,
+    int nodeId,
+    Role role,
+    long term,
     @Nullable Integer votedFor,
     @Nullable Integer leaderId,
     @Nullable String leaderAddress,
-    @JsonProperty(required = true) boolean isLeader,
+    boolean isLeader,
     long leaseRemainingMs,
     boolean paused,
     List<Member> members,
@@ -38,7 +37,6 @@ public record NodeStatus(
     @Nullable Impediment impediment) {
 
   public NodeStatus {
-    // Jackson gives null for what an answer leaves out.
     members = members == null ? List.of() : List.copyOf(members);
   }
 
@@ -53,7 +51,7 @@ public record NodeStatus(
   }
 
   /** Why a node takes no part, in one line. */
-  public record Impediment(@JsonProperty(required = true) String detail) {}
+  public record Impediment(String detail) {}
 
   /**
    * A member as the answering node sees it.

@@ -9,7 +9,6 @@ import io.election.client.SearchDriver.NotLeading;
 import io.election.client.SearchDriver.Outcome;
 import io.election.client.finder.LeaderSearch.Attempt;
 import io.election.client.named.Polls;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +46,10 @@ record SessionCall(NamedRequest request, SearchDriver driver, Duration patience)
     }
     HttpRefusal refusal =
         new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()));
-    if (refusal.isOfLogin() && refusal.problem().hasNonNull("name")) {
+    if (refusal.isOfLogin() && !refusal.problem().get("name").isNull()) {
       return new Done<>(
           () -> {
-            throw new ForbiddenNameException(SessionJson.name(answer.body()), refusal.words());
+            throw new ForbiddenNameException(refusal.problem().get("name").text(), refusal.words());
           },
           false);
     }
@@ -72,7 +71,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, Duration patience)
   private NamedResponse read(URI url, NodeClient.Answer answer) throws NodeException {
     try {
       return SessionJson.read(request, answer.body());
-    } catch (IOException | IllegalArgumentException notUnderstood) {
+    } catch (IllegalArgumentException notUnderstood) {
       throw new NodeException(
           url, Problem.FAILED, "an answer without sense: " + notUnderstood.getMessage());
     }

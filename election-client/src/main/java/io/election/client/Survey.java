@@ -1,6 +1,5 @@
 package io.election.client;
 
-import io.election.api.Engine;
 import io.election.api.Role;
 import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
@@ -72,12 +71,14 @@ public record Survey(List<NodeReply> replies) {
   /**
    * The {@code election.engine} of those that answered, if they are replicas of an application and
    * no nodes.
+   *
+   * @throws IllegalStateException if Jackson 2 is not on the class path
    */
   public Optional<String> otherEngine() {
     return replies.stream()
         .filter(Answered.class::isInstance)
-        .map(reply -> ((Answered) reply).json().path("engine").asText(Engine.RAFT.name()))
-        .filter(engine -> !engine.equals(Engine.RAFT.name()))
+        .map(reply -> ((Answered) reply).json().path("engine").asText(""))
+        .flatMap(engine -> NodeJson.otherEngine(engine).stream())
         .findFirst();
   }
 

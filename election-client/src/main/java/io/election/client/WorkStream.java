@@ -1,6 +1,6 @@
 package io.election.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.election.api.json.JsonValue;
 import io.election.client.NodeException.Problem;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -47,14 +47,14 @@ public final class WorkStream implements AutoCloseable {
   public @Nullable Word next() throws NodeException {
     EventReader.Event event;
     while ((event = events.next()) != null) {
-      JsonNode json = NodeJson.object(event.data());
+      JsonValue json = NodeJson.object(event.data());
       switch (event.name()) {
         case "start" -> {
-          workId = json.path("workId").asText("");
+          workId = json.get("workId").text();
           return new Word.Start(
               (int) number(json, "nodeId"),
               number(json, "term"),
-              json.path("leaderAddress").asText(""));
+              NodeJson.printable(json.get("leaderAddress")));
         }
         case "stop" -> {
           return new Word.Stop(Duration.ofMillis(number(json, "withinMs")));
@@ -78,12 +78,12 @@ public final class WorkStream implements AutoCloseable {
     }
   }
 
-  private long number(JsonNode json, String field) throws NodeException {
-    if (!json.path(field).isIntegralNumber()) {
+  private long number(JsonValue json, String field) throws NodeException {
+    if (!(json.get(field).scalar() instanceof Long number)) {
       throw new NodeException(
           events.url(), Problem.FAILED, "an event of /election/work has no number " + field);
     }
-    return json.get(field).asLong();
+    return number;
   }
 
   @Override

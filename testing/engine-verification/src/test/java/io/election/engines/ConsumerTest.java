@@ -57,6 +57,22 @@ class ConsumerTest {
     assertThat(versions(jars, "com/fasterxml/jackson/(?!core/jackson-annotations)")).hasSize(1);
   }
 
+  @Test
+  void clientRunsWithoutJacksonAndWithoutTheEngine() throws Exception {
+    try (CannedNode node = new CannedNode()) {
+      electsAndExits("client", "OnCluster", node.url());
+    }
+    assertThat(build.thirdParties("client")).isEmpty();
+    assertThat(build.classPath("client")).doesNotContain("election-engine");
+  }
+
+  @Test
+  void clientAloneStillBringsTheTypesInItsSignatures() throws Exception {
+    try (CannedNode node = new CannedNode()) {
+      electsAndExits("client-with-jackson", "WithJackson", node.url());
+    }
+  }
+
   private static List<String> versions(List<String> jars, String beginning) {
     return jars.stream()
         .filter(jar -> jar.matches(beginning + ".*"))
