@@ -10,8 +10,6 @@ import io.election.engine.loop.Container;
 import io.election.tasks.ApplicationThreads;
 import io.election.tasks.ApplicationWork;
 import java.lang.System.Logger.Level;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -54,26 +52,6 @@ final class ClientElections {
   /** Threads that keep no process alive, for what blocks until somebody answers. */
   static ExecutorService requestThreads() {
     return Executors.newCachedThreadPool(DaemonThreads.factory("election-client-request"));
-  }
-
-  /** What a client is called that has no name of its own. */
-  static String nameOfProcess() {
-    String process = String.valueOf(ProcessHandle.current().pid());
-    try {
-      return InetAddress.getLocalHost().getHostName() + ":" + process;
-    } catch (UnknownHostException nameless) {
-      return process;
-    }
-  }
-
-  /**
-   * @throws IllegalArgumentException if it is negative
-   */
-  static Duration checkDrainTimeout(Duration timeout) {
-    if (timeout.isNegative()) {
-      throw new IllegalArgumentException("the drain timeout must be zero or more, not " + timeout);
-    }
-    return timeout;
   }
 
   /** See {@link io.election.api.Elections#election}. */

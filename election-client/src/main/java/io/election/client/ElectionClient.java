@@ -8,7 +8,6 @@ import io.election.api.named.NamedResponse;
 import io.election.client.finder.LeaderFinder;
 import io.election.client.named.ClientSession;
 import io.election.engine.loop.Container;
-import io.election.tasks.Draining;
 import io.election.tasks.SuspensionAwareClock;
 import java.net.URI;
 import java.time.Duration;
@@ -24,7 +23,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes part in the named elections of a cluster, from any process that reaches it:
@@ -124,13 +122,9 @@ public final class ElectionClient implements Elections, AutoCloseable {
 
     private final BiFunction<NodeAccess, Duration, SessionKeeper.Line> line;
     private NodeAccess access = NodeAccess.ANONYMOUS;
-    private Container container = Container.NONE;
+    private final ClientOptions options = new ClientOptions();
     private Consumer<? super String> troubleListener = cause -> {};
     private Consumer<? super String> refusalListener = reason -> {};
-    private Duration ttl = Duration.ofSeconds(5);
-    private Duration drainTimeout = Draining.DEFAULT_TIMEOUT;
-    private @Nullable String name;
-    private String address = "";
 
     private Builder(BiFunction<NodeAccess, Duration, SessionKeeper.Line> line) {
       this.line = line;
@@ -161,7 +155,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
      * election.named.max-ttl}).
      */
     public Builder ttl(Duration ttl) {
-      this.ttl = ttl;
+      options.ttl = ttl;
       return this;
     }
 
@@ -173,25 +167,25 @@ public final class ElectionClient implements Elections, AutoCloseable {
      * @throws IllegalArgumentException if it is negative
      */
     public Builder drainTimeout(Duration timeout) {
-      this.drainTimeout = ClientElections.checkDrainTimeout(timeout);
+      options.drainTimeout(timeout);
       return this;
     }
 
     /** What others see as the leader's id; the host and the process id unless this is called. */
     public Builder name(String name) {
-      this.name = name;
+      options.name = name;
       return this;
     }
 
     /** Where others reach this client, as {@code host:port}; decides nothing. */
     public Builder address(String address) {
-      this.address = address;
+      options.address = address;
       return this;
     }
 
     /** What runs listeners and tasks; needed only where an application has such a one. */
     public Builder container(Container container) {
-      this.container = container;
+      options.container = container;
       return this;
     }
 
@@ -224,16 +218,16 @@ public final class ElectionClient implements Elections, AutoCloseable {
      * @throws IllegalArgumentException if the ttl is shorter than a second, or a name is too long
      */
     public ElectionClient open() {
-      Client client = new Client(name == null ? ClientElections.nameOfProcess() : name, address);
+      Client client = options.client();
       // Refuses what the cluster would refuse.
-      new NamedRequest.Attach(UUID.randomUUID(), 1, ttl.toMillis(), client);
+      new NamedRequest.Attach(UUID.randomUUID(), 1, options.ttl.toMillis(), client);
       return new ElectionClient(
           client,
-          ttl.toMillis(),
-          drainTimeout,
+          options.ttl.toMillis(),
+          options.drainTimeout(),
           new SuspensionAwareClock(),
-          line.apply(access, LeaderFinder.patienceFor(ttl)),
-          container,
+          line.apply(access, LeaderFinder.patienceFor(options.ttl)),
+          options.container,
           troubleListener,
           refusalListener);
     }

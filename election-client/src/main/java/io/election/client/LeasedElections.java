@@ -10,7 +10,6 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.client.lease.LeaseSession;
 import io.election.engine.loop.Container;
-import io.election.tasks.Draining;
 import io.election.tasks.SuspensionAwareClock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -22,7 +21,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes part in named elections that a server decides which runs anyway, such as a database. There
@@ -97,12 +95,8 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   public static final class Builder {
 
     private final BiFunction<LongSupplier, Duration, LeaseBackend> backend;
-    private Container container = Container.NONE;
-    private Duration ttl = Duration.ofSeconds(5);
-    private Duration drainTimeout = Draining.DEFAULT_TIMEOUT;
+    private final ClientOptions options = new ClientOptions();
     private double maxClockDrift = 0.05;
-    private @Nullable String name;
-    private String address = "";
     private long tokenFloor = TokenFloor.NONE;
 
     private Builder(BiFunction<LongSupplier, Duration, LeaseBackend> backend) {
@@ -120,7 +114,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
         throw new IllegalArgumentException(
             "write 1s or more; in less, a leader that only pauses would be replaced all the time");
       }
-      this.ttl = ttl;
+      options.ttl = ttl;
       return this;
     }
 
@@ -147,19 +141,19 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
      * @throws IllegalArgumentException if it is negative
      */
     public Builder drainTimeout(Duration timeout) {
-      this.drainTimeout = ClientElections.checkDrainTimeout(timeout);
+      options.drainTimeout(timeout);
       return this;
     }
 
     /** What others see as the leader's id; the host and the process id unless this is called. */
     public Builder name(String name) {
-      this.name = name;
+      options.name = name;
       return this;
     }
 
     /** Where others reach this process, as {@code host:port}; decides nothing. */
     public Builder address(String address) {
-      this.address = address;
+      options.address = address;
       return this;
     }
 
@@ -176,15 +170,15 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
 
     /** What runs listeners and tasks; needed only where an application has such a one. */
     public Builder container(Container container) {
-      this.container = container;
+      options.container = container;
       return this;
     }
 
     /** Sets the client going. It returns at once, whether the server answers or not. */
     public LeasedElections open() {
-      Client client = new Client(name == null ? ClientElections.nameOfProcess() : name, address);
+      Client client = options.client();
       LongSupplier clock = new SuspensionAwareClock();
-      LeaseBackend opened = backend.apply(clock, ttl);
+      LeaseBackend opened = backend.apply(clock, options.ttl);
       try {
         opened.raiseTokenFloor(tokenFloor);
       } catch (IllegalArgumentException unreachable) {
@@ -195,7 +189,13 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
           Level.INFO,
           () -> "client " + client.name() + ": who leads is decided by " + opened.description());
       return new LeasedElections(
-          opened, client, ttl, maxClockDrift, drainTimeout, clock, container);
+          opened,
+          client,
+          options.ttl,
+          maxClockDrift,
+          options.drainTimeout(),
+          clock,
+          options.container);
     }
   }
 

@@ -1,0 +1,46 @@
+package io.election.client;
+
+import io.election.api.named.Client;
+import io.election.engine.loop.Container;
+import io.election.tasks.Draining;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options that the builders of both clients have, with their defaults. The builders keep their
+ * own setters, because released code links against those.
+ */
+final class ClientOptions {
+
+  Container container = Container.NONE;
+  Duration ttl = Duration.ofSeconds(5);
+  @Nullable String name;
+  String address = "";
+  private Duration drainTimeout = Draining.DEFAULT_TIMEOUT;
+
+  Duration drainTimeout() {
+    return drainTimeout;
+  }
+
+  void drainTimeout(Duration timeout) {
+    if (timeout.isNegative()) {
+      throw new IllegalArgumentException("the drain timeout must be zero or more, not " + timeout);
+    }
+    drainTimeout = timeout;
+  }
+
+  Client client() {
+    return new Client(name == null ? nameOfProcess() : name, address);
+  }
+
+  private static String nameOfProcess() {
+    String process = String.valueOf(ProcessHandle.current().pid());
+    try {
+      return InetAddress.getLocalHost().getHostName() + ":" + process;
+    } catch (UnknownHostException nameless) {
+      return process;
+    }
+  }
+}
