@@ -208,8 +208,6 @@ public final class ElectionStateMachine {
       deadlineRule.leaseSeenOver(seen.term());
     } else if (input instanceof Input.LeaseCapWanted wish) {
       leaseCapRule.wanted(wish.millis());
-    } else if (input instanceof Input.ConnectionClosed closed) {
-      heirsRule.connectionClosed(closed.peer());
     } else if (input instanceof Input.WorkElsewhereExpected) {
       node.pace.neverShorten(node.now());
       node.slowDown();

@@ -9,7 +9,7 @@ record FixedPace(Timings timings) implements Pace {
   }
 
   @Override
-  public long spreadNanos(boolean heir) {
+  public long spreadNanos() {
     return timings.spreadNanos();
   }
 

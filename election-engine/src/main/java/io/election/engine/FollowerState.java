@@ -23,16 +23,10 @@ record FollowerState(@Nullable Heard leader) implements RoleState {
    * @param atNanos when it was taken in
    * @param silentAtNanos when every follower of this leader would have stood
    * @param reachable whom the leader says it reaches
-   * @param heir whether this node is its first heir
    * @param leased whether the leader had a lease when it sent this
    */
   record Heard(
-      int leaderId,
-      long atNanos,
-      long silentAtNanos,
-      Set<Integer> reachable,
-      boolean heir,
-      boolean leased) {
+      int leaderId, long atNanos, long silentAtNanos, Set<Integer> reachable, boolean leased) {
 
     static Heard of(HeartbeatRequest heartbeat, long nowNanos) {
       PromiseRequest asked = heartbeat.promise();
@@ -41,7 +35,6 @@ record FollowerState(@Nullable Heard leader) implements RoleState {
           nowNanos,
           nowNanos + asked.lengthNanos() + asked.spreadNanos(),
           heartbeat.reachable(),
-          heartbeat.heir(),
           RivalRule.showsALease(heartbeat.sender(), true));
     }
   }

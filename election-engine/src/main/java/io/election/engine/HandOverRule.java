@@ -227,7 +227,7 @@ final class HandOverRule {
     Integer target = successor(begun, leader);
     node.dropLease(begun.reason());
     if (target != null) {
-      // If the target fails, the followers let the leader that they lost come back first (rule P3).
+      // If the target fails, the followers let the leader that they lost come back (rule P3).
       node.timer.expireAt(node.now() + node.timings.askedNanos());
       // While their promises run, nobody else stands: a word that is lost is told again in time.
       wordIntervalNanos = leader.intervalNanos();

@@ -26,15 +26,6 @@ final class HeirsRule {
     }
   }
 
-  /** The leader may live, and a proxy may have closed it: so the promise stands to its end. */
-  void connectionClosed(int peer) {
-    FollowerState.Heard leader =
-        node.role() instanceof FollowerState follower ? follower.leader() : null;
-    if (leader != null && leader.leaderId() == peer && leader.heir()) {
-      node.timer.expireAt(node.promise.endNanos());
-    }
-  }
-
   private @Nullable Heirs present() {
     LeaderState leader = node.leading();
     if (leader == null || !leader.isAnnounced()) {

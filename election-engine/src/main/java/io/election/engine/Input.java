@@ -113,7 +113,12 @@ public sealed interface Input {
    */
   record TableWritten(String text, boolean last) implements Input {}
 
-  /** A connection is closed over which this peer has sent heartbeats (rule H6). */
+  /**
+   * A connection is closed over which this peer has sent heartbeats.
+   *
+   * @deprecated It has no effect: the preferred successor needs no hint (rule H6).
+   */
+  @Deprecated
   record ConnectionClosed(int peer) implements Input {}
 
   /**

@@ -192,9 +192,16 @@ final class NodeState {
     return ++lastRound;
   }
 
-  /** Hears the leader of the current term. */
+  /**
+   * Follows the leader of the current term. A leader names only one preferred successor, so that
+   * node needs no random wait to avoid a split vote (rule H6).
+   */
   void follow(HeartbeatRequest heartbeat) {
-    timer.restartPreferred(nowNanos, promise.endNanos(), heartbeat.promise().spreadNanos());
+    if (heartbeat.heir()) {
+      timer.expireAt(promise.endNanos());
+    } else {
+      timer.restartPreferred(nowNanos, promise.endNanos(), heartbeat.promise().spreadNanos());
+    }
     become(
         new FollowerState(FollowerState.Heard.of(heartbeat, nowNanos)), "its heartbeat was heard");
   }
@@ -351,7 +358,7 @@ final class NodeState {
       boolean heir = heirs.indexOf(peer) == 0;
       PromiseRequest asked =
           new PromiseRequest(
-              Math.min(askedNanos, promiseToAskOf(peer)), pace.spreadNanos(heir), intervalNanos);
+              Math.min(askedNanos, promiseToAskOf(peer)), pace.spreadNanos(), intervalNanos);
       send(
           peer,
           new HeartbeatRequest(

@@ -20,7 +20,7 @@ sealed interface Pace permits FixedPace, TunedPace {
   long lengthNanos(int member, long nowNanos);
 
   /** Within which time after the end of its promise a follower is to stand. */
-  long spreadNanos(boolean heir);
+  long spreadNanos();
 
   long intervalNanos();
 

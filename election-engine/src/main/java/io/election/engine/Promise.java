@@ -19,6 +19,7 @@ final class Promise {
   private long quietUntilNanos;
   private long untilNanos = View.NEVER;
   private @Nullable To to;
+  private boolean isSuccessor;
 
   /** The leadership that it was made to. */
   private record To(int leaderId, Incarnation incarnation, long term, String transferSeal) {}
@@ -45,6 +46,7 @@ final class Promise {
     long endNanos = nowNanos + lengthNanos;
     untilNanos = leader.equals(to) ? Math.max(untilNanos, endNanos) : endNanos;
     to = leader;
+    isSuccessor = heartbeat.heir();
   }
 
   /**
@@ -53,6 +55,7 @@ final class Promise {
   void end() {
     untilNanos = View.NEVER;
     to = null;
+    isSuccessor = false;
   }
 
   /** From now on until then this node helps nobody. */
@@ -87,6 +90,15 @@ final class Promise {
         || nowNanos < untilNanos
             && !isAskedByTheLeader(request)
             && !isReleasedBy(request.transfer(), nowNanos);
+  }
+
+  /**
+   * Whether this node, as the preferred successor, refuses a pre-vote for a moment longer. A node
+   * that lost the leader earlier asks again just when this promise ends, and the two would split the
+   * vote (rule H6).
+   */
+  boolean hasPrecedence(long nowNanos, long graceNanos) {
+    return isSuccessor && nowNanos >= untilNanos && nowNanos < untilNanos + graceNanos;
   }
 
   /** D11: another process under the leader's id is not the leader. */

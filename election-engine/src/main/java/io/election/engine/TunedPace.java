@@ -57,14 +57,11 @@ final class TunedPace implements Pace {
         : Math.max(length.nanos(), need.nanos());
   }
 
-  /**
-   * Ten times one way for the heir. With so little for all, they would stand together and split the
-   * vote.
-   */
+  /** Ten times the one-way delay, or the configured spread if that is more. */
   @Override
-  public long spreadNanos(boolean heir) {
+  public long spreadNanos() {
     long measured = Math.max(SHORTEST_SPREAD_NANOS, 10 * rounds.percentileNanos() / 2);
-    return heir ? measured : Math.max(measured, timings.spreadNanos());
+    return Math.max(measured, timings.spreadNanos());
   }
 
   /** So often that the rounds which may be lost in a row take half of the length. */

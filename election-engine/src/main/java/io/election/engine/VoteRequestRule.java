@@ -22,6 +22,7 @@ final class VoteRequestRule {
   VoteResponse answerPreVote(VoteRequest request) {
     boolean granted =
         isFree(request)
+            && !node.promise.hasPrecedence(node.now(), node.timings.heartbeatNanos())
             && (termRule.isLater(request.term())
                 || request.term() == node.record.term() && isVoteFor(candidate(request)));
     return granted

@@ -47,6 +47,19 @@ class HeartbeatRequestTest {
         .containsExactly(reply(SELF.accepts(1)), wakeUpAt(820));
   }
 
+  /** Rule H6. The next heartbeat may name another successor. */
+  @Test
+  void preferredSuccessorWaitsOnlyForItsPromise() {
+    Node node = Node.following(NODE_2, 1);
+
+    assertThat(
+            node.at(200)
+                .step(new Input.RequestArrived(Node.EXCHANGE, NODE_2.heartbeatToTheSuccessor(1))))
+        .containsExactly(reply(SELF.accepts(1)), wakeUpAt(700));
+    assertThat(node.at(300).receives(NODE_2.heartbeat(1)))
+        .containsExactly(reply(SELF.accepts(1)), wakeUpAt(920));
+  }
+
   @Test
   void leaderOfALaterTermIsFollowedOnceTheTermIsOnDisk() {
     Node node = Node.follower(1, 1);

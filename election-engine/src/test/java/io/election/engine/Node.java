@@ -326,7 +326,7 @@ final class Node {
         && vote.isGreeting();
   }
 
-  private List<Effect> step(Input input) {
+  List<Effect> step(Input input) {
     return remember(machine.step(nowNanos, input));
   }
 

@@ -80,6 +80,11 @@ record Peer(int id) {
     return new HeartbeatRequest(sender(), term, round, reachable, handsOver(term).seal(), promise);
   }
 
+  HeartbeatRequest heartbeatToTheSuccessor(long term) {
+    return new HeartbeatRequest(
+        sender(), term, 1, Set.of(), handsOver(term).seal(), Node.ASKED, true, Recipient.UNKNOWN);
+  }
+
   /** A heartbeat of a leader that no majority has answered yet. */
   HeartbeatRequest heartbeatWithoutLease(long term, long round, Set<Integer> reachable) {
     return new HeartbeatRequest(

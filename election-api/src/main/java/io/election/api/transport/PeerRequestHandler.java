@@ -36,9 +36,11 @@ public interface PeerRequestHandler {
   Refusal refuse(Refusal.Reason reason, String detail);
 
   /**
-   * A connection is closed over which this member has sent heartbeats. That is a hint that it may
-   * be dead, and shortens no promise (rule H6); a transport need not tell it. Returns at once, may
-   * be called by any thread.
+   * A connection is closed over which this member has sent heartbeats.
+   *
+   * @deprecated The node ignores it: the preferred successor campaigns at the end of its promise
+   *     without this hint (rule H6).
    */
+  @Deprecated
   default void connectionClosed(int member) {}
 }

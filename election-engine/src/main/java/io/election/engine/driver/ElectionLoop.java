@@ -264,13 +264,6 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
   }
 
   @Override
-  public void connectionClosed(int member) {
-    if (!driver.hasStopped()) {
-      driver.put(new Input.ConnectionClosed(member));
-    }
-  }
-
-  @Override
   public Refusal refuse(Refusal.Reason reason, String detail) {
     Refusal refusal = new Refusal(self, reason, detail);
     log.refused(refusal);

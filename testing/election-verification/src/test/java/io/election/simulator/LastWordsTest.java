@@ -3,7 +3,6 @@ package io.election.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.election.engine.Input;
 import io.election.engine.Timings;
 import io.election.simulator.invariant.Violation;
 import java.time.Duration;
@@ -33,7 +32,7 @@ class LastWordsTest {
 
   /** H6. A timeout drawn from 500 to 1000 ms would mostly be longer. */
   @Test
-  void afterAClosedConnectionTheHeirStandsAtTheEndOfItsPromise() {
+  void preferredSuccessorCampaignsAtTheEndOfItsPromise() {
     for (long seed = 1; seed <= SEEDS; seed++) {
       SimulatedCluster cluster = clusterWithLeader(seed);
       cluster.run(Duration.ofSeconds(1).toNanos());
@@ -43,7 +42,6 @@ class LastWordsTest {
       Set<Integer> asking = new HashSet<>();
       cluster.afterEveryRequest((node, request) -> asking.add(request.from()));
 
-      cluster.nodes().forEach(node -> node.step(new Input.ConnectionClosed(leader.id())));
       cluster.run(Duration.ofMillis(502).toNanos());
 
       assertThat(asking).as("seed %d", seed).contains(leader.id() == 1 ? 2 : 1);

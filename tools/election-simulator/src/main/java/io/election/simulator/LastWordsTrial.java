@@ -1,14 +1,13 @@
 package io.election.simulator;
 
-import io.election.engine.Input;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Everything fails, and who leads when it dies leaves last words to others (rule H5). In half of
  * the clusters the leader's work runs elsewhere and goes on. Mostly an heir learns of a death at
- * once; sometimes so late that much has happened since, and sometimes all do. Connections are
- * closed while leaders live (rule H6). That must never make a difference to safety.
+ * once; sometimes so late that much has happened since, and sometimes all do. That must never make
+ * a difference to safety.
  */
 public final class LastWordsTrial implements Trial {
 
@@ -30,13 +29,6 @@ public final class LastWordsTrial implements Trial {
     if (random.nextBoolean()) {
       cluster.nodes().forEach(SimulatedNode::workElsewhere);
     }
-    SplittableRandom proxies = random.split();
-    cluster.afterEveryRequest(
-        (node, request) -> {
-          if (proxies.nextInt(20) == 0) {
-            node.step(new Input.ConnectionClosed(request.from()));
-          }
-        });
     Chaos chaos = new Chaos(cluster, random.split());
     return ChaosTrial.endure(cluster, chaos, random.split(), ChaosTrial.TIMEOUTS_TO_CONVERGE);
   }

@@ -1,6 +1,5 @@
 package io.election.transport.rest.server;
 
-import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerRequestHandler;
@@ -22,12 +21,9 @@ import io.election.transport.rest.security.UnprovenSenderException;
 import io.election.transport.rest.wire.PeerMessages;
 import io.election.transport.rest.wire.Refusals;
 import io.election.transport.rest.wire.UnknownProtocolException;
-import io.netty.util.AttributeKey;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.net.impl.ConnectionBase;
 import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HeaderParam;
@@ -65,8 +61,6 @@ public class PeerResource {
       new Problem(
           409,
           "this node does not stand for election: it does not follow that leader in that term, the transfer secret is not the leader's, or it may not lead");
-
-  private static final AttributeKey<Integer> LEADER = AttributeKey.valueOf("io.election.leader");
 
   private final PeerRequestHandler election;
   private final PeerAuthentication authentication;
@@ -170,18 +164,7 @@ public class PeerResource {
                   unknown.getMessage())));
     }
     sender.mustBe(message.sender().nodeId());
-    if (message instanceof HeartbeatRequest) {
-      tellWhenClosed(request.connection(), message.sender().nodeId());
-    }
     return election.handle(message);
-  }
-
-  /** Through Netty: Vert.x has room for one handler, and Quarkus may need that. */
-  private void tellWhenClosed(HttpConnection connection, int leader) {
-    if (connection instanceof ConnectionBase known
-        && known.channel().attr(LEADER).setIfAbsent(leader) == null) {
-      known.channel().closeFuture().addListener(closed -> election.connectionClosed(leader));
-    }
   }
 
   /** Not signed: who has not proven itself is proven nothing. */

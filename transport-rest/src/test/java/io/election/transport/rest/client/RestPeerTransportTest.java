@@ -153,7 +153,7 @@ class RestPeerTransportTest {
 
   /** Rules H6 and A1. */
   @Test
-  void theHeirTellsWhatItNeedsAndHearsOfAClosedConnection() throws Exception {
+  void theHeirIsNamedAndTellsWhatItNeeds() throws Exception {
     HeartbeatRequest toTheHeir =
         new HeartbeatRequest(
             new Sender(
@@ -176,8 +176,6 @@ class RestPeerTransportTest {
 
     assertThat(transport.send(real, toTheHeir).toCompletableFuture().get()).isEqualTo(needs);
     assertThat(election.requests()).containsExactly(toTheHeir);
-    transport.close();
-    election.awaitClosedConnectionOf(7);
   }
 
   /** Somebody on the line answers in the peer's place. */

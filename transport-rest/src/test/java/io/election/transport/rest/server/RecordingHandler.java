@@ -15,11 +15,9 @@ import io.election.api.transport.VoteResponse;
 import io.election.transport.rest.Nodes;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
 /** An election that says yes to everybody, or what a test tells it, and remembers who asked. */
@@ -29,7 +27,6 @@ public class RecordingHandler implements PeerRequestHandler {
   private final List<PeerRequest> requests = new CopyOnWriteArrayList<>();
   private final List<TransferToken> lastWords = new CopyOnWriteArrayList<>();
   private final List<Refusal> refusals = new CopyOnWriteArrayList<>();
-  private final BlockingQueue<Integer> closed = new LinkedBlockingQueue<>();
   private volatile boolean believesLastWords = true;
   private volatile Function<PeerRequest, CompletionStage<PeerResponse>> answer =
       RecordingHandler::yes;
@@ -51,19 +48,6 @@ public class RecordingHandler implements PeerRequestHandler {
     Refusal refusal = new Refusal(Nodes.NODE_1, reason, detail);
     refusals.add(refusal);
     return refusal;
-  }
-
-  @Override
-  public void connectionClosed(int member) {
-    closed.add(member);
-  }
-
-  /** Those of earlier tests may still be closed, too. */
-  public void awaitClosedConnectionOf(int member) throws InterruptedException {
-    int sender;
-    do {
-      sender = closed.take();
-    } while (sender != member);
   }
 
   /** What the transport refused by itself. */
@@ -89,7 +73,6 @@ public class RecordingHandler implements PeerRequestHandler {
 
   public void reset() {
     requests.clear();
-    closed.clear();
     refusals.clear();
     lastWords.clear();
     believesLastWords = true;
