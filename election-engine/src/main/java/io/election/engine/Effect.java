@@ -90,6 +90,9 @@ public sealed interface Effect {
    */
   record TableInherited(List<String> parts) implements Effect {}
 
+  /** The table that the leader sends is too large for this node's heap (rule N20). */
+  record TableDropped() implements Effect {}
+
   /**
    * From now on these may stand at once if this process dies (rule H5). Somebody outside of it has
    * to tell them of the death, and of nothing else.

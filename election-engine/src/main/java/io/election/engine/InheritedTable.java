@@ -37,6 +37,7 @@ final class InheritedTable {
         if (parts.stream().mapToLong(String::length).sum() > longest) {
           // N20: the leader has a larger heap. It stops when it sees that no part is kept.
           clear();
+          node.outbox.add(new Effect.TableDropped());
         }
       }
     }

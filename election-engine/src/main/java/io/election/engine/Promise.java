@@ -94,8 +94,8 @@ final class Promise {
 
   /**
    * Whether this node, as the preferred successor, refuses a pre-vote for a moment longer. A node
-   * that lost the leader earlier asks again just when this promise ends, and the two would split the
-   * vote (rule H6).
+   * that lost the leader earlier asks again just when this promise ends, and the two would split
+   * the vote (rule H6).
    */
   boolean hasPrecedence(long nowNanos, long graceNanos) {
     return isSuccessor && nowNanos >= untilNanos && nowNanos < untilNanos + graceNanos;

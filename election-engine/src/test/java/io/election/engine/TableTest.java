@@ -156,7 +156,9 @@ class TableTest {
     @Test
     void dropsATableThatIsTooLongForItsHeap() {
       node.receives(NODE_2.tellsOfNames(1, 1, 1, false, "x".repeat(Node.LONGEST_TABLE)));
-      isTold(2, true);
+
+      assertThat(node.receives(NODE_2.tellsOfNames(1, 1, 2, true, "part 2")))
+          .containsExactly(new Effect.TableDropped(), reply(SELF.hasParts(1, 0)));
 
       assertThat(isElected()).noneMatch(Effect.TableInherited.class::isInstance);
     }

@@ -129,6 +129,14 @@ final class ElectionLog {
                 conflict.lost())));
   }
 
+  void tableDropped(String cause) {
+    LOG.log(
+        Level.WARNING,
+        prefixed(
+            "dropped the last leader's table of named elections, so holders must reassert their names: "
+                + cause));
+  }
+
   void unanswered(Member peer, PeerRequest request, Throwable failure) {
     LOG.log(
         Level.DEBUG,

@@ -343,6 +343,8 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
                 ++lastSequence, driver.shown().leadershipOf(began.term()), now()));
       } else if (effect instanceof Effect.LeadershipEnded ended) {
         endWork(ended);
+      } else if (effect instanceof Effect.TableDropped) {
+        log.tableDropped(NamedEffect.TableDropped.TOO_LARGE);
       } else if (effect instanceof Effect.LeaderKnown known) {
         log.leaderKnown(known);
         work.changed(leaderChanged(known));
@@ -370,6 +372,8 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     public void carryOut(NamedEffect effect) {
       if (effect instanceof NamedEffect.Conflict conflict) {
         log.conflict(conflict);
+      } else if (effect instanceof NamedEffect.TableDropped dropped) {
+        log.tableDropped(dropped.cause());
       }
     }
   }

@@ -35,6 +35,14 @@ public sealed interface NamedEffect {
    */
   record TableWritten(String text, boolean last) implements NamedEffect {}
 
+  /** The last leader's table is too large for this heap, or cannot be read (rule N20). */
+  record TableDropped(String cause) implements NamedEffect {
+
+    /** The usual cause. */
+    public static final String TOO_LARGE =
+        "it is too large for this heap; give all members the same heap";
+  }
+
   /** This term has no number left for another grant: only another one has (rule N19). */
   record TermUsedUp() implements NamedEffect {}
 }

@@ -83,7 +83,7 @@ public final class NamedElections {
     if (valid.term() <= closedTerm || valid.term() >= Numbered.FIRST_TERM_BEYOND) {
       return null;
     }
-    Office present = office == null ? open(valid, input) : office;
+    Office present = office == null ? open(valid, input, effects) : office;
     present.reign.advanceTo(nowNanos, valid);
     if (!(input instanceof NamedInput.Asked)) {
       try {
@@ -94,6 +94,7 @@ public final class NamedElections {
                 : settings.limits().namesAStep());
       } catch (IllegalArgumentException unreadable) {
         // Nothing was decided yet, so it can begin again as after a crash.
+        effects.add(dropped(unreadable));
         present.close(NOT_LEADING);
         effects.addAll(present.reign.takeEffects());
         present = new Office(settings, valid, null);
@@ -105,16 +106,20 @@ public final class NamedElections {
   }
 
   /** N17: a table that is not complete counts for nothing. */
-  private Office open(Mandate mandate, NamedInput input) {
+  private Office open(Mandate mandate, NamedInput input, List<NamedEffect> effects) {
     shipment = null;
     if (input instanceof NamedInput.TableInherited table) {
       try {
         return new Office(settings, mandate, Table.read(table.parts()));
       } catch (IllegalArgumentException unreadable) {
-        return new Office(settings, mandate, null);
+        effects.add(dropped(unreadable));
       }
     }
     return new Office(settings, mandate, null);
+  }
+
+  private static NamedEffect dropped(IllegalArgumentException cause) {
+    return new NamedEffect.TableDropped(String.valueOf(cause.getMessage()));
   }
 
   /** N18: for good, as far as this term goes. */

@@ -80,7 +80,7 @@ final class Reign {
       watch(session);
       footprint.open(session);
       if (!footprint.hasRoomForHolders(0)) {
-        throw new IllegalArgumentException("the table is too large for this heap");
+        throw new IllegalArgumentException(NamedEffect.TableDropped.TOO_LARGE);
       }
       left -= 1 + session.names();
     }

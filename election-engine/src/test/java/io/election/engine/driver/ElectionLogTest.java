@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Impediment;
 import io.election.api.transport.Refusal;
+import io.election.engine.named.NamedEffect;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,17 @@ class ElectionLogTest {
     assertThat(lines.told())
         .containsExactly(
             "WARNING node 1: node 2 at 127.0.0.1:7102 refuses this node: you are not a member");
+  }
+
+  @Test
+  void droppedTableIsOneWarning() {
+    log.tableDropped(NamedEffect.TableDropped.TOO_LARGE);
+
+    assertThat(lines.told())
+        .containsExactly(
+            "WARNING node 1: dropped the last leader's table of named elections, so holders must"
+                + " reassert their names: it is too large for this heap; give all members the same"
+                + " heap");
   }
 
   @Test

@@ -134,6 +134,9 @@ class FootprintTest {
         .isLessThan(NamedSettings.Limits.DEFAULT.withBytes(BYTES).longestTable());
     assertThat(equal.holder(name)).isEqualTo(ALICE.toString());
     assertThat(small.show(name).state()).isEqualTo(NamedResponse.Election.State.UNKNOWN);
+    assertThat(equal.effects).noneMatch(NamedEffect.TableDropped.class::isInstance);
+    assertThat(small.effects)
+        .containsOnlyOnce(new NamedEffect.TableDropped(NamedEffect.TableDropped.TOO_LARGE));
   }
 
   @Test
