@@ -12,10 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that an {@link ElectionStateMachine} can want done. The list that a step returns is to
- * be carried out in its order. An effect that depends on a record is in no list before the record's
- * {@link Input.Stored} has come in (rule S2), so a driver needs no rule of its own about
- * durability.
+ * Everything that an {@link ElectionStateMachine} can want done. The writes and messages of a step
+ * are carried out first, then its other effects, each in the order of the list. An effect that
+ * depends on a record is in no list before the record's {@link Input.Stored} has come in (rule S2),
+ * so a driver needs no rule of its own about durability.
  */
 public sealed interface Effect {
 

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the operator reads: one line a change, a repeated cause once (rule E2). Used by the loop's
- * thread alone, but for {@link #refused}, which any may call.
+ * thread alone, but for {@link #refused}, {@link #refusedBy} and {@link #unanswered}, which any may
+ * call.
  */
 final class ElectionLog {
 

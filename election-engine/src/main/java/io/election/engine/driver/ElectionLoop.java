@@ -317,13 +317,19 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
 
     @Override
     public void stepped(long nowNanos, View before, Input input, List<Effect> effects) {
-      if (input instanceof Input.ResponseArrived arrived
-          && arrived.response() instanceof Refusal refusal) {
-        log.refusedBy(addresses.of(arrived.peer()), refusal);
+      for (Effect effect : effects) {
+        // The messages of this very step may go to a new member.
+        if (effect instanceof Effect.MembersKnown known) {
+          addresses.learn(known.configuration());
+        }
       }
-      View view = driver.shown().view();
       driver.shown().draining(driver.drainUntilNanos() != null);
       endReportOfDrain(nowNanos);
+    }
+
+    @Override
+    public void messagesLeft() {
+      View view = driver.shown().view();
       work.viewPublished();
       log.impediment(view.impediment());
       course.wentOn(view, clock.getAsLong());
@@ -349,7 +355,6 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
         log.leaderKnown(known);
         work.changed(leaderChanged(known));
       } else if (effect instanceof Effect.MembersKnown known) {
-        addresses.learn(known.configuration());
         log.membersKnown(known.configuration());
         work.changed(
             new MembersChanged(
@@ -416,6 +421,9 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             addresses.unanswered(peer, failure);
             log.unanswered(peer, request, failure);
           } else {
+            if (response instanceof Refusal refusal) {
+              log.refusedBy(peer, refusal);
+            }
             driver.put(new Input.ResponseArrived(peer.id(), request, response));
           }
         });

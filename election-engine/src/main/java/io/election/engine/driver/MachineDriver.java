@@ -74,6 +74,12 @@ public final class MachineDriver {
     void stepped(long nowNanos, View before, Input input, List<Effect> effects);
 
     /**
+     * The writes and messages of a step have left, and its other effects are yet to come. Called by
+     * the thread that turns.
+     */
+    default void messagesLeft() {}
+
+    /**
      * Does what is wanted. A reply, the end of a hand-over and a wake-up are the driver's own to
      * carry out; these are told here when they are done. Called by the thread that turns.
      */
@@ -227,7 +233,7 @@ public final class MachineDriver {
   public void start() {
     List<Effect> effects = machine.start();
     shown.publish(machine.view());
-    effects.forEach(this::carryOut);
+    carryOut(effects);
   }
 
   /**
@@ -293,7 +299,7 @@ public final class MachineDriver {
     }
     leaseNanos = machine.leaseNanos();
     surroundings.stepped(nowNanos, before, input, effects);
-    effects.forEach(this::carryOut);
+    carryOut(effects);
     if (named.isConcernedBy(machine.mandate())) {
       forNamed.add(new NamedInput.WakeUp());
     }
@@ -319,6 +325,27 @@ public final class MachineDriver {
     } else {
       named.carryOut(effect);
     }
+  }
+
+  /** The disk and the peers start their work before anything is logged, counted or announced. */
+  private void carryOut(List<Effect> effects) {
+    for (Effect effect : effects) {
+      if (isUrgent(effect)) {
+        carryOut(effect);
+      }
+    }
+    surroundings.messagesLeft();
+    for (Effect effect : effects) {
+      if (!isUrgent(effect)) {
+        carryOut(effect);
+      }
+    }
+  }
+
+  private static boolean isUrgent(Effect effect) {
+    return effect instanceof Effect.Store
+        || effect instanceof Effect.Send
+        || effect instanceof Effect.Reply;
   }
 
   private void carryOut(Effect effect) {

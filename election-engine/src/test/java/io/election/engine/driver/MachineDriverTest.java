@@ -129,6 +129,22 @@ class MachineDriverTest {
     assertThat(ledAtTheEnd).containsExactly(false);
   }
 
+  /** The state machine lists the loss of the leader before the requests for pre-votes. */
+  @Test
+  void messagesLeaveBeforeAChangeIsAnnounced() {
+    driver.start();
+    ask();
+    driver.turn();
+    driver.turn();
+    clock.advance(Timings.DEFAULT.timeoutMax());
+    carriedOut.clear();
+
+    driver.turn();
+
+    assertThat(carriedOut.subList(0, 3))
+        .hasExactlyElementsOfTypes(Effect.Send.class, Effect.Send.class, Effect.LeaderKnown.class);
+  }
+
   @Test
   void whatHasArrivedGoesBeforeWhatIsDue() {
     driver.start();
