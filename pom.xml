@@ -39,6 +39,7 @@
     <module>transport-stream</module>
     <module>transport-rest</module>
     <module>election-node</module>
+    <module>frameworks/election-framework</module>
     <module>frameworks/election-quarkus</module>
     <module>frameworks/quarkus-election/runtime</module>
     <module>frameworks/quarkus-election/deployment</module>

@@ -31,6 +31,10 @@
       <artifactId>election-node</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-framework</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-arc</artifactId>
     </dependency>

@@ -2,7 +2,6 @@ package io.election.quarkus;
 
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
-import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
 import jakarta.enterprise.inject.build.compatible.spi.Messages;
@@ -13,11 +12,8 @@ import jakarta.enterprise.lang.model.declarations.MethodInfo;
 import jakarta.enterprise.lang.model.types.Type;
 import jakarta.interceptor.Interceptor;
 import java.lang.reflect.Modifier;
-import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,31 +80,17 @@ public class LeaderOnlyValidation implements BuildCompatibleExtension {
   }
 
   private static boolean canBeSkipped(Type returned) {
-    return returned.isVoid()
-        || (returned.isParameterizedType()
-            && isStage(returned.asParameterizedType().declaration().name())
-            && areVoid(returned.asParameterizedType().typeArguments()));
-  }
-
-  private static boolean isStage(String className) {
-    return className.equals(Uni.class.getName())
-        || className.equals(CompletionStage.class.getName());
-  }
-
-  private static boolean areVoid(Collection<Type> arguments) {
-    return arguments.stream()
-        .allMatch(
-            argument ->
-                argument.isClass()
-                    && argument.asClass().declaration().name().equals(Void.class.getName()));
+    if (!returned.isParameterizedType()) {
+      return returned.isVoid();
+    }
+    Type argument = returned.asParameterizedType().typeArguments().get(0);
+    return QuarkusRules.LEADER_ONLY.canBeSkipped(
+        returned.asParameterizedType().declaration().name(),
+        argument.isClass() ? argument.asClass().declaration().name() : "");
   }
 
   private static String problem(ClassInfo bean, MethodInfo method) {
-    return String.format(
-        Locale.ROOT,
-        "%s.%s() cannot be @LeaderOnly: it returns %s, so a call could not be skipped where this node does not lead; let it return void, Uni<Void> or CompletionStage<Void>, or write @LeaderOnly(onFollower = THROW)",
-        bean.name(),
-        method.name(),
-        method.returnType());
+    return QuarkusRules.LEADER_ONLY.cannotBeSkipped(
+        bean.name() + "." + method.name() + "()", method.returnType().toString());
   }
 }

@@ -1,9 +1,6 @@
 package io.election.quarkus;
 
-import io.election.api.named.ElectionName;
-import io.smallrye.common.expression.Expression;
-import io.smallrye.common.expression.Expression.Flag;
-import java.util.Optional;
+import io.election.framework.calls.NameTemplate;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -16,7 +13,7 @@ public final class NameExpression {
 
   /** Whether this name is expanded. Any other one is taken as it is, with all its dollar signs. */
   public static boolean isIn(String written) {
-    return written.contains("${");
+    return NameTemplate.isIn(written);
   }
 
   /**
@@ -26,32 +23,6 @@ public final class NameExpression {
    *     one line for people
    */
   public static String expand(String written, Config config) {
-    if (!isIn(written)) {
-      return written;
-    }
-    String name =
-        Expression.compile(
-                written, Flag.LENIENT_SYNTAX, Flag.NO_TRIM, Flag.NO_SMART_BRACES, Flag.DOUBLE_COLON)
-            .evaluate(
-                (expression, result) -> {
-                  Optional<String> value =
-                      config.getOptionalValue(expression.getKey(), String.class);
-                  if (value.isPresent()) {
-                    result.append(value.get());
-                  } else if (expression.hasDefault()) {
-                    expression.expandDefault();
-                  } else {
-                    throw new IllegalArgumentException(
-                        expression.getKey()
-                            + " is not set; set it, give a default after a colon, or write $${"
-                            + " for a literal ${");
-                  }
-                });
-    try {
-      return ElectionName.check(name);
-    } catch (IllegalArgumentException noName) {
-      throw new IllegalArgumentException(
-          "it expands to '" + name + "', but " + noName.getMessage(), noName);
-    }
+    return NameTemplate.expand(written, key -> config.getOptionalValue(key, String.class));
   }
 }

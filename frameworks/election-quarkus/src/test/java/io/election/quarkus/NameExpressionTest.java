@@ -28,6 +28,9 @@ class NameExpressionTest {
     "report-$${region}, report-${region}",
     "a$b-${region}, a$b-us",
     "cost$$, cost$$",
+    "${region:${zone}}, us",
+    "${zone:a:b}, a:b",
+    "report-${region, report-us",
     "{region}, {region}"
   })
   void nameIsExpanded(String written, String name) {

@@ -1,9 +1,12 @@
 package io.election.quarkus.deployment;
 
+import static io.election.framework.calls.LeaderOnlyRules.refusal;
+
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.quarkus.QuarkusRules;
 import io.quarkus.arc.processor.BeanInfo;
-import io.smallrye.mutiny.Uni;
 import jakarta.interceptor.Interceptor;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -12,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
@@ -30,10 +32,6 @@ import org.jboss.jandex.Type;
 final class LeaderOnlyUses {
 
   static final DotName LEADER_ONLY = DotName.createSimple(LeaderOnly.class);
-
-  private static final DotName VOID = DotName.createSimple(Void.class);
-  private static final Set<DotName> STAGES =
-      Set.of(DotName.createSimple(Uni.class), DotName.createSimple(CompletionStage.class));
 
   private final IndexView index;
   private final Collection<BeanInfo> beans;
@@ -87,40 +85,36 @@ final class LeaderOnlyUses {
     return problems;
   }
 
-  private static String refusal(String what, String why) {
-    return what + " cannot be @LeaderOnly: " + why;
-  }
-
   private static boolean isSkipped(AnnotationInstance binding) {
     AnnotationValue onFollower = binding.value("onFollower");
     return onFollower == null || onFollower.asEnum().equals(OnFollower.SKIP.name());
   }
 
   private static boolean canBeSkipped(Type returned) {
-    return returned.kind() == Type.Kind.VOID
-        || returned.kind() == Type.Kind.PARAMETERIZED_TYPE
-            && STAGES.contains(returned.name())
-            && returned.asParameterizedType().arguments().get(0).name().equals(VOID);
+    Type argument =
+        returned.kind() == Type.Kind.PARAMETERIZED_TYPE
+            ? returned.asParameterizedType().arguments().get(0)
+            : null;
+    return QuarkusRules.LEADER_ONLY.canBeSkipped(
+        returned.name().toString(), argument == null ? "" : argument.name().toString());
   }
 
   private static String cannotBeSkipped(BeanInfo bean, MethodInfo method) {
-    return refusal(
-        bean.getBeanClass() + "." + method.name() + "()",
-        "it returns "
-            + method.returnType()
-            + ", so a call could not be skipped where this node does not lead; let it return void, Uni<Void> or CompletionStage<Void>, or write @LeaderOnly(onFollower = THROW)");
+    return QuarkusRules.LEADER_ONLY.cannotBeSkipped(
+        bean.getBeanClass() + "." + method.name() + "()", method.returnType().toString());
   }
 
   private Optional<String> whyNotIntercepted(MethodInfo method) {
-    if (Modifier.isStatic(method.flags())) {
-      return Optional.of("it is static, so calls to it are not intercepted; remove static");
-    }
-    if (method.declaringClass().isInterface() || Modifier.isAbstract(method.flags())) {
+    if (!Modifier.isStatic(method.flags())
+        && (method.declaringClass().isInterface() || Modifier.isAbstract(method.flags()))) {
       return Optional.of(
           "beans do not inherit it from here; write it on the method of the class that does the work");
     }
-    if (Modifier.isPrivate(method.flags())) {
-      return Optional.of("it is private, so calls to it are not intercepted; remove private");
+    // Quarkus removes final from the methods that it intercepts.
+    Optional<String> byModifiers =
+        LeaderOnlyRules.whyNotIntercepted(method.flags() & ~Modifier.FINAL);
+    if (byModifiers.isPresent()) {
+      return byModifiers;
     }
     return hasBean(method.declaringClass())
         ? Optional.of("every bean overrides it; write it on the methods that do")

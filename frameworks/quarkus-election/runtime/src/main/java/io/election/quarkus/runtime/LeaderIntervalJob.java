@@ -1,8 +1,9 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.Election;
+import io.election.framework.jobs.IntervalGuard;
+import io.election.framework.jobs.JobGuards;
 import io.election.quarkus.QueuedJbossLogger;
-import io.election.tasks.schedule.IntervalJob;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
@@ -10,27 +11,24 @@ import io.quarkus.scheduler.Trigger;
 import io.quarkus.scheduler.common.runtime.OffloadingInvoker;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the decisions of an {@link IntervalJob} (rule J1). The scheduler has no way to fire a
+ * Connects an {@link IntervalGuard} to the scheduler (rule J1). The scheduler has no way to fire a
  * job now, so a catch-up goes through the scheduler's own invokers: it gets the same kind of
  * thread, the request context and the events of any other run.
  */
-final class LeaderIntervalJob implements LeaderJob {
+final class LeaderIntervalJob {
 
   private static final Logger LOG = new QueuedJbossLogger();
 
-  private final IntervalJob job;
-  private final Supplier<Election> election;
+  private final IntervalGuard guard;
   private final Supplier<Scheduler> scheduler;
   private final SkipPredicate unwanted;
   private final ScheduledInvoker method;
@@ -38,32 +36,27 @@ final class LeaderIntervalJob implements LeaderJob {
   private volatile @Nullable ScheduledExecution latest;
 
   LeaderIntervalJob(
-      IntervalJob job,
+      JobGuards guards,
+      boolean mayOverlap,
       Supplier<Election> election,
       Supplier<Scheduler> scheduler,
       SkipPredicate unwanted,
       ScheduledInvoker method,
       Vertx vertx) {
-    this.job = job;
-    this.election = election;
     this.scheduler = scheduler;
     this.unwanted = unwanted;
     this.method = method;
     this.catchUp = new OffloadingInvoker(new CatchUp(), vertx);
+    this.guard = guards.interval(mayOverlap, election, this::catchUp);
   }
 
-  @Override
-  public boolean runs(ScheduledExecution firing) {
+  boolean runs(ScheduledExecution firing) {
     latest = firing;
-    boolean runs = job.fire(election.get().isLeader());
+    boolean runs = guard.runs();
     return !unwanted.test(firing) && runs;
   }
 
-  @Override
-  public void look() {
-    if (!job.isOwed() || !election.get().isLeader()) {
-      return;
-    }
+  private void catchUp() {
     ScheduledExecution skipped = Objects.requireNonNull(latest);
     String id = skipped.getTrigger().getId();
     if (scheduler.get().isRunning() && !scheduler.get().isPaused(id)) {
@@ -80,15 +73,10 @@ final class LeaderIntervalJob implements LeaderJob {
 
     @Override
     public CompletionStage<Void> invoke(ScheduledExecution firing) {
-      Instant next = firing.getTrigger().getNextFireTime();
-      long untilNextNanos =
-          next == null
-              ? Long.MAX_VALUE
-              : TimeUnit.NANOSECONDS.convert(Duration.between(Instant.now(), next));
-      if (!job.catchUp(election.get().isLeader(), untilNextNanos)) {
+      if (!guard.beginCatchUp(firing.getTrigger().getNextFireTime())) {
         return CompletableFuture.completedStage(null);
       }
-      return begin(firing).whenComplete((ended, failure) -> job.caughtUp());
+      return begin(firing).whenComplete((ended, failure) -> guard.endCatchUp());
     }
 
     private CompletionStage<Void> begin(ScheduledExecution firing) {

@@ -2,10 +2,10 @@ package io.election.quarkus.runtime;
 
 import io.election.api.DurationFormat;
 import io.election.api.Election;
+import io.election.framework.jobs.CronGuard;
+import io.election.framework.jobs.JobGuards;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.metrics.Measures;
-import io.election.tasks.schedule.CronJob;
-import io.election.tasks.schedule.IntervalJob;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.FailedExecution;
@@ -31,13 +31,13 @@ import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -48,21 +48,17 @@ import org.jspecify.annotations.Nullable;
  */
 public class LeaderJobs {
 
-  /** The scheduler checks its triggers as often. */
-  private static final long LOOK_MILLIS = 1_000;
-
   private final Instance<Election> elections;
   private final Instance<Scheduler> scheduler;
-  private final Vertx vertx;
+  private final JobGuards guards;
   private final Map<String, Election> known = new ConcurrentHashMap<>();
 
-  /** By {@code class#method}, and there by identity. Not changed after the constructor. */
-  private final Map<String, Map<String, LeaderJob>> jobs = new LinkedHashMap<>();
-
-  /** By the name of their election. Not changed after the constructor. */
-  private final Map<String, List<LeaderJob>> byElection = new LinkedHashMap<>();
-
-  private volatile @Nullable Long timer;
+  /**
+   * Decides whether a firing runs: by {@code class#method}, and there by identity. Not changed
+   * after the constructor.
+   */
+  private final Map<String, Map<String, Predicate<ScheduledExecution>>> jobs =
+      new LinkedHashMap<>();
 
   LeaderJobs(
       Config config,
@@ -77,45 +73,46 @@ public class LeaderJobs {
       Vertx vertx) {
     this.elections = elections;
     this.scheduler = scheduler;
-    this.vertx = vertx;
     Duration maxSkew =
         KeyValues.value(
             KeyValues.keys(config.unwrap(SmallRyeConfig.class)).schedule().maxClockSkew(),
             DurationFormat::parse);
+    this.guards = new JobGuards(maxSkew);
     for (ScheduledMethod method : context.getScheduledMethods()) {
       String description = method.getMethodDescription();
       List<String> own = predicates.byMethod().getOrDefault(description, List.of());
       String name = uses.ofScheduledMethods().getOrDefault(description, "");
       Supplier<Election> election = () -> election(name);
-      List<CronJob> cronJobs = new ArrayList<>();
+      List<CronGuard> cronJobs = new ArrayList<>();
       for (int index = 0; index < own.size(); index++) {
         Scheduled schedule = method.getSchedules().get(index);
         String id = identity(schedule, index, description);
         SkipPredicate unwanted = predicate(own.get(index));
-        LeaderJob job;
+        Predicate<ScheduledExecution> job;
         if (schedule.cron().isEmpty()) {
           job =
               new LeaderIntervalJob(
-                  new IntervalJob(schedule.concurrentExecution() == ConcurrentExecution.PROCEED),
-                  election,
-                  scheduler::get,
-                  unwanted,
-                  new StatusEmitterInvoker(
-                      context.createInvoker(method.getInvokerClassName()), successes, failures),
-                  vertx);
+                      guards,
+                      schedule.concurrentExecution() == ConcurrentExecution.PROCEED,
+                      election,
+                      scheduler::get,
+                      unwanted,
+                      new StatusEmitterInvoker(
+                          context.createInvoker(method.getInvokerClassName()), successes, failures),
+                      vertx)
+                  ::runs;
         } else {
-          CronJob cron = new CronJob(TimeUnit.NANOSECONDS.convert(maxSkew), System.nanoTime());
+          CronGuard cron = guards.cron(description, election, () -> nextFiring(id));
           cronJobs.add(cron);
-          job = new LeaderCronJob(description, cron, election, () -> trigger(id), unwanted);
+          job = firing -> !unwanted.test(firing) && cron.runs(firing.getScheduledFireTime());
         }
         jobs.computeIfAbsent(description, first -> new LinkedHashMap<>()).put(id, job);
-        byElection.computeIfAbsent(name, first -> new ArrayList<>()).add(job);
       }
       if (!cronJobs.isEmpty() && measures.isResolvable()) {
         measures
             .get()
             .showMissedFirings(
-                description, () -> cronJobs.stream().mapToLong(CronJob::missed).sum());
+                description, () -> cronJobs.stream().mapToLong(CronGuard::missed).sum());
       }
     }
   }
@@ -139,8 +136,9 @@ public class LeaderJobs {
     }
   }
 
-  private @Nullable Trigger trigger(String id) {
-    return scheduler.get().getScheduledJob(id);
+  private @Nullable Instant nextFiring(String id) {
+    Trigger trigger = scheduler.get().getScheduledJob(id);
+    return trigger == null ? null : trigger.getNextFireTime();
   }
 
   private Election election(String name) {
@@ -155,36 +153,23 @@ public class LeaderJobs {
   /** Whether this firing of a {@code @LeaderOnly} method runs on this replica. */
   boolean runs(ScheduledExecution firing) {
     Trigger trigger = firing.getTrigger();
-    Map<String, LeaderJob> ofMethod = jobs.getOrDefault(trigger.getMethodDescription(), Map.of());
-    LeaderJob job = ofMethod.get(trigger.getId());
+    Predicate<ScheduledExecution> job =
+        jobs.getOrDefault(trigger.getMethodDescription(), Map.of()).get(trigger.getId());
     if (job == null) {
       // The application has named NotLeader itself, on a job that is not @LeaderOnly.
       return election("").isLeader();
     }
-    return job.runs(firing);
+    return job.test(firing);
   }
 
   /** Last of all, so that no catch-up finds the application half started. */
   void start(
       @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(Integer.MAX_VALUE)
           StartupEvent startup) {
-    timer = vertx.setPeriodic(LOOK_MILLIS, id -> byElection.keySet().forEach(this::look));
-    for (String name : byElection.keySet()) {
-      election(name).subscribe(event -> look(name));
-    }
-  }
-
-  private void look(String name) {
-    if (timer != null) {
-      Objects.requireNonNull(byElection.get(name)).forEach(LeaderJob::look);
-    }
+    guards.start();
   }
 
   void stop(@Observes(notifyObserver = Reception.IF_EXISTS) ShutdownEvent shutdown) {
-    Long running = timer;
-    timer = null;
-    if (running != null) {
-      vertx.cancelTimer(running);
-    }
+    guards.close();
   }
 }

@@ -1,26 +1,27 @@
-package io.election.quarkus.runtime;
+package io.election.framework.jobs;
 
 import io.election.api.Election;
 import io.election.api.Leadership;
-import io.election.quarkus.QueuedJbossLogger;
+import io.election.api.log.QueuedLogger;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.schedule.CronJob;
 import io.election.tasks.schedule.CronJob.Decision;
-import io.quarkus.scheduler.Scheduled.SkipPredicate;
-import io.quarkus.scheduler.ScheduledExecution;
-import io.quarkus.scheduler.Trigger;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the decisions of a {@link CronJob} (rules J2, J3). */
-final class LeaderCronJob implements LeaderJob {
+/** Carries out the decisions of a {@link CronJob} (rules J2, J3). No method blocks. */
+public final class CronGuard {
 
-  private static final Logger LOG = new QueuedJbossLogger();
+  private static final Logger LOG = QueuedLogger.create();
 
   /** A client finds out who else leads only after it was asked, so it is asked this early. */
   private static final Duration LOOK_AHEAD = Duration.ofSeconds(3);
@@ -28,27 +29,28 @@ final class LeaderCronJob implements LeaderJob {
   private final String method;
   private final CronJob job;
   private final Supplier<Election> election;
-  private final Supplier<@Nullable Trigger> trigger;
-  private final SkipPredicate unwanted;
+  private final Supplier<@Nullable Instant> nextFiring;
+  private final ScheduledExecutorService timer;
 
-  LeaderCronJob(
+  CronGuard(
       String method,
-      CronJob job,
+      Duration maxClockSkew,
       Supplier<Election> election,
-      Supplier<@Nullable Trigger> trigger,
-      SkipPredicate unwanted) {
+      Supplier<@Nullable Instant> nextFiring,
+      ScheduledExecutorService timer) {
     this.method = method;
-    this.job = job;
+    this.job = new CronJob(TimeUnit.NANOSECONDS.convert(maxClockSkew), System.nanoTime());
     this.election = election;
-    this.trigger = trigger;
-    this.unwanted = unwanted;
+    this.nextFiring = nextFiring;
+    this.timer = timer;
   }
 
-  @Override
-  public boolean runs(ScheduledExecution firing) {
-    if (unwanted.test(firing)) {
-      return false;
-    }
+  /**
+   * Decides whether a firing runs, on the thread that would run it.
+   *
+   * @param due when the schedule wanted it, by this replica's wall clock
+   */
+  public boolean runs(Instant due) {
     Election deciding = election.get();
     // Before the question who leads, so that no hand-over slips in between.
     CompletableFuture<Void> hold =
@@ -57,23 +59,42 @@ final class LeaderCronJob implements LeaderJob {
                 .leaderCalls()
                 .begin("election.schedule.max-clock-skew after the start of " + method)
             : new CompletableFuture<>();
-    Decision decision = new Decision.Skip();
+    boolean isHeld = false;
     try {
-      decision = decide(deciding, firing.getScheduledFireTime());
-    } finally {
+      Decision decision = decide(deciding, due);
       if (decision instanceof Decision.Run run) {
-        CompletableFuture.delayedExecutor(run.holdNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-            .execute(() -> hold.complete(null));
-      } else {
+        isHeld = endLater(hold, run.holdNanos());
+      } else if (decision instanceof Decision.Miss miss && miss.warns()) {
+        LOG.log(
+            Level.WARNING,
+            String.format(
+                Locale.ROOT,
+                "%s missed its firing of %s: this replica did not lead then, and knows no other that did (%s missed since the start)",
+                method,
+                due,
+                job.missed()));
+      }
+      return isHeld;
+    } finally {
+      if (!isHeld) {
         hold.complete(null);
       }
     }
-    if (decision instanceof Decision.Miss miss && miss.warns()) {
-      LOG.warnf(
-          "%s missed its firing of %s: this replica did not lead then, and knows no other that did (%s missed since the start)",
-          method, firing.getScheduledFireTime(), job.missed());
+  }
+
+  /** Returns false if the application has stopped. */
+  private boolean endLater(CompletableFuture<Void> hold, long nanos) {
+    try {
+      timer.schedule(() -> hold.complete(null), nanos, TimeUnit.NANOSECONDS);
+      return true;
+    } catch (RejectedExecutionException stopped) {
+      return false;
     }
-    return decision instanceof Decision.Run;
+  }
+
+  /** Returns how many firings were missed so far (rule J3). */
+  public long missed() {
+    return job.missed();
   }
 
   private synchronized Decision decide(Election deciding, Instant due) {
@@ -82,10 +103,8 @@ final class LeaderCronJob implements LeaderJob {
     return job.fire(now - lateNanos, now);
   }
 
-  @Override
-  public void look() {
-    Trigger scheduled = trigger.get();
-    Instant next = scheduled == null ? null : scheduled.getNextFireTime();
+  void look() {
+    Instant next = nextFiring.get();
     observe(election.get(), next != null && next.isBefore(Instant.now().plus(LOOK_AHEAD)));
   }
 

@@ -1,0 +1,107 @@
+package io.election.framework.calls;
+
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which uses of {@link LeaderOnly} are refused. Types are given by name, so that the rules
+ * also serve a build that loads no class. Each problem is one line that names the method and the
+ * remedy.
+ */
+public final class LeaderOnlyRules {
+
+  private final List<String> asynchronous;
+
+  /**
+   * Makes the rules of one framework.
+   *
+   * @param asynchronous the class names of the result types whose end the layer follows, such as
+   *     {@code java.util.concurrent.CompletionStage}
+   */
+  public LeaderOnlyRules(String... asynchronous) {
+    this.asynchronous = List.of(asynchronous);
+  }
+
+  /** Whether the layer follows results of this type to their end. */
+  public boolean covers(String type) {
+    return asynchronous.contains(type);
+  }
+
+  /** Whether a follower answers with a completed or failed future. */
+  boolean isStage(Class<?> returned) {
+    return covers(returned.getName()) && returned.isAssignableFrom(CompletableFuture.class);
+  }
+
+  /**
+   * Whether a follower can skip a method without inventing a result.
+   *
+   * @param type the class name of the return type, or {@code void}
+   * @param argument the class name of its first type argument; empty if it has none
+   */
+  public boolean canBeSkipped(String type, String argument) {
+    return type.equals("void") || (covers(type) && argument.equals(Void.class.getName()));
+  }
+
+  /** Describes a method that is to be skipped and returns a value. */
+  public String cannotBeSkipped(String method, String returned) {
+    String stages =
+        asynchronous.stream()
+            .map(type -> type.substring(type.lastIndexOf('.') + 1) + "<Void>")
+            .collect(Collectors.joining(", "));
+    return refusal(
+        method,
+        "it returns "
+            + returned
+            + ", so a call could not be skipped where this node does not lead; let it return "
+            + ("void, " + stages).replaceFirst(", ([^,]*)$", " or $1")
+            + ", or write @LeaderOnly(onFollower = THROW)");
+  }
+
+  /** Applies all rules to a loaded method of a bean class. */
+  public Optional<String> problem(Class<?> bean, Method method, LeaderOnly annotation) {
+    String name = describe(bean, method);
+    Optional<String> unreachable = whyNotIntercepted(method.getModifiers());
+    if (unreachable.isPresent()) {
+      return Optional.of(refusal(name, unreachable.get()));
+    }
+    Type returned = method.getGenericReturnType();
+    String argument =
+        returned instanceof ParameterizedType generic
+            ? generic.getActualTypeArguments()[0].getTypeName()
+            : "";
+    return annotation.onFollower() == OnFollower.SKIP
+            && !canBeSkipped(method.getReturnType().getName(), argument)
+        ? Optional.of(cannotBeSkipped(name, returned.getTypeName()))
+        : Optional.empty();
+  }
+
+  /** Says why no proxy or subclass can intercept a method with these {@link Modifier} flags. */
+  public static Optional<String> whyNotIntercepted(int modifiers) {
+    for (int flag : List.of(Modifier.STATIC, Modifier.PRIVATE, Modifier.FINAL)) {
+      if ((modifiers & flag) != 0) {
+        String word = Modifier.toString(flag);
+        return Optional.of(
+            "it is " + word + ", so calls to it are not intercepted; remove " + word);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the line that refuses a method or a class for this reason. */
+  public static String refusal(String place, String reason) {
+    return place + " cannot be @LeaderOnly: " + reason;
+  }
+
+  /** Names a method as all messages do: {@code org.acme.Billing.send()}. */
+  public static String describe(Class<?> owner, Method method) {
+    return owner.getName() + "." + method.getName() + "()";
+  }
+}

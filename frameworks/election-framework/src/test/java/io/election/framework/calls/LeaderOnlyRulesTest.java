@@ -1,0 +1,76 @@
+package io.election.framework.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LeaderOnlyRulesTest {
+
+  private final LeaderOnlyRules rules = new LeaderOnlyRules(CompletionStage.class.getName());
+
+  @SuppressWarnings("UnusedMethod")
+  abstract static class Uses {
+    @LeaderOnly
+    abstract void plain();
+
+    @LeaderOnly
+    abstract CompletionStage<Void> stage();
+
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    abstract int throwing();
+
+    @LeaderOnly
+    abstract int value();
+
+    @LeaderOnly
+    abstract CompletionStage<String> stageOfValue();
+
+    @LeaderOnly
+    abstract CompletableFuture<Void> uncovered();
+
+    @LeaderOnly
+    private void hidden() {}
+
+    @LeaderOnly
+    static void shared() {}
+
+    @LeaderOnly
+    final void fixed() {}
+  }
+
+  private Optional<String> problem(String name) throws NoSuchMethodException {
+    Method method = Uses.class.getDeclaredMethod(name);
+    return rules.problem(Uses.class, method, method.getAnnotation(LeaderOnly.class));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plain", "stage", "throwing"})
+  void useIsAccepted(String method) throws Exception {
+    assertThat(problem(method)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "value | let it return void or CompletionStage<Void>, or write",
+        "stageOfValue | it returns java.util.concurrent.CompletionStage<java.lang.String>",
+        "uncovered | it returns java.util.concurrent.CompletableFuture<java.lang.Void>",
+        "hidden | remove private",
+        "shared | remove static",
+        "fixed | remove final"
+      })
+  void useIsRefusedByName(String method, String reason) throws Exception {
+    assertThat(problem(method).orElseThrow())
+        .startsWith(Uses.class.getName() + "." + method + "() cannot be @LeaderOnly: ")
+        .contains(reason);
+  }
+}
