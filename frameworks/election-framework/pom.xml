@@ -28,6 +28,14 @@
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
+      <artifactId>election-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
       <artifactId>election-test</artifactId>
       <scope>test</scope>
     </dependency>

@@ -72,6 +72,11 @@
       </dependency>
       <dependency>
         <groupId>io.election</groupId>
+        <artifactId>election-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.election</groupId>
         <artifactId>election-test</artifactId>
         <version>${project.version}</version>
       </dependency>

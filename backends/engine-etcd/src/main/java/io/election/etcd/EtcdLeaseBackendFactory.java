@@ -15,10 +15,7 @@ import org.eclipse.microprofile.config.Config;
 @Singleton
 class EtcdLeaseBackendFactory implements LeaseBackendFactory {
 
-  private static final String MEMBERS = "election.etcd.endpoints";
-  private static final String USER = "election.etcd.user";
-  private static final String PASSWORD = "election.etcd.password";
-  private static final String TLS = "election.etcd.tls-configuration";
+  private static final String TLS = EtcdBackendProvider.TLS;
 
   private final Config config;
   private final TlsConfigurationRegistry certificates;
@@ -35,35 +32,12 @@ class EtcdLeaseBackendFactory implements LeaseBackendFactory {
 
   @Override
   public LeaseBackend open(LongSupplier clock, Duration ttl) {
-    EtcdCluster cluster = cluster();
+    EtcdCluster cluster = EtcdBackendProvider.cluster(this::written);
     Optional<String> tls = written(TLS);
     // A configuration that cannot be used fails the start.
     tls.ifPresent(this::context);
     // Each connection asks the registry again, which may have reloaded a renewed certificate.
     return new EtcdLeases(cluster, () -> tls.map(this::context).orElse(null), clock, ttl);
-  }
-
-  private EtcdCluster cluster() {
-    String members =
-        written(MEMBERS)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "election.engine=etcd needs to know where etcd is; set " + MEMBERS));
-    EtcdCluster cluster;
-    try {
-      cluster = EtcdCluster.at(members);
-    } catch (IllegalArgumentException unusable) {
-      throw new IllegalArgumentException(
-          MEMBERS + "='" + members + "' cannot be used: " + unusable.getMessage(), unusable);
-    }
-    Optional<String> user = written(USER);
-    Optional<String> password = written(PASSWORD);
-    if (user.isPresent() != password.isPresent()) {
-      throw new IllegalArgumentException(
-          USER + " and " + PASSWORD + " belong together; set both, or none");
-    }
-    return user.isPresent() ? cluster.withPassword(user.get(), password.orElseThrow()) : cluster;
   }
 
   private Optional<String> written(String key) {

@@ -13,10 +13,7 @@ import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
@@ -46,44 +43,11 @@ class JdbcLeaseBackendFactory implements LeaseBackendFactory {
 
   @Override
   public LeaseBackend open(LongSupplier clock, Duration ttl) {
-    JdbcOptions options = options(key -> config.getOptionalValue(key, String.class));
+    JdbcOptions options =
+        JdbcBackendProvider.options(key -> config.getOptionalValue(key, String.class));
     boolean hasFlyway = MigrationWait.hasFlyway();
     MigrationWait migrations = new MigrationWait(() -> hasFlyway && !hasStarted, clock);
     return new RecordBackend(new LeaseTable(database(), ttl, options, migrations), clock);
-  }
-
-  static JdbcOptions options(Function<String, Optional<String>> keys) {
-    JdbcOptions options = JdbcOptions.defaults();
-    options = with(options, keys, "election.jdbc.schema", JdbcOptions::schema);
-    options = with(options, keys, "election.jdbc.table", JdbcOptions::table);
-    return with(
-        options,
-        keys,
-        "election.jdbc.create-table",
-        (before, text) -> before.createTable(isTrue(text)));
-  }
-
-  private static JdbcOptions with(
-      JdbcOptions options,
-      Function<String, Optional<String>> keys,
-      String key,
-      BiFunction<JdbcOptions, String, JdbcOptions> change) {
-    Optional<String> value = keys.apply(key).map(String::strip);
-    try {
-      return value.map(text -> change.apply(options, text)).orElse(options);
-    } catch (IllegalArgumentException unusable) {
-      String shown = value.orElse("").replaceAll("\\p{Cc}", "?");
-      throw new IllegalArgumentException(
-          key + "='" + shown + "' cannot be used: " + unusable.getMessage(), unusable);
-    }
-  }
-
-  private static boolean isTrue(String text) {
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "true" -> true;
-      case "false" -> false;
-      default -> throw new IllegalArgumentException("write true or false");
-    };
   }
 
   private DataSource database() {

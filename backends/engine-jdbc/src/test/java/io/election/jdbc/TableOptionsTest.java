@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TableOptionsTest extends DatabaseTestBase {
 
   private static JdbcOptions options(Map<String, String> keys) {
-    return JdbcLeaseBackendFactory.options(
+    return JdbcBackendProvider.options(
         key -> Optional.ofNullable(keys.get(key.replace("election.jdbc.", ""))));
   }
 

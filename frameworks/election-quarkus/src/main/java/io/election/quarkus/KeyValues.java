@@ -1,8 +1,8 @@
 package io.election.quarkus;
 
 import io.election.api.Engine;
-import io.election.api.named.ElectionName;
 import io.election.api.transport.SharedSecret;
+import io.election.framework.ClientKeys;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.quarkus.runtime.LaunchMode;
@@ -89,14 +89,8 @@ public final class KeyValues {
    * decides it: several applications may share its server.
    */
   static String applicationName(Config config) {
-    String name =
-        config.getOptionalValue("quarkus.application.name", String.class).orElse("application");
-    try {
-      return ElectionName.check(name);
-    } catch (IllegalArgumentException reserved) {
-      // No election may be called "events", for example, but an application may.
-      return name + "/replicas";
-    }
+    return ClientKeys.electionOf(
+        config.getOptionalValue("quarkus.application.name", String.class).orElse("application"));
   }
 
   /**

@@ -6,15 +6,18 @@ import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Elections;
 import io.election.api.Leader;
+import io.election.api.file.TextFile;
 import io.election.api.lease.LeaseBackendFactory;
-import io.election.api.lease.TokenFloor;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.transport.TransportSettings;
 import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
+import io.election.client.NodeAccess;
 import io.election.engine.loop.Container;
+import io.election.framework.ClientKeys;
 import io.election.http.access.Endpoints;
 import io.election.http.access.MemberPrincipal;
+import io.election.member.keys.Settings;
 import io.election.quarkus.KeyNames;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.QueuedJbossLogger;
@@ -36,8 +39,6 @@ import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import java.net.URI;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -78,24 +79,47 @@ public class ClientLifecycle {
 
   /** Before anything else of the application starts. */
   void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup) {
-    ClientSettings settings = ClientSettings.read(config);
-    KeyValues.otherEngine(config).ifPresent(engine -> engine(engine, settings));
+    StartRefused.translate(this::checkKeys);
     config
         .getOptionalValue(EngineOfTests.REPLACED, String.class)
         .filter(replaced -> KeyValues.otherEngine(config).isEmpty())
-        .ifPresent(replaced -> tellOfOwnNode(engine(replaced, settings).name()));
+        .ifPresent(
+            replaced -> tellOfOwnNode(StartRefused.translate(() -> engine(replaced)).name()));
     if (KeyValues.areOfClient(config) || KeyValues.otherEngine(config).isPresent()) {
       KeyNames.warnings(config.unwrap(SmallRyeConfig.class)).forEach(new QueuedJbossLogger()::warn);
-    }
-    if (KeyValues.areOfClient(config) && settings.tokenFloor() != TokenFloor.NONE) {
-      throw new StartRefused(
-          "a client of election.client.urls cannot raise the floor for tokens; set election.token-floor or election.named.token-floor on the nodes, and not here");
     }
     if (KeyValues.areOfClient(config) && isOfNode() && !uses.ofOwnElection().isEmpty()) {
       throw new StartRefused(
           "%s asks for the election between the members, but this application is not a member, only a client of election.client.urls; name an election there, like @Named(\"billing\") or @LeaderOnly(\"billing\"), or say which member this is with node.id",
           uses.ofOwnElection().get(0));
     }
+  }
+
+  private ClientKeys checkKeys() {
+    ClientKeys keys = new ClientKeys(KeyValues.settings(config));
+    boolean hasUrls = asksOthers() && keys.cluster().isPresent();
+    access(keys);
+    Optional<String> engine = KeyValues.otherEngine(config);
+    if (engine.isPresent() && hasUrls) {
+      throw ClientKeys.engineBesideUrls(engine.get());
+    }
+    engine.ifPresent(this::engine);
+    if (KeyValues.areOfClient(config)) {
+      keys.checkForClient();
+    }
+    return keys;
+  }
+
+  /**
+   * In dev mode and in tests only the application's own node is asked, so the keys for others may
+   * be unusable there.
+   */
+  private static boolean asksOthers() {
+    return LaunchMode.current() == LaunchMode.NORMAL;
+  }
+
+  private NodeAccess access(ClientKeys keys) {
+    return asksOthers() ? keys.access(KeyValues.areOfClient(config)) : ClientKeys.ANONYMOUS;
   }
 
   private static void tellOfOwnNode(String engine) {
@@ -114,78 +138,55 @@ public class ClientLifecycle {
   @DefaultBean
   @Singleton
   synchronized Elections elections() {
-    ClientSettings settings = ClientSettings.read(config);
-    Optional<String> engine = KeyValues.otherEngine(config);
-    return engine.isPresent()
-        ? onEngine(engine(engine.get(), settings), settings)
-        : inCluster(settings);
+    return StartRefused.translate(this::open);
   }
 
-  private Elections onEngine(LeaseBackendFactory engine, ClientSettings settings) {
-    try {
-      LeasedElections.Builder builder =
-          LeasedElections.using(engine::open)
-              .ttl(settings.ttl())
-              .maxClockDrift(settings.maxClockDrift())
-              .drainTimeout(settings.drainTimeout())
-              .tokenFloor(settings.tokenFloor())
-              .container(application);
-      settings.name().ifPresent(builder::name);
-      LeasedElections opened = builder.open();
+  private Elections open() {
+    ClientKeys keys = checkKeys();
+    Optional<String> engine = KeyValues.otherEngine(config);
+    if (engine.isPresent()) {
+      LeasedElections opened = keys.open(engine(engine.get())::open, application);
       leaving = opened::close;
       return opened;
-    } catch (IllegalArgumentException unusable) {
-      throw new StartRefused(unusable, "%s", unusable.getMessage());
     }
-  }
-
-  private LeaseBackendFactory engine(String name, ClientSettings settings) {
-    if (settings.cluster().isPresent()) {
-      throw new StartRefused(
-          "election.engine='%s' and election.client.urls cannot be used together; remove one of them",
-          name);
-    }
-    return engines.stream()
-        .filter(engine -> engine.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new StartRefused(
-                    "election.engine='%s' is not an engine on the class path; there are %s",
-                    name,
-                    Stream.concat(
-                            Stream.of(KeyValues.RAFT),
-                            engines.stream().map(LeaseBackendFactory::name))
-                        .sorted()
-                        .collect(Collectors.joining(", "))));
-  }
-
-  private Elections inCluster(ClientSettings settings) {
     ElectionClient.Builder builder =
-        KeyValues.areOfClient(config) ? settings.cluster().orElseThrow() : besideNode(settings);
-    settings.name().ifPresent(builder::name);
-    ElectionClient opened =
-        builder
-            .access(settings.access())
-            .ttl(settings.ttl())
-            .drainTimeout(settings.drainTimeout())
-            .container(application)
-            .open();
+        KeyValues.areOfClient(config) ? keys.cluster().orElseThrow() : besideNode();
+    ElectionClient opened = keys.open(builder, access(keys), application);
     leaving = opened::close;
     return opened;
   }
 
-  private ElectionClient.Builder besideNode(ClientSettings settings) {
+  private LeaseBackendFactory engine(String name) {
+    return engines.stream()
+        .filter(engine -> engine.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () -> ClientKeys.unknownEngine(name, engines.stream().map(LeaseBackendFactory::name)));
+  }
+
+  /** A member asks its own node as the principal that its login gives it at the others. */
+  private String principal() {
+    MemberPrincipal principals = Arc.container().instance(MemberPrincipal.class).get();
+    if (!asksOthers()) {
+      return principals.of("", false, null);
+    }
+    Settings keys = KeyValues.settings(config);
+    Optional<String> user = keys.text("election.client.user");
+    return principals.of(
+        user.orElse(""),
+        user.isEmpty() && keys.file("election.security.shared-secret-file").isPresent(),
+        keys.file("election.client.certificate")
+            .map(file -> String.join("\n", TextFile.read(file).lines(line -> true)))
+            .orElse(null));
+  }
+
+  private ElectionClient.Builder besideNode() {
     if (!isOfNode()) {
       throw new StartRefused(
           "the application provides its own Election and also uses named elections; provide Elections, too (in tests: a @Mock that extends FakeElections)");
     }
     NamedRequestHandler handler = node.get();
-    String principal =
-        Arc.container()
-            .instance(MemberPrincipal.class)
-            .get()
-            .of(settings.user(), settings.sendsSecret(), settings.certificate().orElse(null));
+    String principal = principal();
     ElectionStatus status = monitor.get().status();
     return ElectionClient.beside(request -> handler.handle(principal, request), this::otherLeader)
         .name(String.valueOf(status.nodeId()))

@@ -1,0 +1,83 @@
+package io.election.jdbc;
+
+import io.election.api.lease.ApplicationResources;
+import io.election.api.lease.LeaseBackend;
+import io.election.api.lease.LeaseBackendProvider;
+import io.election.client.lease.RecordBackend;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import javax.sql.DataSource;
+
+/**
+ * The engine {@code jdbc}: a table in a data source of the application. It is public for {@link
+ * java.util.ServiceLoader} alone.
+ */
+public final class JdbcBackendProvider implements LeaseBackendProvider {
+
+  @Override
+  public String name() {
+    return "jdbc";
+  }
+
+  @Override
+  public LeaseBackend open(
+      Function<String, Optional<String>> keys,
+      ApplicationResources resources,
+      LongSupplier clock,
+      Duration ttl) {
+    JdbcOptions options = options(keys);
+    Optional<String> name = keys.apply("election.jdbc.datasource");
+    DataSource database =
+        resources
+            .find(DataSource.class, name)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        name.map(
+                                given ->
+                                    "election.jdbc.datasource='"
+                                        + given
+                                        + "' names no DataSource of the application")
+                            .orElse(
+                                "election.engine=jdbc needs a DataSource, and the application has none")));
+    return new RecordBackend(new LeaseTable(database, ttl, options), clock);
+  }
+
+  static JdbcOptions options(Function<String, Optional<String>> keys) {
+    JdbcOptions options = JdbcOptions.defaults();
+    options = with(options, keys, "election.jdbc.schema", JdbcOptions::schema);
+    options = with(options, keys, "election.jdbc.table", JdbcOptions::table);
+    return with(
+        options,
+        keys,
+        "election.jdbc.create-table",
+        (before, text) -> before.createTable(isTrue(text)));
+  }
+
+  private static JdbcOptions with(
+      JdbcOptions options,
+      Function<String, Optional<String>> keys,
+      String key,
+      BiFunction<JdbcOptions, String, JdbcOptions> change) {
+    Optional<String> value = keys.apply(key).map(String::strip);
+    try {
+      return value.map(text -> change.apply(options, text)).orElse(options);
+    } catch (IllegalArgumentException unusable) {
+      String shown = value.orElse("").replaceAll("\\p{Cc}", "?");
+      throw new IllegalArgumentException(
+          key + "='" + shown + "' cannot be used: " + unusable.getMessage(), unusable);
+    }
+  }
+
+  private static boolean isTrue(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw new IllegalArgumentException("write true or false");
+    };
+  }
+}

@@ -1,0 +1,31 @@
+package io.election.api.lease;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Opens a {@link LeaseBackend} for a Spring Boot or Jakarta EE application. An engine lists it for
+ * {@link java.util.ServiceLoader}, and is chosen by its name in {@code election.engine}.
+ */
+public interface LeaseBackendProvider {
+
+  /** Returns the name of the engine, like {@code jdbc}. */
+  String name();
+
+  /**
+   * Opens it. The server need not answer yet.
+   *
+   * @param keys looks up a key such as {@code election.jdbc.table}
+   * @param clock nanoseconds of the clock by which leases are counted
+   * @param ttl that will be asked for
+   * @throws IllegalArgumentException if a setting is missing or cannot be used; the message is one
+   *     line that names it and says what to write
+   */
+  LeaseBackend open(
+      Function<String, Optional<String>> keys,
+      ApplicationResources resources,
+      LongSupplier clock,
+      Duration ttl);
+}

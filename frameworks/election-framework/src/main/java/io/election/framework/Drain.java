@@ -1,0 +1,54 @@
+package io.election.framework;
+
+import io.election.api.log.LogQueue;
+import io.election.framework.calls.RunningCalls;
+import io.election.tasks.ApplicationWork;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One stop in two phases (rules R2, R3). The first ends all leaderships and keeps their leases. The
+ * second lets the leases go, as soon as the running calls and tasks have ended.
+ */
+final class Drain {
+
+  private final List<CompletableFuture<Void>> holds;
+  private final Thread closing;
+
+  /** Begins the first phase. */
+  Drain(Participant participant, List<RestartableElection> elections, RunningCalls running) {
+    // Work that only asked isLeader() is unknown here, but the framework waits for it.
+    holds =
+        elections.stream()
+            .map(election -> election.leaderCalls().begin("the application's scheduler and server"))
+            .toList();
+    closing = new Thread(() -> close(participant, running), "election-stop");
+    closing.setDaemon(true);
+    closing.start();
+  }
+
+  private static void close(Participant participant, RunningCalls running) {
+    try {
+      participant.close().run();
+    } finally {
+      running.interruptAll();
+      // The framework may close its log next.
+      LogQueue.shared().flush();
+    }
+  }
+
+  /**
+   * Begins the second phase and waits for its end. A task, a listener, a {@code @LeaderOnly} call
+   * and an interrupted thread return at once, since the drain may wait for them (rule K4).
+   */
+  void finish() {
+    holds.forEach(hold -> hold.complete(null));
+    if (!ApplicationWork.isCalledByWork()) {
+      try {
+        closing.join();
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.election.framework;
+
+import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus;
+import io.election.api.Impediment;
+import io.election.api.Leader;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The result of a health check. A follower is up, or a rolling update would never end. So is a
+ * replica whose server or peers are away: that concerns all replicas at once, and none would serve
+ * any request.
+ *
+ * @param isUp false only for a fault of this member that does not end by waiting for others
+ * @param details strings, numbers and booleans, in the order for people
+ */
+public record ElectionHealth(boolean isUp, Map<String, Object> details) {
+
+  private static final Set<Impediment.Kind> OWN_FAULTS =
+      EnumSet.of(
+          Impediment.Kind.STORE,
+          Impediment.Kind.STALL,
+          Impediment.Kind.TOLD_TO_STOP,
+          Impediment.Kind.SUPERSEDED);
+
+  /** Looks at an election. It answers from memory. */
+  public static ElectionHealth of(ElectionMonitor monitor) {
+    ElectionStatus status = monitor.status();
+    Map<String, Object> details = new LinkedHashMap<>();
+    details.put("engine", monitor.engine().name());
+    details.put("role", status.role().name().toLowerCase(Locale.ROOT));
+    details.put("isLeader", status.isLeader());
+    details.put("term", status.term());
+    Leader leader = status.leader();
+    if (leader != null) {
+      details.put("leader", leader.id());
+    }
+    Impediment impediment = status.impediment();
+    if (impediment != null) {
+      details.put("kind", impediment.kind().name());
+      // A driver's message may name hosts and users, and everybody may read a health check.
+      details.put(
+          "detail",
+          impediment.kind() == Impediment.Kind.ENGINE
+              ? "the server of the election engine fails; the log says why"
+              : impediment.detail());
+    }
+    return new ElectionHealth(
+        impediment == null || !OWN_FAULTS.contains(impediment.kind()),
+        Collections.unmodifiableMap(details));
+  }
+}

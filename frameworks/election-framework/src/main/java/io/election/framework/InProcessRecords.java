@@ -1,0 +1,45 @@
+package io.election.framework;
+
+import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.LeaseRecords;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Lease records that no other replica sees, for the tests of an application. */
+final class InProcessRecords implements LeaseRecords {
+
+  private final Map<String, Stored> records = new HashMap<>();
+  private long writes;
+
+  @Override
+  public synchronized Map<String, Stored> read(Collection<String> names) {
+    Map<String, Stored> found = new HashMap<>();
+    for (String name : names) {
+      Stored stored = records.get(name);
+      if (stored != null) {
+        found.put(name, stored);
+      }
+    }
+    return found;
+  }
+
+  @Override
+  public synchronized boolean write(LeaseRecord record, String version) {
+    Stored stored = records.get(record.name());
+    if (!version.equals(stored == null ? NO_VERSION : stored.version())) {
+      return false;
+    }
+    records.put(record.name(), new Stored(record, String.valueOf(++writes)));
+    return true;
+  }
+
+  @Override
+  public String description() {
+    return "this process alone, as befits a test";
+  }
+
+  /** The records stay, so that tokens go on rising after a restart. */
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,148 @@
+package io.election.framework;
+
+import io.election.api.Election;
+import io.election.api.ElectionEvent;
+import io.election.api.Leader;
+import io.election.api.LeaderTask;
+import io.election.api.LeaderTask.OnFailure;
+import io.election.api.Leadership;
+import io.election.api.Registration;
+import io.election.engine.loop.Container;
+import io.election.tasks.LeaderCalls;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The election that beans hold. They get it before the runtime starts, and keep it when the runtime
+ * stops and starts again. So it remembers their tasks and listeners, and hands them to the real
+ * election of each start.
+ */
+final class RestartableElection implements Election, LeaderCalls.Awaited {
+
+  private final Container container;
+
+  /** Serves while there is no election that waits for calls. */
+  private final LeaderCalls unawaited = new LeaderCalls();
+
+  /** Completes at the first start; is cancelled by a stop before that. */
+  private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
+
+  /** Each task and listener, with its registration at the real election. Guarded by this. */
+  private final Map<Function<Election, Registration>, Registration> registered =
+      new LinkedHashMap<>();
+
+  /** The election of the latest start. It stays after a stop, and then never leads. */
+  private volatile @Nullable Election real;
+
+  RestartableElection(Container container) {
+    this.container = container;
+  }
+
+  void attach(Election started) {
+    synchronized (this) {
+      real = started;
+      registered.replaceAll((register, earlier) -> register.apply(started));
+    }
+    firstStart.complete(null);
+  }
+
+  /** Ends the waits for a first start. */
+  void stopWaiting() {
+    firstStart.cancel(false);
+  }
+
+  @Override
+  public boolean isLeader() {
+    Election election = real;
+    return election != null && election.isLeader();
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return Optional.ofNullable(real).flatMap(Election::leadership);
+  }
+
+  @Override
+  public Optional<Leader> leader() {
+    return Optional.ofNullable(real).flatMap(Election::leader);
+  }
+
+  @Override
+  public LeaderCalls leaderCalls() {
+    return real instanceof LeaderCalls.Awaited awaited ? awaited.leaderCalls() : unawaited;
+  }
+
+  @Override
+  public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
+    long beganNanos = System.nanoTime();
+    if (real == null && timeout.compareTo(Duration.ZERO) > 0) {
+      container.requireMayWait();
+      try {
+        firstStart.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+      } catch (ExecutionException | TimeoutException | CancellationException notStarted) {
+        return Optional.empty();
+      }
+    }
+    Election election = real;
+    return election == null
+        ? Optional.empty()
+        : election.awaitLeadership(timeout.minusNanos(System.nanoTime() - beganNanos));
+  }
+
+  @Override
+  public CompletionStage<Leadership> whenLeader() {
+    Election election = real;
+    if (election != null) {
+      return election.whenLeader();
+    }
+    CompletableFuture<Leadership> result = new CompletableFuture<>();
+    firstStart.handle((started, stopped) -> real).thenAccept(first -> follow(first, result));
+    return result;
+  }
+
+  private static void follow(@Nullable Election election, CompletableFuture<Leadership> result) {
+    if (election == null) {
+      result.cancel(false);
+      return;
+    }
+    CompletableFuture<Leadership> wait = election.whenLeader().toCompletableFuture();
+    wait.thenAccept(result::complete).exceptionally(stopped -> cancel(result));
+    result.thenRun(() -> {}).exceptionally(withdrawn -> cancel(wait));
+  }
+
+  private static @Nullable Void cancel(CompletableFuture<?> future) {
+    future.cancel(false);
+    return null;
+  }
+
+  @Override
+  public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
+    return register(election -> election.runAsLeader(task, onFailure));
+  }
+
+  @Override
+  public Registration subscribe(Consumer<? super ElectionEvent> listener) {
+    return register(election -> election.subscribe(listener));
+  }
+
+  private synchronized Registration register(Function<Election, Registration> register) {
+    Election election = real;
+    registered.put(register, election == null ? () -> {} : register.apply(election));
+    return () -> withdraw(register).ifPresent(Registration::close);
+  }
+
+  private synchronized Optional<Registration> withdraw(Function<Election, Registration> register) {
+    return Optional.ofNullable(registered.remove(register));
+  }
+}

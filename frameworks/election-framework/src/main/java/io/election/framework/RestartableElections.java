@@ -1,0 +1,70 @@
+package io.election.framework;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.named.ElectionName;
+import io.election.engine.loop.Container;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The named elections that beans hold. Each start enters all of them again. */
+final class RestartableElections implements Elections {
+
+  private final Container container;
+
+  // Guarded by this.
+  private final Map<String, RestartableElection> entered = new LinkedHashMap<>();
+  private @Nullable Supplier<Elections> real;
+  private boolean hasStopped;
+
+  RestartableElections(Container container) {
+    this.container = container;
+  }
+
+  /**
+   * Enters all elections.
+   *
+   * @param started is asked only if there is a name, since a member opens its client on demand
+   */
+  synchronized void attach(Supplier<Elections> started) {
+    real = started;
+    hasStopped = false;
+    Map.copyOf(entered).forEach((name, election) -> election.attach(started.get().election(name)));
+  }
+
+  /** Enters no further election before the next start, and returns those that are entered. */
+  synchronized List<RestartableElection> detach() {
+    real = null;
+    hasStopped = true;
+    return List.copyOf(entered.values());
+  }
+
+  @Override
+  public synchronized Election election(String name) {
+    RestartableElection election = entered.get(ElectionName.check(name));
+    if (election == null) {
+      election = new RestartableElection(container);
+      if (real != null) {
+        election.attach(real.get().election(name));
+      } else if (hasStopped) {
+        election.stopWaiting();
+      }
+      entered.put(name, election);
+    }
+    return election;
+  }
+
+  @Override
+  public synchronized void leave(String name) {
+    RestartableElection left = entered.remove(name);
+    if (left != null) {
+      left.stopWaiting();
+      if (real != null) {
+        real.get().leave(name);
+      }
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.election.framework;
+
+import io.election.api.ElectionEvent;
+import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus;
+import io.election.api.Engine;
+import io.election.api.work.ShownLease;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The monitor that beans hold: it asks that of the latest start. */
+record RuntimeMonitor(Supplier<ElectionMonitor> latest) implements ElectionMonitor {
+
+  @Override
+  public ElectionStatus status() {
+    return latest.get().status();
+  }
+
+  @Override
+  public ShownLease shownLease() {
+    return latest.get().shownLease();
+  }
+
+  @Override
+  public boolean isDraining() {
+    return latest.get().isDraining();
+  }
+
+  @Override
+  public List<ElectionEvent> history() {
+    return latest.get().history();
+  }
+
+  @Override
+  public Engine engine() {
+    return latest.get().engine();
+  }
+
+  @Override
+  public List<String> warnings() {
+    return latest.get().warnings();
+  }
+}

@@ -1,0 +1,34 @@
+package io.election.framework;
+
+import io.election.member.keys.StartRefusedException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/**
+ * Refuses a database in memory. Spring Boot and application servers supply one when nothing is
+ * configured. Each replica would have its own, and would lead.
+ */
+final class SharedDatabaseCheck {
+
+  private SharedDatabaseCheck() {}
+
+  /**
+   * Takes one connection.
+   *
+   * @throws StartRefusedException if no other process can reach this database
+   */
+  static void require(DataSource database) {
+    String url;
+    try (Connection connection = database.getConnection()) {
+      url = String.valueOf(connection.getMetaData().getURL());
+    } catch (SQLException | RuntimeException away) {
+      // A database in memory is never away. The backend reports this one, and keeps trying.
+      return;
+    }
+    if (url.startsWith("jdbc:h2:mem:")) {
+      throw new StartRefusedException(
+          "the DataSource is an H2 database in this process's memory, so every replica would lead; connect to a database that the replicas share, or write election.engine=jdbc to run a single replica");
+    }
+  }
+}
