@@ -1,0 +1,39 @@
+package io.election.spring;
+
+import io.election.api.lease.ApplicationResources;
+import io.election.member.keys.StartRefusedException;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
+import org.springframework.boot.ssl.SslBundles;
+
+/** Offers beans to a backend. The name of an {@link SSLContext} is that of an SSL bundle. */
+record BeanResources(BeanFactory beans) implements ApplicationResources {
+
+  @Override
+  public <T> Optional<T> find(Class<T> type, Optional<String> name) {
+    try {
+      if (type == SSLContext.class) {
+        SslBundles bundles = beans.getBean(SslBundles.class);
+        return name.map(bundle -> type.cast(bundles.getBundle(bundle).createSslContext()));
+      }
+      if (name.isPresent()) {
+        return beans.isTypeMatch(name.get(), type)
+            ? Optional.of(beans.getBean(name.get(), type))
+            : Optional.empty();
+      }
+      return Optional.of(beans.getBean(type));
+    } catch (NoUniqueBeanDefinitionException several) {
+      throw new StartRefusedException(
+          several,
+          "the beans %s are all of type %s; mark one @Primary, or name a data source in election.jdbc.datasource",
+          several.getBeanNamesFound(),
+          type.getSimpleName());
+    } catch (NoSuchBeanDefinitionException | NoSuchSslBundleException missing) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.election.spring;
+
+import io.election.api.ElectionMonitor;
+import io.election.framework.ElectionHealth;
+import io.election.spring.RuntimeHolder.ApplicationHealth;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthEndpoint;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+
+/** Connects to the health classes of Spring Boot 3. Boot 4 has them in other packages. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(HealthIndicator.class)
+class Boot3Health {
+
+  @Bean
+  @Conditional(HealthEnabled.class)
+  @ConditionalOnMissingBean(name = "electionHealthIndicator")
+  HealthIndicator electionHealthIndicator(ElectionMonitor monitor) {
+    return () -> {
+      ElectionHealth health = ElectionHealth.of(monitor);
+      return (health.isUp() ? Health.up() : Health.down()).withDetails(health.details()).build();
+    };
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  ApplicationHealth electionApplicationHealth(ObjectProvider<HealthEndpoint> endpoint) {
+    return () -> endpoint.stream().allMatch(all -> Status.UP.equals(all.health().getStatus()));
+  }
+}

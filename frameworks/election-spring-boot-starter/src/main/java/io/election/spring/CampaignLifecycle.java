@@ -1,0 +1,60 @@
+package io.election.spring;
+
+import io.election.api.Election;
+import io.election.api.Registration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Starts last and stops first, so the application campaigns only while all of it runs. It also
+ * publishes the events of the default election.
+ */
+final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
+
+  private final RuntimeHolder holder;
+  private final @Nullable Election election;
+  private final ApplicationEventPublisher events;
+  private @Nullable Registration publishing;
+  private volatile boolean isRunning;
+
+  /**
+   * Makes one that has not started.
+   *
+   * @param election null if the application has several of its own, and none is primary
+   */
+  CampaignLifecycle(
+      RuntimeHolder holder, @Nullable Election election, ApplicationEventPublisher events) {
+    this.holder = holder;
+    this.election = election;
+    this.events = events;
+  }
+
+  @Override
+  public void start() {
+    if (publishing == null && election != null) {
+      // Not earlier: Spring registers the @EventListener methods after it has made all beans.
+      publishing = election.subscribe(events::publishEvent);
+    }
+    holder.start();
+    isRunning = true;
+  }
+
+  @Override
+  public void stop() {
+    isRunning = false;
+    holder.beginStop();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return isRunning;
+  }
+
+  @Override
+  public void close() {
+    if (publishing != null) {
+      publishing.close();
+    }
+  }
+}

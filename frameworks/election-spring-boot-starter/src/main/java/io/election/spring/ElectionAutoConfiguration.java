@@ -1,0 +1,168 @@
+package io.election.spring;
+
+import io.election.api.Election;
+import io.election.api.ElectionMonitor;
+import io.election.api.Elections;
+import io.election.api.Engine;
+import io.election.framework.ElectionRuntime;
+import io.election.member.keys.Settings;
+import io.election.member.metrics.Instruments;
+import io.election.member.metrics.MicrometerInstruments;
+import io.election.member.runtime.EngineMonitor;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
+import org.springframework.aop.config.AopConfigUtils;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.type.AnnotationMetadata;
+
+/**
+ * Offers {@link Election}, {@link Elections} and {@link ElectionMonitor}, unless the application
+ * has its own, and makes {@code @LeaderOnly} work. It comes last, so that it sees all other beans.
+ */
+@AutoConfiguration
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@Import({ElectionAutoConfiguration.Proxies.class, Boot3Health.class, Boot4Health.class})
+@ImportRuntimeHints(ElectionHints.class)
+public class ElectionAutoConfiguration {
+
+  @Bean
+  RuntimeHolder electionRuntime(
+      ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+    return new RuntimeHolder(environment, beans);
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  Election election(RuntimeHolder holder) {
+    return holder.runtime().election();
+  }
+
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  Elections elections(RuntimeHolder holder) {
+    return holder.runtime().elections();
+  }
+
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  ElectionMonitor electionMonitor(RuntimeHolder holder, ObjectProvider<Election> elections) {
+    Election election =
+        Optional.ofNullable(elections.getIfUnique()).orElseGet(() -> holder.runtime().election());
+    return holder
+        .existing()
+        .filter(runtime -> runtime.election() == election)
+        .map(ElectionRuntime::monitor)
+        .orElseGet(
+            () ->
+                new EngineMonitor(
+                    () -> new Engine("bean", "a bean of the application"),
+                    Optional::empty,
+                    "application",
+                    0,
+                    election));
+  }
+
+  /** The annotation makes Flyway, Liquibase and {@code schema.sql} run first, even if lazy. */
+  @Bean
+  @DependsOnDatabaseInitialization
+  CampaignLifecycle electionCampaign(
+      RuntimeHolder holder, ObjectProvider<Election> election, ApplicationEventPublisher events) {
+    return new CampaignLifecycle(holder, election.getIfUnique(), events);
+  }
+
+  @Bean
+  ReleaseLifecycle electionRelease(RuntimeHolder holder) {
+    return new ReleaseLifecycle(holder);
+  }
+
+  @Bean
+  ScheduledJobs electionScheduledJobs(
+      ScheduledMethods methods,
+      LeaderOnlyAdvisor advisor,
+      RuntimeHolder holder,
+      ConfigurableEnvironment environment) {
+    return new ScheduledJobs(
+        methods, advisor, holder, Settings.unchecked(new EnvironmentKeys(environment)));
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static GuardedMethods electionGuardedMethods(ConfigurableEnvironment environment) {
+    return new GuardedMethods(environment);
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static ScheduledMethods electionScheduledMethods(GuardedMethods methods) {
+    return new ScheduledMethods(methods);
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static LeaderOnlyAdvisor leaderOnlyAdvisor(
+      GuardedMethods methods, ConfigurableListableBeanFactory beans) {
+    return new LeaderOnlyAdvisor(methods, beans);
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static LeaderOnlyCheck leaderOnlyCheck(
+      GuardedMethods methods, ScheduledMethods scheduled, ConfigurableListableBeanFactory beans) {
+    return new LeaderOnlyCheck(methods, scheduled, beans);
+  }
+
+  /** Boot registers a proxy creator, too, but not under {@code spring.aop.auto=false}. */
+  static class Proxies implements ImportBeanDefinitionRegistrar {
+
+    @Override
+    public void registerBeanDefinitions(
+        AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+      AopConfigUtils.registerAutoProxyCreatorIfNecessary(registry);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+  static class Actuator {
+
+    @Bean
+    @ConditionalOnAvailableEndpoint
+    ElectionEndpoint electionEndpoint(ElectionMonitor monitor, RuntimeHolder holder) {
+      return new ElectionEndpoint(monitor, holder);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterRegistry.class)
+  static class Micrometer {
+
+    @Bean
+    @ConditionalOnBean(MeterRegistry.class)
+    @ConditionalOnMissingBean
+    Instruments.Factory electionMetrics(MeterRegistry registry) {
+      return MicrometerInstruments.factory(registry);
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.election.spring;
+
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.named.ElectionName;
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.NameTemplate;
+import io.election.member.keys.StartRefusedException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds the {@link LeaderOnly} methods of bean classes. The first look at a class refuses each use
+ * that would not work.
+ */
+final class GuardedMethods {
+
+  /** Most beans are from these libraries, and reading their methods would slow the start. */
+  private static final List<String> LIBRARIES =
+      List.of(
+          "java.",
+          "org.springframework.",
+          "io.micrometer.",
+          "com.zaxxer.",
+          "com.fasterxml.",
+          "tools.jackson.");
+
+  /**
+   * One guarded method of a bean class.
+   *
+   * @param election the expanded name; empty for the default election
+   */
+  record Use(Class<?> bean, Method method, OnFollower onFollower, String election) {
+
+    String description() {
+      return LeaderOnlyRules.describe(bean, method);
+    }
+  }
+
+  private final Environment environment;
+  private final Map<Class<?>, Map<Method, Use>> known = new ConcurrentHashMap<>();
+
+  GuardedMethods(Environment environment) {
+    this.environment = environment;
+  }
+
+  static boolean isOfLibrary(Class<?> type) {
+    for (String library : LIBRARIES) {
+      if (type.getName().startsWith(library)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  static boolean isScheduled(Method method) {
+    return AnnotatedElementUtils.isAnnotated(method, Scheduled.class)
+        || AnnotatedElementUtils.isAnnotated(method, Schedules.class);
+  }
+
+  static StartRefusedException refusal(String method, String reason) {
+    return new StartRefusedException("%s", LeaderOnlyRules.refusal(method, reason));
+  }
+
+  /**
+   * Returns the guarded methods of a class.
+   *
+   * @throws StartRefusedException if one of them is refused
+   */
+  Map<Method, Use> of(Class<?> type) {
+    return isOfLibrary(type)
+        ? Map.of()
+        : known.computeIfAbsent(ClassUtils.getUserClass(type), this::scan);
+  }
+
+  /** Returns the use for a method that may be declared by an interface or a superclass. */
+  @Nullable Use find(Method method, Class<?> type) {
+    Map<Method, Use> uses = of(type);
+    if (uses.isEmpty()) {
+      return null;
+    }
+    Use use = uses.get(AopUtils.getMostSpecificMethod(method, type));
+    return use == null ? uses.get(method) : use;
+  }
+
+  private Map<Method, Use> scan(Class<?> bean) {
+    LeaderOnly ofClass = AnnotatedElementUtils.findMergedAnnotation(bean, LeaderOnly.class);
+    Map<Method, LeaderOnly> annotated =
+        MethodIntrospector.selectMethods(
+            bean,
+            (MethodIntrospector.MetadataLookup<LeaderOnly>)
+                method -> annotation(bean, method, ofClass));
+    Map<Method, Use> uses = new LinkedHashMap<>();
+    annotated.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(Comparator.comparing(Method::toString)))
+        .forEach(found -> uses.put(found.getKey(), use(bean, found.getKey(), found.getValue())));
+    SelfCalls.refuse(bean, uses);
+    return uses;
+  }
+
+  private static @Nullable LeaderOnly annotation(
+      Class<?> bean, Method method, @Nullable LeaderOnly ofClass) {
+    LeaderOnly own = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
+    if (own != null || ofClass == null) {
+      return own;
+    }
+    // The annotation of a class covers the methods that other beans or the scheduler call.
+    boolean isInternal =
+        (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0
+            || ReflectionUtils.isObjectMethod(method)
+            || SpringRules.isCallback(bean, method);
+    return isInternal && !isScheduled(method) ? null : ofClass;
+  }
+
+  private Use use(Class<?> bean, Method method, LeaderOnly annotation) {
+    Optional<String> problem = SpringRules.problem(bean, method, annotation);
+    if (problem.isPresent()) {
+      throw new StartRefusedException("%s", problem.get());
+    }
+    String written = annotation.value();
+    try {
+      String name =
+          NameTemplate.expand(written, key -> Optional.ofNullable(environment.getProperty(key)));
+      return new Use(
+          bean, method, annotation.onFollower(), name.isEmpty() ? "" : ElectionName.check(name));
+    } catch (IllegalArgumentException unusable) {
+      throw new StartRefusedException(
+          unusable,
+          "%s names the election '%s': %s",
+          LeaderOnlyRules.describe(bean, method),
+          written,
+          unusable.getMessage());
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.election.spring;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.spring.GuardedMethods.Use;
+import java.lang.reflect.Method;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.core.Ordered;
+
+/**
+ * Keeps {@code @LeaderOnly} methods from running where this replica does not lead. It stands inside
+ * Spring Security's checks and outside transactions: a skipped call begins no transaction, and a
+ * hand-over waits for the commit. {@code @Async} stands outside, so the lease is checked on the
+ * thread that does the work.
+ */
+final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
+
+  private static final long serialVersionUID = 1L;
+
+  /** Spring Security's method interceptors have the orders 100 to 600. */
+  private static final int INSIDE_SECURITY = 700;
+
+  private static final String TRANSACTIONS =
+      "org.springframework.transaction.config.internalTransactionAdvisor";
+
+  private final transient GuardedMethods methods;
+  private final transient BeanFactory beans;
+  private final transient Map<Use, LeaderOnlyMethod> guards = new ConcurrentHashMap<>();
+  private final transient MethodInterceptor advice = this::intercept;
+
+  LeaderOnlyAdvisor(GuardedMethods methods, BeanFactory beans) {
+    this.methods = methods;
+    this.beans = beans;
+    setClassFilter(type -> !methods.of(type).isEmpty());
+  }
+
+  @Override
+  public boolean matches(Method method, Class<?> type) {
+    return methods.find(method, type) != null;
+  }
+
+  @Override
+  public Advice getAdvice() {
+    return advice;
+  }
+
+  @Override
+  public int getOrder() {
+    int transactions =
+        beans.containsBean(TRANSACTIONS) && beans.getBean(TRANSACTIONS) instanceof Ordered ordered
+            ? ordered.getOrder()
+            : Ordered.LOWEST_PRECEDENCE;
+    return Math.min(INSIDE_SECURITY, Math.max(transactions, Integer.MIN_VALUE + 1) - 1);
+  }
+
+  /** Returns the election that guards a method. This replica takes part in it from then on. */
+  Election election(Use use) {
+    try {
+      return use.election().isEmpty()
+          ? beans.getBean(Election.class)
+          : beans.getBean(Elections.class).election(use.election());
+    } catch (NoUniqueBeanDefinitionException several) {
+      throw GuardedMethods.refusal(
+          use.description(),
+          "each of the beans "
+              + several.getBeanNamesFound()
+              + " could decide who runs it; mark one @Primary");
+    }
+  }
+
+  private @Nullable Object intercept(MethodInvocation call) throws Exception {
+    Class<?> type = Objects.requireNonNull(call.getThis()).getClass();
+    Use use = Objects.requireNonNull(methods.find(call.getMethod(), type), call::toString);
+    LeaderOnlyMethod guard = guard(use);
+    // Each subscription passes the rest of the chain anew.
+    return switch (use.method().getReturnType().getName()) {
+      case SpringRules.MONO -> ReactorCalls.mono(guard, () -> proceed(copy(call)));
+      case SpringRules.FLUX -> ReactorCalls.flux(guard, () -> proceed(copy(call)));
+      default -> guard.call(() -> proceed(call));
+    };
+  }
+
+  /** Not {@code computeIfAbsent}: making the election's bean may call another guarded method. */
+  private LeaderOnlyMethod guard(Use use) {
+    LeaderOnlyMethod guard = guards.get(use);
+    if (guard == null) {
+      guard =
+          new LeaderOnlyMethod(
+              use.method(),
+              use.onFollower(),
+              use.election(),
+              election(use),
+              SpringRules.of(use.bean(), use.method()),
+              beans.getBean(RuntimeHolder.class).runningCalls());
+      guards.put(use, guard);
+    }
+    return guard;
+  }
+
+  private static MethodInvocation copy(MethodInvocation call) {
+    return ((ProxyMethodInvocation) call).invocableClone();
+  }
+
+  private static @Nullable Object proceed(MethodInvocation call) throws Exception {
+    try {
+      return call.proceed();
+    } catch (Exception | Error failure) {
+      throw failure;
+    } catch (Throwable neither) {
+      throw new UndeclaredThrowableException(neither);
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package io.election.spring;
+
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
+
+/** Releases the leases after the web server and the scheduler have waited for their work. */
+final class ReleaseLifecycle implements SmartLifecycle {
+
+  private final RuntimeHolder holder;
+  private volatile boolean isRunning;
+
+  ReleaseLifecycle(RuntimeHolder holder) {
+    this.holder = holder;
+  }
+
+  @Override
+  public int getPhase() {
+    return ExecutorConfigurationSupport.DEFAULT_PHASE - 1;
+  }
+
+  @Override
+  public void start() {
+    isRunning = true;
+  }
+
+  @Override
+  public void stop() {
+    isRunning = false;
+    holder.stop();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return isRunning;
+  }
+}

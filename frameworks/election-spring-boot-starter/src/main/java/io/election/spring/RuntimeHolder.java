@@ -1,0 +1,162 @@
+package io.election.spring;
+
+import io.election.api.log.QueuedLogger;
+import io.election.engine.loop.Container;
+import io.election.framework.ElectionRuntime;
+import io.election.framework.calls.RunningCalls;
+import io.election.member.metrics.Instruments;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Makes the runtime when a bean first needs it. An application that brings its own election beans,
+ * as its tests may, has none, and needs neither keys nor a data source.
+ */
+final class RuntimeHolder implements AutoCloseable {
+
+  /** Says whether Actuator finds the application healthy. */
+  @FunctionalInterface
+  interface ApplicationHealth {
+    boolean isUp();
+  }
+
+  private final ConfigurableEnvironment environment;
+  private final ConfigurableListableBeanFactory beans;
+  private final RunningCalls running = new RunningCalls();
+  private final ClassLoader loader;
+
+  /** Runs the refresh of the context, and with it the first start; null after that. */
+  private volatile @Nullable Thread starting = Thread.currentThread();
+
+  // Guarded by this.
+  private @Nullable ElectionRuntime runtime;
+  private boolean isRunning;
+
+  RuntimeHolder(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+    this.environment = environment;
+    this.beans = beans;
+    this.loader =
+        Optional.ofNullable(beans.getBeanClassLoader()).orElse(getClass().getClassLoader());
+  }
+
+  RunningCalls runningCalls() {
+    return running;
+  }
+
+  /** Returns the runtime, which is running if the context is. */
+  ElectionRuntime runtime() {
+    ElectionRuntime made;
+    synchronized (this) {
+      if (runtime != null) {
+        return runtime;
+      }
+      made = build();
+      runtime = made;
+      if (!isRunning) {
+        return made;
+      }
+    }
+    made.start();
+    return made;
+  }
+
+  synchronized Optional<ElectionRuntime> existing() {
+    return Optional.ofNullable(runtime);
+  }
+
+  private synchronized Optional<ElectionRuntime> setRunning(boolean runs) {
+    isRunning = runs;
+    return existing();
+  }
+
+  void start() {
+    starting = null;
+    setRunning(true).ifPresent(ElectionRuntime::start);
+  }
+
+  void beginStop() {
+    setRunning(false).ifPresent(ElectionRuntime::beginStop);
+  }
+
+  void stop() {
+    setRunning(false).ifPresent(ElectionRuntime::stop);
+  }
+
+  /** A context whose refresh fails may destroy its beans without stopping them. */
+  @Override
+  public void close() {
+    stop();
+  }
+
+  Instruments.Factory metrics() {
+    return beans
+        .getBeanProvider(Instruments.Factory.class)
+        .getIfUnique(() -> Instruments.Factory.NONE);
+  }
+
+  private ElectionRuntime build() {
+    ElectionRuntime.Builder builder =
+        ElectionRuntime.builder(new EnvironmentKeys(environment), applicationName())
+            .resources(new BeanResources(beans))
+            .hasDataSource(has(DataSource.class))
+            .mayBeInMemory(ClassUtils.isPresent("org.h2.Driver", loader))
+            .container(new SpringContainer())
+            .classLoader(loader)
+            .runningCalls(running)
+            .metrics(this::metrics);
+    if (has(ApplicationHealth.class)) {
+      builder.healthCheck(() -> beans.getBean(ApplicationHealth.class).isUp());
+    }
+    if (TestContexts.staysInProcess(environment)) {
+      QueuedLogger.create()
+          .log(
+              Level.INFO,
+              "in a test this application wins every election and asks no server; to use one, set election.engine in the test's properties");
+      builder.inProcess();
+    }
+    return builder.build();
+  }
+
+  private boolean has(Class<?> type) {
+    return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type).length > 0;
+  }
+
+  /** The package keeps applications without a name apart that share a database. */
+  private String applicationName() {
+    String name = environment.getProperty("spring.application.name", "").strip();
+    List<String> packages =
+        AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of();
+    return name.isEmpty() ? packages.stream().findFirst().orElse("application") : name;
+  }
+
+  private final class SpringContainer implements Container {
+
+    @Override
+    public void run(Runnable work) {
+      Thread thread = Thread.currentThread();
+      ClassLoader before = thread.getContextClassLoader();
+      thread.setContextClassLoader(loader);
+      try {
+        work.run();
+      } finally {
+        thread.setContextClassLoader(before);
+      }
+    }
+
+    @Override
+    public void requireMayWait() {
+      if (Thread.currentThread().equals(starting)) {
+        throw new IllegalStateException(
+            "awaitLeadership would wait in vain: the application campaigns only after its beans are ready; use whenLeader() or runAsLeader()");
+      }
+    }
+  }
+}

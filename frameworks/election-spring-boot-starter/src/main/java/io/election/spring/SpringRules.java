@@ -1,0 +1,135 @@
+package io.election.spring;
+
+import io.election.api.LeaderOnly;
+import io.election.framework.calls.LeaderOnlyRules;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.context.event.SpringApplicationEvent;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+
+/** Adds Spring's own reasons to the {@link LeaderOnlyRules}. */
+final class SpringRules {
+
+  static final String MONO = "reactor.core.publisher.Mono";
+  static final String FLUX = "reactor.core.publisher.Flux";
+
+  static final String CALLBACK =
+      "Spring calls it on every replica, past the proxy, when it makes or destroys the bean; use Election.runAsLeader";
+
+  private static final LeaderOnlyRules PLAIN =
+      new LeaderOnlyRules(
+          CompletableFuture.class.getName(), CompletionStage.class.getName(), MONO, FLUX);
+
+  /** The work of an {@code @Async} method has ended when it returns its future. */
+  private static final LeaderOnlyRules ASYNC =
+      new LeaderOnlyRules(CompletableFuture.class.getName(), Future.class.getName());
+
+  private SpringRules() {}
+
+  static LeaderOnlyRules of(Class<?> bean, Method method) {
+    boolean isAsync =
+        AnnotatedElementUtils.hasAnnotation(method, Async.class)
+            || AnnotatedElementUtils.hasAnnotation(bean, Async.class);
+    return isAsync ? ASYNC : PLAIN;
+  }
+
+  /** Returns the line that refuses this use, if it is refused. */
+  static Optional<String> problem(Class<?> bean, Method method, LeaderOnly annotation) {
+    return whyNotProxied(bean, method)
+        .or(() -> whyNotCovered(bean, method))
+        .or(() -> whyNeverLeading(bean, method))
+        .map(why -> LeaderOnlyRules.refusal(LeaderOnlyRules.describe(bean, method), why))
+        .or(() -> of(bean, method).problem(bean, method, annotation));
+  }
+
+  /** Whether Spring itself calls the method on the bare object. */
+  static boolean isCallback(Class<?> bean, Method method) {
+    return Arrays.stream(method.getAnnotations())
+            .map(annotation -> annotation.annotationType().getName())
+            .anyMatch(
+                List.of("jakarta.annotation.PostConstruct", "jakarta.annotation.PreDestroy")
+                    ::contains)
+        || implementsMethod(bean, method, InitializingBean.class)
+        || implementsMethod(bean, method, DisposableBean.class);
+  }
+
+  private static boolean implementsMethod(Class<?> bean, Method method, Class<?> callback) {
+    Method only = callback.getDeclaredMethods()[0];
+    return callback.isAssignableFrom(bean)
+        && method.getName().equals(only.getName())
+        && Arrays.equals(method.getParameterTypes(), only.getParameterTypes());
+  }
+
+  private static Optional<String> whyNotProxied(Class<?> bean, Method method) {
+    int modifiers = method.getModifiers();
+    if (isCallback(bean, method) || AnnotatedElementUtils.hasAnnotation(method, Bean.class)) {
+      return Optional.of(CALLBACK);
+    }
+    if (Modifier.isFinal(bean.getModifiers()) && !method.getDeclaringClass().isInterface()) {
+      return Optional.of("its class is final, so Spring cannot make a proxy of it; remove final");
+    }
+    if ((modifiers & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE)) == 0
+        && !method.getDeclaringClass().getPackageName().equals(bean.getPackageName())) {
+      return Optional.of(
+          "it is package-private in another package, so calls to it are not intercepted; make it protected");
+    }
+    return Optional.empty();
+  }
+
+  /** The work of such a method begins or ends at a time that the advice does not learn. */
+  private static Optional<String> whyNotCovered(Class<?> bean, Method method) {
+    Class<?> returned = method.getReturnType();
+    if (KotlinDetector.isSuspendingFunction(method)) {
+      return Optional.of("it is a suspending function; let it block, or return a Mono");
+    }
+    if (returned == void.class || of(bean, method).covers(returned.getName())) {
+      return Optional.empty();
+    }
+    boolean isAsynchronous =
+        Future.class.isAssignableFrom(returned)
+            || Flow.Publisher.class.isAssignableFrom(returned)
+            || ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned) != null;
+    return isAsynchronous
+        ? Optional.of(
+            "it returns "
+                + returned.getName()
+                + ", whose work is not checked against the lease; return a CompletableFuture, a Mono or a Flux")
+        : Optional.empty();
+  }
+
+  private static Optional<String> whyNeverLeading(Class<?> bean, Method method) {
+    EventListener listener =
+        AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+    boolean hearsStartOrStop =
+        listener != null
+            && Arrays.stream(
+                    listener.classes().length > 0 ? listener.classes() : method.getParameterTypes())
+                .anyMatch(
+                    event ->
+                        SpringApplicationEvent.class.isAssignableFrom(event)
+                            || ApplicationContextEvent.class.isAssignableFrom(event));
+    return hearsStartOrStop
+            || implementsMethod(bean, method, ApplicationRunner.class)
+            || implementsMethod(bean, method, CommandLineRunner.class)
+        ? Optional.of(
+            "it is called once when the application starts or stops, and this replica rarely leads then; use Election.runAsLeader, or an @EventListener for LeadershipAcquired")
+        : Optional.empty();
+  }
+}

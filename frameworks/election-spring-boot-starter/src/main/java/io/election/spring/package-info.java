@@ -1,0 +1,8 @@
+/**
+ * Brings the beans {@code Election}, {@code Elections} and {@code ElectionMonitor} and
+ * {@code @LeaderOnly} to Spring Boot 3.5 and 4. Applications need no class of this package.
+ */
+@NullMarked
+package io.election.spring;
+
+import org.jspecify.annotations.NullMarked;

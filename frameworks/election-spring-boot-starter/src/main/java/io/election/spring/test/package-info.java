@@ -1,0 +1,5 @@
+/** Supports the tests of Spring Boot applications. */
+@NullMarked
+package io.election.spring.test;
+
+import org.jspecify.annotations.NullMarked;

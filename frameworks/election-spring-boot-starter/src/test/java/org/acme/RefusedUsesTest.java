@@ -1,0 +1,233 @@
+package org.acme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.reactivestreams.Publisher;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.scheduling.annotation.Scheduled;
+import reactor.core.publisher.Mono;
+
+/** Each use that would run on every replica, or on none, fails the start and names the method. */
+@SuppressWarnings("UnusedMethod")
+class RefusedUsesTest {
+
+  @RegisterExtension final Contexts contexts = new Contexts();
+
+  static class Private {
+    @LeaderOnly
+    private void work() {}
+  }
+
+  static class Static {
+    @LeaderOnly
+    static void work() {}
+  }
+
+  static class Final {
+    @LeaderOnly
+    final void work() {}
+  }
+
+  static final class FinalClass {
+    @LeaderOnly
+    void work() {}
+  }
+
+  @Lazy
+  static class LazyFinal extends Final {}
+
+  @LeaderOnly
+  static class PrivateJob {
+    @Scheduled(fixedRate = 1)
+    private void work() {}
+  }
+
+  static class Value {
+    @LeaderOnly
+    Mono<String> work() {
+      return Mono.empty();
+    }
+  }
+
+  static class PlainFuture {
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    Future<String> work() {
+      return new CompletableFuture<>();
+    }
+  }
+
+  static class OtherPublisher {
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    Publisher<String> work() {
+      return Mono.empty();
+    }
+  }
+
+  static class Callback implements InitializingBean {
+    @LeaderOnly
+    @Override
+    public void afterPropertiesSet() {}
+  }
+
+  static class Plain {
+    @LeaderOnly
+    void work() {}
+  }
+
+  static class InitMethod {
+    @Bean(initMethod = "work")
+    Plain plain() {
+      return new Plain();
+    }
+  }
+
+  static class Runner implements CommandLineRunner {
+    @LeaderOnly
+    @Override
+    public void run(String... arguments) {}
+  }
+
+  static class Ready {
+    @LeaderOnly
+    @EventListener(ApplicationReadyEvent.class)
+    void work() {}
+  }
+
+  static class EarlyProcessor implements BeanPostProcessor, PriorityOrdered {
+    EarlyProcessor(Plain unused) {}
+
+    @Override
+    public int getOrder() {
+      return 0;
+    }
+  }
+
+  static class TooEarly {
+    @Bean
+    static Plain plain() {
+      return new Plain();
+    }
+
+    @Bean
+    static EarlyProcessor early(Plain plain) {
+      return new EarlyProcessor(plain);
+    }
+  }
+
+  static class SelfCall extends Plain {
+    void tick() {
+      helper();
+    }
+
+    private void helper() {
+      work();
+    }
+  }
+
+  static class SelfCallInLambda {
+    void tick(List<String> names) {
+      names.forEach(name -> work(name.strip(), 3));
+    }
+
+    @LeaderOnly
+    void work(String name, long count) {}
+  }
+
+  static class SelfCallOfOtherElection extends Plain {
+    @LeaderOnly("other")
+    Mono<Void> tick() {
+      return Mono.fromRunnable(this::work);
+    }
+  }
+
+  static class MissingKey {
+    @LeaderOnly("report-${region}")
+    void work() {}
+  }
+
+  abstract static class Job {
+    @Scheduled(fixedRate = 1)
+    void work() {}
+  }
+
+  static class Everywhere extends Job {}
+
+  @LeaderOnly
+  @Import(Everywhere.class)
+  static class SharedJob extends Job {}
+
+  static Stream<Arguments> uses() {
+    return Stream.of(
+        arguments(Private.class, "Private.work()", "remove private"),
+        arguments(Static.class, "Static.work()", "remove static"),
+        arguments(Final.class, "Final.work()", "remove final"),
+        arguments(FinalClass.class, "FinalClass.work()", "its class is final"),
+        arguments(LazyFinal.class, "LazyFinal.work()", "remove final"),
+        arguments(PrivateJob.class, "PrivateJob.work()", "remove private"),
+        arguments(Value.class, "Value.work()", "Mono<Void> or Flux<Void>"),
+        arguments(PlainFuture.class, "PlainFuture.work()", "is not checked against the lease"),
+        arguments(OtherPublisher.class, "OtherPublisher.work()", "is not checked"),
+        arguments(Callback.class, "Callback.afterPropertiesSet()", "past the proxy"),
+        arguments(InitMethod.class, "Plain.work()", "past the proxy"),
+        arguments(Runner.class, "Runner.run()", "rarely leads then"),
+        arguments(Ready.class, "Ready.work()", "rarely leads then"),
+        arguments(TooEarly.class, "Plain.work()", "the bean 'plain' has no proxy"),
+        arguments(SelfCall.class, "SelfCall.work()", "tick() calls it on the same object"),
+        arguments(SelfCallInLambda.class, "SelfCallInLambda.work()", "tick() calls it"),
+        arguments(SelfCallOfOtherElection.class, "OtherElection.work()", "tick() calls it"),
+        arguments(MissingKey.class, "MissingKey.work()", "region is not set"),
+        arguments(SharedJob.class, "SharedJob.work()", "declare it in each class"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("uses")
+  void useIsRefused(Class<?> bean, String method, String reason) {
+    assertThat(contexts.refusal(List.of(Contexts.Fake.class, bean)))
+        .contains(method + " ", reason)
+        .hasLineCount(1);
+  }
+
+  static class ThroughItsProxy {
+    @Lazy @Autowired ThroughItsProxy self;
+
+    void tick(boolean isOdd) {
+      self.work(this);
+      (isOdd ? self : self.self).work(this);
+    }
+
+    @LeaderOnly
+    void guarded() {
+      work(this);
+    }
+
+    @LeaderOnly
+    void work(Object caller) {}
+  }
+
+  @Test
+  void callsThatAreGuardedAreAccepted() {
+    assertThat(contexts.start(List.of(Contexts.Fake.class, ThroughItsProxy.class)).isRunning())
+        .isTrue();
+  }
+}

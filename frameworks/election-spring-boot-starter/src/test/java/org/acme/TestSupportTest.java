@@ -1,0 +1,71 @@
+package org.acme;
+
+import static org.acme.Contexts.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Election;
+import io.election.api.ElectionMonitor;
+import io.election.api.Elections;
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.spring.test.AutoConfigureFakeElection;
+import io.election.test.FakeElection;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
+
+/** What the tests of an application get. */
+class TestSupportTest {
+
+  static class Billing {
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    int send() {
+      return 1;
+    }
+  }
+
+  /** The argument stands for a file of production, which names a cluster. */
+  @Nested
+  @DirtiesContext
+  @SpringBootTest(
+      classes = {Contexts.Real.class, Billing.class},
+      args = "--election.client.urls=http://127.0.0.1:1")
+  class ByDefault {
+    @MockitoBean Billing mocked;
+
+    @Test
+    void applicationLeadsWithoutAServer(@Autowired Election election, @Autowired Elections named)
+        throws Exception {
+      assertThat(election.awaitLeadership(PATIENCE)).isPresent();
+      assertThat(named.election("billing").awaitLeadership(PATIENCE)).isPresent();
+    }
+  }
+
+  @Nested
+  @DirtiesContext
+  @SpringBootTest(
+      classes = {Contexts.Real.class, LifecycleTest.Database.class},
+      properties = {"election.engine=jdbc", "url=jdbc:h2:mem:asked;DB_CLOSE_DELAY=-1"})
+  class WithAnEngineOfItsOwn {
+    @Test
+    void thatEngineDecides(@Autowired ElectionMonitor monitor) {
+      assertThat(monitor.engine().name()).isEqualTo("jdbc");
+    }
+  }
+
+  @Nested
+  @DirtiesContext
+  @SpringBootTest(classes = {Contexts.Real.class, Billing.class})
+  @AutoConfigureFakeElection
+  class WithTheFake {
+    @Test
+    void testDecides(@Autowired FakeElection election, @Autowired Billing billing) {
+      assertThat(election.isLeader()).isFalse();
+      election.grant();
+      assertThat(billing.send()).isEqualTo(1);
+    }
+  }
+}
