@@ -1,6 +1,7 @@
 package io.election.framework;
 
 import io.election.api.log.LogQueue;
+import io.election.api.thread.DaemonThreads;
 import io.election.framework.calls.RunningCalls;
 import io.election.tasks.ApplicationWork;
 import java.util.List;
@@ -22,8 +23,7 @@ final class Drain {
         elections.stream()
             .map(election -> election.leaderCalls().begin("the application's scheduler and server"))
             .toList();
-    closing = new Thread(() -> close(participant, running), "election-stop");
-    closing.setDaemon(true);
+    closing = DaemonThreads.named("election-stop", () -> close(participant, running));
     closing.start();
   }
 

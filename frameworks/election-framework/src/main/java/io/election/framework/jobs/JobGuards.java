@@ -3,6 +3,7 @@ package io.election.framework.jobs;
 import io.election.api.Election;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -28,7 +29,7 @@ public final class JobGuards implements AutoCloseable {
 
   private final Duration maxClockSkew;
   private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, JobGuards::thread);
+      new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("election-jobs"));
 
   // Guarded by this.
   private final List<Runnable> waitingForStart = new ArrayList<>();
@@ -42,12 +43,6 @@ public final class JobGuards implements AutoCloseable {
    */
   public JobGuards(Duration maxClockSkew) {
     this.maxClockSkew = maxClockSkew;
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "election-jobs");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /**
