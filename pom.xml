@@ -73,6 +73,8 @@
     <short.runs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</short.runs>
     <!-- Tests that draw the pictures of the documentation, and those of .ci/long. -->
     <excluded.tests>pictures,long</excluded.tests>
+    <!-- A module lists here the test classes that take long or need root or other programs. `mvn test` leaves them to `mvn verify`. -->
+    <slow.tests>NoSlowTest</slow.tests>
     <spotbugs.version>4.9.8</spotbugs.version>
     <!-- The last that runs on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -355,6 +357,72 @@
   </build>
 
   <profiles>
+    <!-- Splits the tests into two tiers. With -Dtest there is one tier, so that a named test runs in `mvn test`, and once.
+         Class names select the tier because a tag would cost each module a second JVM, only to look for it. -->
+    <profile>
+      <id>tiers</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludes>
+                    <exclude>**/*$*</exclude>
+                    <exclude>${slow.tests}</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>slow-tests</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>${slow.tests}</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Writes the class path of each module for .ci/lint/run. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.8.1</version>
+            <executions>
+              <execution>
+                <id>class-path-for-lint</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/lint.classpath</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- What goes into a repository beside each jar: release/make. -->
     <profile>
       <id>release</id>

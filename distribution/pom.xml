@@ -18,6 +18,8 @@
     <classes.at.a.time>3</classes.at.a.time>
     <!-- For the nodes under faults, who tests them and the command line beside them: CI takes the newest that it has. -->
     <java.under.faults>${java.home}/bin/java</java.under.faults>
+    <!-- Each starts Quarkus with a configuration of its own. -->
+    <slow.tests>DashboardFilesTest,Metrics*Test,NodeHttpTest,OpenApi*Test</slow.tests>
   </properties>
 
   <dependencies>
@@ -289,88 +291,6 @@
   </build>
 
   <profiles>
-    <!-- Looks through the classes of all modules at once; takes its time, so a person runs it with `mvn -Panalysis verify`. -->
-    <profile>
-      <id>analysis</id>
-      <activation>
-        <property>
-          <name>env.CI</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <dependencies>
-              <dependency>
-                <groupId>com.github.spotbugs</groupId>
-                <artifactId>spotbugs</artifactId>
-                <version>${spotbugs.version}</version>
-              </dependency>
-              <dependency>
-                <groupId>com.h3xstream.findsecbugs</groupId>
-                <artifactId>findsecbugs-plugin</artifactId>
-                <version>${findsecbugs.version}</version>
-              </dependency>
-              <dependency>
-                <groupId>de.thetaphi</groupId>
-                <artifactId>forbiddenapis</artifactId>
-                <version>${forbiddenapis.version}</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <!-- What depends on the locale, the time zone or the character set of a machine. -->
-              <execution>
-                <id>find-forbidden-calls</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <taskdef name="forbiddenapis" classname="de.thetaphi.forbiddenapis.ant.AntTask" classpathref="maven.plugin.classpath"/>
-                    <forbiddenapis classpathref="maven.compile.classpath" failOnMissingClasses="false">
-                      <bundledsignatures name="jdk-unsafe-17"/>
-                      <fileset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes/**/*.class */*/target/classes/**/*.class" excludes="testing/storage-tck/** testing/election-contracts/** testing/election-fixtures/** testing/election-benchmarks/** examples/**"/>
-                    </forbiddenapis>
-                  </target>
-                </configuration>
-              </execution>
-              <execution>
-                <id>find-bugs</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <property name="bugs" location="${project.build.directory}/spotbugs.txt"/>
-                    <pathconvert property="classes" pathsep=" ">
-                      <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes */*/target/classes" excludes="testing/storage-tck/** testing/election-contracts/** testing/election-fixtures/** testing/election-benchmarks/** examples/**"/>
-                    </pathconvert>
-                    <java classname="edu.umd.cs.findbugs.FindBugs2" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
-                      <!-- A short run: what a second compiler makes of it comes too late. -->
-                      <jvmarg line="-Xms1g -Xmx1g ${short.runs}"/>
-                      <arg line="-effort:default -medium"/>
-                      <arg line="-pluginList '${settings.localRepository}/com/h3xstream/findsecbugs/findsecbugs-plugin/${findsecbugs.version}/findsecbugs-plugin-${findsecbugs.version}.jar'"/>
-                      <arg line="-exclude '${maven.multiModuleProjectDirectory}/spotbugs-exclude.xml'"/>
-                      <arg value="-auxclasspath"/>
-                      <arg pathref="maven.compile.classpath"/>
-                      <arg line="-output '${bugs}'"/>
-                      <arg line="${classes}"/>
-                    </java>
-                    <loadfile property="found" srcFile="${bugs}" quiet="true"/>
-                    <fail if="found" message="SpotBugs found:${line.separator}${found}"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- A container image instead of node.jar, without a Docker daemon: docs/howto/deploy-on-kubernetes.md. -->
     <profile>
       <id>container-image</id>

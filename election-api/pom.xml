@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>election.api</module.name>
+    <slow.tests>ReloadingTest</slow.tests>
   </properties>
 
   <dependencies>

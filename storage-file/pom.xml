@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>storage.file</module.name>
+    <slow.tests>*CrashStateTest,*KillTest,*PowerCutTest</slow.tests>
   </properties>
 
   <dependencies>

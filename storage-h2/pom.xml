@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>storage.h2</module.name>
+    <slow.tests>*CrashStateTest,*KillTest,*PowerCutTest</slow.tests>
   </properties>
 
   <dependencies>

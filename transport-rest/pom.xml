@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>transport.rest</module.name>
+    <slow.tests>BequestKeeperTest,DroppedPacketsTest,ExecutorScriptTest</slow.tests>
   </properties>
 
   <dependencies>

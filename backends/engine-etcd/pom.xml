@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>engine.etcd</module.name>
+    <slow.tests>EtcdGuestTest,EtcdHoldingsTest,EtcdLeaseTest,EtcdLeasesTest</slow.tests>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <module.name>engine.jdbc</module.name>
     <hikari.version>6.3.3</hikari.version>
     <tomcat-jdbc.version>11.0.29</tomcat-jdbc.version>
+    <slow.tests>MariaDb*Test,MySql*Test,PgBouncer*Test,PostgreSql*Test</slow.tests>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <slow.tests>CampaignTest,*SearchTest,Figure16Test,LastWordsTest,LeaderFindingTest,LeadersWorkTest,NamedStoriesTest,PriorityTest,SpecificationTest,StudyTest,TunedTimingsTest,WiderWorldTest</slow.tests>
   </properties>
 
   <dependencies>
@@ -96,4 +97,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- As in the parent: the mutants belong to the slow tier. -->
+    <profile>
+      <id>tiers</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutants</id>
+                <phase>integration-test</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

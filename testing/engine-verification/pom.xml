@@ -17,6 +17,7 @@
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <slow.tests>*Test</slow.tests>
   </properties>
 
   <dependencies>

@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>election.cli</module.name>
+    <slow.tests>CompletionCommandTest,GuardTest,NodeProcessTest,WorkHealthTest</slow.tests>
   </properties>
 
   <dependencies>

@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>quarkus.election.deployment</module.name>
+    <slow.tests>*Test</slow.tests>
   </properties>
 
   <dependencies>
