@@ -82,6 +82,7 @@ public final class DurationFormat {
     } catch (DateTimeParseException unreadable) {
       // Told below.
     }
-    throw new IllegalArgumentException("write it like 500ms, 1s or PT0.5S");
+    String cause = text.matches("\\+?\\d*\\.?\\d+") ? "the unit is missing; " : "";
+    throw new IllegalArgumentException(cause + "write it like 500ms, 1s or PT0.5S");
   }
 }

@@ -36,12 +36,19 @@ class DurationFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"", "500", "-1s", "PT-1S", "1m30", "1,5s", "1 000ms", "soon", "٥s", "\u0001"})
+  @ValueSource(strings = {"", "-1s", "PT-1S", "1m30", "1,5s", "1 000ms", "soon", "٥s", "\u0001"})
   void refusesWhatIsNone(String written) {
     assertThatThrownBy(() -> DurationFormat.parse(written))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("write it like 500ms, 1s or PT0.5S");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"5", "500", "0.5"})
+  void saysThatABareNumberLacksItsUnit(String written) {
+    assertThatThrownBy(() -> DurationFormat.parse(written))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage("the unit is missing; write it like 500ms, 1s or PT0.5S");
   }
 
   @ParameterizedTest
