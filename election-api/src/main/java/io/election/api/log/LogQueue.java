@@ -47,11 +47,12 @@ public final class LogQueue {
   private record Line(Runnable write, long bytes, long droppedBefore) {}
 
   /**
-   * Creates an empty queue.
+   * Creates an empty queue, for an output other than the log.
    *
+   * @param capacityBytes the memory that waiting lines may keep
    * @param reporter writes how many lines are missing at this place
    */
-  LogQueue(long capacityBytes, LongConsumer reporter) {
+  public LogQueue(long capacityBytes, LongConsumer reporter) {
     this(capacityBytes, reporter, Thread::start);
   }
 

@@ -3,12 +3,10 @@ package io.election.cli.cluster;
 import io.election.cli.cluster.NodeView.State;
 import io.election.cli.output.ClusterEvent;
 import io.election.client.NodeStatus;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -18,9 +16,6 @@ import java.util.Set;
  * over to a new leader goes without saying.
  */
 final class FollowerChanges {
-
-  /** A new leader needs a moment to be heard by all. */
-  private static final Duration GRACE = Duration.ofMillis(1_500);
 
   private final Set<Integer> settled = new HashSet<>();
   private final Map<Integer, Long> astraySinceNanos = new HashMap<>();
@@ -51,18 +46,11 @@ final class FollowerChanges {
     } else if (Objects.equals(status.leaderId(), leader)) {
       astraySinceNanos.remove(node.id());
       if (settled.add(node.id())) {
-        events.add(
-            ClusterEvent.plain(
-                String.format(
-                    Locale.ROOT,
-                    "node %d follows node %d in term %d",
-                    node.id(),
-                    leader,
-                    status.term())));
+        events.add(ClusterEvent.follows(node.id(), leader, status.term()));
       }
     } else {
       long since = astraySinceNanos.computeIfAbsent(node.id(), id -> nanos);
-      if (nanos - since >= GRACE.toNanos() && settled.remove(node.id())) {
+      if (nanos - since >= ClusterEvent.GRACE.toNanos() && settled.remove(node.id())) {
         String rather = status.leaderId() == null ? "anyone" : "the leader";
         events.add(ClusterEvent.bad("node " + node.id() + " no longer follows " + rather));
       }

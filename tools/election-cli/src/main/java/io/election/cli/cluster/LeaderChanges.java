@@ -38,8 +38,7 @@ final class LeaderChanges {
     String how = led == null ? sinceCause(leader) : after(now, leader, led);
     led = found;
     cause = null;
-    return List.of(
-        ClusterEvent.good("node " + leader.id() + " leads in term " + status.term() + how));
+    return List.of(ClusterEvent.leads(leader.id(), status.term(), how));
   }
 
   private String after(ClusterSnapshot now, NodeView leader, Led last) {

@@ -1,15 +1,11 @@
 package io.election.cli.run;
 
-import io.election.api.thread.DaemonThreads;
+import io.election.api.log.LogQueue;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,19 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Notices implements AutoCloseable {
 
-  static final int MOST_WAITING = 1000;
+  static final int CAPACITY_BYTES = 256 * 1024;
 
   private final PrintWriter err;
-  private final AtomicLong dropped = new AtomicLong();
-  private final ExecutorService writer =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MOST_WAITING),
-          DaemonThreads.factory("notices"),
-          (line, full) -> dropped.incrementAndGet());
+  private final LogQueue queue = new LogQueue(CAPACITY_BYTES, this::reportDropped);
   private @Nullable String latest;
   private @Nullable PrintStream systemErr;
 
@@ -66,22 +53,18 @@ final class Notices implements AutoCloseable {
   }
 
   private void enqueue(String text) {
-    writer.execute(
-        () -> {
-          err.print(text);
-          long lost = dropped.getAndSet(0);
-          if (lost > 0) {
-            err.println("election: standard error was full, so " + lost + " lines are missing");
-          }
-          err.flush();
-        });
+    queue.add(text.length(), () -> err.append(text).flush());
+  }
+
+  private void reportDropped(long lines) {
+    err.println("election: standard error was full, so " + lines + " lines are missing");
+    err.flush();
   }
 
   /** Waits a moment for what is still to be written. */
   @Override
-  public void close() throws InterruptedException {
-    writer.shutdown();
-    if (writer.awaitTermination(1, TimeUnit.SECONDS) && systemErr != null) {
+  public void close() {
+    if (queue.flush(Duration.ofSeconds(1)) && systemErr != null) {
       System.setErr(systemErr);
     }
   }

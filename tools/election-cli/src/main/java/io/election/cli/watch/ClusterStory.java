@@ -6,7 +6,6 @@ import io.election.cli.watch.NodeNews.Disconnected;
 import io.election.cli.watch.NodeNews.Told;
 import io.election.client.NodeStatus;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * one thread.
  */
 final class ClusterStory {
-
-  /** Who loses a leader mostly has another one sooner than this, and only that one is news. */
-  static final Duration GRACE = Duration.ofMillis(1_500);
 
   /** The leadership that was told last. */
   private long leaderTerm;
@@ -50,7 +46,7 @@ final class ClusterStory {
   private record Loss(String reason, long sinceNanos) {
 
     boolean isOverdue(long nowNanos) {
-      return nowNanos - sinceNanos >= GRACE.toNanos();
+      return nowNanos - sinceNanos >= ClusterEvent.GRACE.toNanos();
     }
   }
 
@@ -180,10 +176,7 @@ final class ClusterStory {
     }
     leaderless.remove(told.nodeId());
     if (toldLeaderless.remove(told.nodeId()) && told.nodeId() != leader) {
-      events.add(
-          ClusterEvent.plain(
-              String.format(
-                  Locale.ROOT, "node %d follows node %d in term %d", told.nodeId(), leader, term)));
+      events.add(ClusterEvent.follows(told.nodeId(), leader, term));
     }
   }
 
@@ -224,7 +217,7 @@ final class ClusterStory {
   }
 
   private ClusterEvent leads(String cause) {
-    return ClusterEvent.good("node " + leaderId + " leads in term " + leaderTerm + cause);
+    return ClusterEvent.leads(leaderId, leaderTerm, cause);
   }
 
   /** Among the words of others, a node has a name. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -12,9 +13,9 @@ import org.junit.jupiter.api.Timeout;
 class NoticesTest {
 
   @Test
-  void aFullStandardErrorBlocksNobodyAndTheLostLinesAreCounted() throws InterruptedException {
+  void aFullStandardErrorBlocksNobodyAndTheLostLinesAreCounted() {
     CompletableFuture<Void> room = new CompletableFuture<>();
-    CompletableFuture<String> firstFlush = new CompletableFuture<>();
+    CompletableFuture<String> reported = new CompletableFuture<>();
     StringWriter full =
         new StringWriter() {
           @Override
@@ -25,16 +26,25 @@ class NoticesTest {
 
           @Override
           public void flush() {
-            firstFlush.complete(toString());
+            if (toString().contains("missing")) {
+              reported.complete(toString());
+            }
           }
         };
     try (Notices notices = new Notices(new PrintWriter(full))) {
-      for (int line = 0; line < 1 + Notices.MOST_WAITING + 7; line++) {
+      int said = Notices.CAPACITY_BYTES / 8;
+      for (int line = 0; line < said; line++) {
         notices.say("line " + line);
       }
       room.complete(null);
 
-      assertThat(firstFlush.join()).contains("line 0", "so 7 lines are missing");
+      List<String> lines = reported.join().lines().toList();
+      int written = lines.size() - 1;
+      assertThat(lines)
+          .startsWith("election: line 0")
+          .endsWith(
+              "election: line " + (written - 1),
+              "election: standard error was full, so " + (said - written) + " lines are missing");
     }
   }
 }

@@ -210,7 +210,7 @@ class ClusterStoryTest {
 
   /** When what is gone should have been replaced. */
   private List<String> later() {
-    nanos += ClusterStory.GRACE.toNanos();
+    nanos += ClusterEvent.GRACE.toNanos();
     return heard();
   }
 
