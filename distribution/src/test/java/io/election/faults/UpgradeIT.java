@@ -12,21 +12,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * From the jar that {@code -Dreleased.jar} names to this one and back, node by node on both stores,
- * while all are polled and a client of that jar keeps its name and token. Without that property
- * both are this jar, which tries the procedure alone.
+ * while all are polled and a client of that jar keeps its name and token.
  */
 @Tag("faults")
 @Tag("long")
 class UpgradeIT {
-
-  private static final Path RELEASED =
-      Path.of(System.getProperty("released.jar", NodeJar.PATH.toString()));
 
   /** Kept so that its input stays open: the client ends when that is closed. */
   private SandboxProcess client;
@@ -35,15 +34,33 @@ class UpgradeIT {
     return NodeOptions.PLAIN.with(Map.of("election.storage", id % 2 == 0 ? "h2" : "file"));
   }
 
+  /** Without a released jar there is no upgrade, and so no test of one. */
+  static Stream<Path> releasedJar() {
+    return Stream.ofNullable(System.getProperty("released.jar")).map(Path::of);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("releasedJar")
+  void eachVersionLeadsTheOtherAndNeverTwo(Path released) throws IOException {
+    assertThat(Files.mismatch(released, NodeJar.PATH))
+        .as("%s differs from this jar", released)
+        .isNotNegative();
+    rollForwardAndBack(released);
+  }
+
   @Test
-  void eachVersionLeadsTheOtherAndNeverTwo() throws IOException {
+  void aRollingRestartOnOneJarKeepsTheNameOfAClient() throws IOException {
+    rollForwardAndBack(NodeJar.PATH);
+  }
+
+  private void rollForwardAndBack(Path released) throws IOException {
     Machine.assumeReady();
     try (Cluster cluster = new Cluster("upgrade", UpgradeIT::options)) {
-      Cluster.ALL.forEach(id -> cluster.node(id).install(RELEASED));
+      Cluster.ALL.forEach(id -> cluster.node(id).install(released));
       cluster.start();
-      Path said = startReleasedClient(cluster);
+      Path said = startReleasedClient(cluster, released);
       Map<String, Holders.Holder> before = awaitLed(said).last();
-      for (Path jar : List.of(NodeJar.PATH, RELEASED)) {
+      for (Path jar : List.of(NodeJar.PATH, released)) {
         for (int id : Cluster.ALL) {
           cluster.handOverTo(id);
           cluster.node(id).install(jar);
@@ -63,7 +80,7 @@ class UpgradeIT {
   }
 
   /** Starts one client that wants one name, and returns the file with what it says. */
-  private Path startReleasedClient(Cluster cluster) throws IOException {
+  private Path startReleasedClient(Cluster cluster, Path released) throws IOException {
     Path said = Files.writeString(cluster.log("client"), "");
     String urls =
         Cluster.ALL.stream()
@@ -71,7 +88,7 @@ class UpgradeIT {
             .collect(Collectors.joining(","));
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >\"$0\"", said.toString()));
-    command.addAll(Candidates.command(RELEASED, urls, 1, 1, 1));
+    command.addAll(Candidates.command(released, urls, 1, 1, 1));
     client = SandboxProcess.startTalking(cluster.network().inNode(Cluster.SPARE, command));
     return said;
   }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,15 @@ class GuidesIT {
             .forEach(file -> guides.add(List.of(file)));
       }
     }
-    return guides.stream().filter(pages -> pages.toString().contains(ONLY));
+    // A page with nothing to do in this run would count as passed.
+    return guides.stream()
+        .filter(pages -> pages.toString().contains(ONLY) && !script(pages).isEmpty());
+  }
+
+  private static String script(List<String> pages) {
+    return pages.stream()
+        .map(page -> new Guide(PROJECT, page, WHOLE).script())
+        .collect(Collectors.joining());
   }
 
   /** What the guides ask their reader to do once. */
@@ -83,16 +92,9 @@ class GuidesIT {
   @MethodSource("guides")
   void aReaderWhoFollowsItIsNeverStopped(List<String> pages)
       throws IOException, InterruptedException {
-    StringBuilder script = new StringBuilder();
-    for (String page : pages) {
-      script.append(new Guide(PROJECT, page, WHOLE).script());
-    }
-    if (script.isEmpty()) {
-      return;
-    }
     run(
         pages.get(0).replace('/', '-').replace(".md", ""),
-        Files.readString(Path.of("src/test/resources/guides/reader.sh")) + script,
+        Files.readString(Path.of("src/test/resources/guides/reader.sh")) + script(pages),
         "--net");
   }
 

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The written specification holds what it promises, and each rule in it is needed for that. */
 class SpecificationTest {
@@ -27,12 +28,21 @@ class SpecificationTest {
     Spin.assumeInstalled();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"term-and-vote", "lease"})
-  void everyPropertyHoldsInEveryState(String model) throws Exception {
-    if (isSearched(model)) {
-      return;
+  /** An unchanged model yields no test, so that it does not count as searched in this run. */
+  static List<String> modelsToSearch() throws Exception {
+    List<String> searched = EXTENT.equals("changed") ? Files.readAllLines(SEARCHED) : List.of();
+    List<String> models = new ArrayList<>();
+    for (String model : List.of("term-and-vote", "lease")) {
+      if (!searched.contains(line(model))) {
+        models.add(model);
+      }
     }
+    return models;
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("modelsToSearch")
+  void everyPropertyHoldsInEveryState(String model) throws Exception {
     Search search = new Spin(model, List.of()).search();
 
     assertThat(search.errors())
@@ -46,47 +56,42 @@ class SpecificationTest {
         model, search.states(), search.seconds(), SEARCHED, line(model));
   }
 
-  @ParameterizedTest(name = "{2} is needed: {1} breaks {3}")
-  @CsvSource({
-    "term-and-vote, REPLY_BEFORE_SYNC,             T1, one_vote_a_term",
-    "term-and-vote, OWN_VOTE_COUNTS_AT_ONCE,       T2, one_leader_a_term",
-    "term-and-vote, VOTE_CLEARED_ON_STEP_DOWN,     T3, one_vote_a_term",
-    "term-and-vote, LATE_ANSWERS_COUNT,            P1, one_leader_a_term",
-    "term-and-vote, TERM_SHOWN_BEFORE_SYNC,        S2, shown_terms_never_fall",
-    "lease,         NO_STICKINESS_ON_VOTES,        P3, one_lease_at_a_time",
-    "lease,         NO_QUIET_TIME,                 P4, one_lease_at_a_time",
-    "lease,         STANDS_BEFORE_ITS_PROMISE_ENDS, M1, one_lease_at_a_time",
-    "lease,         LEASE_FROM_THE_ANSWER,         L1, one_lease_at_a_time",
-    "lease,         CLOCK_DRIFT_IGNORED,           L1, one_lease_at_a_time",
-    "lease,         SHORTER_PROMISE_OVERWRITES,    D2, one_lease_at_a_time",
-    "lease,         LEADER_TRUSTS_ITSELF,          D4, one_lease_at_a_time",
-    "lease,         QUIET_BY_ITS_OWN_TIMEOUT,      D8, one_lease_at_a_time",
-    "lease,         CAP_LOWERED_EARLY,             D8, one_lease_at_a_time",
-    "lease,         LEASE_KEPT_WHILE_TELLING,      H1, one_lease_at_a_time",
-    "lease,         TOLD_WHILE_IT_LIVES,           H5, one_lease_at_a_time",
-    "lease,         WORD_OF_ANY_TERM,              H3, one_lease_at_a_time",
-  })
+  static Stream<String[]> brokenRules() throws Exception {
+    List<String> models = modelsToSearch();
+    return """
+        term-and-vote, REPLY_BEFORE_SYNC,             T1, one_vote_a_term
+        term-and-vote, OWN_VOTE_COUNTS_AT_ONCE,       T2, one_leader_a_term
+        term-and-vote, VOTE_CLEARED_ON_STEP_DOWN,     T3, one_vote_a_term
+        term-and-vote, LATE_ANSWERS_COUNT,            P1, one_leader_a_term
+        term-and-vote, TERM_SHOWN_BEFORE_SYNC,        S2, shown_terms_never_fall
+        lease,         NO_STICKINESS_ON_VOTES,        P3, one_lease_at_a_time
+        lease,         NO_QUIET_TIME,                 P4, one_lease_at_a_time
+        lease,         STANDS_BEFORE_ITS_PROMISE_ENDS, M1, one_lease_at_a_time
+        lease,         LEASE_FROM_THE_ANSWER,         L1, one_lease_at_a_time
+        lease,         CLOCK_DRIFT_IGNORED,           L1, one_lease_at_a_time
+        lease,         SHORTER_PROMISE_OVERWRITES,    D2, one_lease_at_a_time
+        lease,         LEADER_TRUSTS_ITSELF,          D4, one_lease_at_a_time
+        lease,         QUIET_BY_ITS_OWN_TIMEOUT,      D8, one_lease_at_a_time
+        lease,         CAP_LOWERED_EARLY,             D8, one_lease_at_a_time
+        lease,         LEASE_KEPT_WHILE_TELLING,      H1, one_lease_at_a_time
+        lease,         TOLD_WHILE_IT_LIVES,           H5, one_lease_at_a_time
+        lease,         WORD_OF_ANY_TERM,              H3, one_lease_at_a_time
+        """
+        .lines()
+        .map(row -> row.split(", +"))
+        .filter(row -> models.contains(row[0]));
+  }
+
+  @ParameterizedTest(name = "{2} is needed: {1} breaks {3}", allowZeroInvocations = true)
+  @MethodSource("brokenRules")
   void aBrokenRuleIsFound(String model, String mutant, String rule, String property)
       throws Exception {
-    if (isSearched(model)) {
-      return;
-    }
     Search search = new Spin(model, List.of(mutant, "STEP=d_step")).search();
 
     assertThat(search.errors()).as(search.report()).isEqualTo(1);
     assertThat(search.brokenProperty()).isEqualTo(property);
     assertThat(search.story()).isNotEmpty();
     System.out.printf("%s without %s:%n  %s%n", model, rule, String.join("\n  ", search.story()));
-  }
-
-  /** Whether a model has not changed since every state of it was searched, and each broken rule. */
-  private static boolean isSearched(String model) throws Exception {
-    boolean searched =
-        EXTENT.equals("changed") && Files.readAllLines(SEARCHED).contains(line(model));
-    if (searched) {
-      System.out.printf("%s: unchanged since every state was searched%n", model);
-    }
-    return searched;
   }
 
   private static String line(String model) throws Exception {
