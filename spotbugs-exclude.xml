@@ -11,7 +11,7 @@
   </Match>
   <!-- One thread writes; what others read is volatile. -->
   <Match>
-    <Class name="~io\.election\.(engine\.driver\.LoopProgress|tasks\.SupervisedTask|client\.(LeasedElection|LeaseKeeper|SessionKeeper|BackendKeeper))"/>
+    <Class name="~io\.election\.(engine\.driver\.(LoopProgress|MachineDriver)|tasks\.SupervisedTask|client\.(LeasedElection|LeaseKeeper|SessionKeeper|BackendKeeper))"/>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
   </Match>
   <!-- No two subscriptions have the same number. -->
@@ -28,6 +28,21 @@
   <Match>
     <Class name="~io\.election\.simulator\..*"/>
     <Bug pattern="PREDICTABLE_RANDOM"/>
+  </Match>
+  <!-- Quarkus generates and names these classes. -->
+  <Match>
+    <Class name="~.*\$\$accessor"/>
+    <Bug pattern="NM_CLASS_NAMING_CONVENTION"/>
+  </Match>
+  <!-- A contract test draws its cases from a seed, so that a failure can be repeated. -->
+  <Match>
+    <Class name="~io\.election\.(storage\.tck|contracts)\..*"/>
+    <Bug pattern="PREDICTABLE_RANDOM,DMI_RANDOM_USED_ONLY_ONCE"/>
+  </Match>
+  <!-- These paths lie in the directory of a test, so each has a parent and a file name. -->
+  <Match>
+    <Class name="~io\.election\.storage\.tck\.crash\.(LoopMountedDisk|DiskLog)"/>
+    <Bug pattern="NP_NULL_ON_SOME_PATH_FROM_RETURN_VALUE"/>
   </Match>
   <!-- A list of numbers. -->
   <Match>

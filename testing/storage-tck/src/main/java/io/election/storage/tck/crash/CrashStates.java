@@ -7,6 +7,7 @@ import io.election.storage.tck.crash.DiskOperation.NameChange;
 import io.election.storage.tck.crash.DiskOperation.Rename;
 import io.election.storage.tck.crash.DiskOperation.Unlink;
 import io.election.storage.tck.crash.DiskOperation.Write;
+import java.util.Locale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -187,6 +188,6 @@ final class CrashStates {
         possible,
         settled,
         () ->
-            "cut after entry %s, names kept: %s, data kept: %s".formatted(at, keptNames, keptData));
+            String.format(Locale.ROOT, "cut after entry %s, names kept: %s, data kept: %s", at, keptNames, keptData));
   }
 }
