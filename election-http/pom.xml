@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>election.http</module.name>
+    <slow.tests>ForeignApplicationTest,LoginTest</slow.tests>
   </properties>
 
   <dependencies>

@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>transport.rest</module.name>
-    <slow.tests>BequestKeeperTest,DroppedPacketsTest,ExecutorScriptTest</slow.tests>
+    <slow.tests>BequestKeeperTest,DroppedPacketsTest,ExecutorScriptTest,HttpErrorTest,MalformedRequestTest,NameLookUpTest,PeerResourceTest,RestPeerTransportTest,SignedPeersTest</slow.tests>
   </properties>
 
   <dependencies>

@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>election.quarkus</module.name>
+    <slow.tests>CdiEventsTest,EmbeddedNodeTest,LeaderOnlyTest,LeaderOnlyRefusalTest,ScheduledLeaderOnlyTest</slow.tests>
   </properties>
 
   <dependencies>

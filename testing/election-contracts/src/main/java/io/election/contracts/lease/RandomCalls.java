@@ -6,8 +6,8 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Leadership;
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -214,7 +214,12 @@ public final class RandomCalls {
     for (Task other : running) {
       if (other.name.equals(task.name) && now < other.leasedUntilNanos) {
         violations.add(
-            String.format(Locale.ROOT, "two tasks for %s, with tokens %d and %d", task.name, other.leadership.term(), task.leadership.term()));
+            String.format(
+                Locale.ROOT,
+                "two tasks for %s, with tokens %d and %d",
+                task.name,
+                other.leadership.term(),
+                task.leadership.term()));
       }
     }
     running.add(task);

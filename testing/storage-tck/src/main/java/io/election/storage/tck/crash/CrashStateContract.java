@@ -8,10 +8,10 @@ import io.election.storage.tck.crash.CrashStates.NameOrder;
 import io.election.storage.tck.crash.DiskOperation.Force;
 import io.election.storage.tck.crash.DiskOperation.Link;
 import io.election.storage.tck.crash.DiskOperation.MakeDirectory;
-import java.util.Locale;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -267,8 +267,14 @@ public abstract class CrashStateContract {
   }
 
   private void report(String what, CrashTrial trial) {
-    System.out.printf(Locale.ROOT, 
+    System.out.printf(
+        Locale.ROOT,
         "%s: %,d crash states by %s, %,d refused, %,d of these with something saved, seed %d%n",
-        getClass().getSimpleName(), trial.states(), what, trial.refusals(), trial.losses(), SEED);
+        getClass().getSimpleName(),
+        trial.states(),
+        what,
+        trial.refusals(),
+        trial.losses(),
+        SEED);
   }
 }

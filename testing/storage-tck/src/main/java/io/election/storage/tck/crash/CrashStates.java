@@ -7,9 +7,9 @@ import io.election.storage.tck.crash.DiskOperation.NameChange;
 import io.election.storage.tck.crash.DiskOperation.Rename;
 import io.election.storage.tck.crash.DiskOperation.Unlink;
 import io.election.storage.tck.crash.DiskOperation.Write;
-import java.util.Locale;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -188,6 +188,11 @@ final class CrashStates {
         possible,
         settled,
         () ->
-            String.format(Locale.ROOT, "cut after entry %s, names kept: %s, data kept: %s", at, keptNames, keptData));
+            String.format(
+                Locale.ROOT,
+                "cut after entry %s, names kept: %s, data kept: %s",
+                at,
+                keptNames,
+                keptData));
   }
 }

@@ -6,11 +6,11 @@ import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.PersistentState;
 import io.election.storage.tck.crash.Command.Outcome;
-import java.util.Locale;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -60,8 +60,12 @@ public abstract class KillContract {
           .as("%s: %s", point, outcome.output())
           .isIn(SavingProcess.stateOf(saved), SavingProcess.stateOf(saving));
     }
-    System.out.printf(Locale.ROOT, 
-        "%s: killed at %d of %d system calls%n", getClass().getSimpleName(), killed, points.size());
+    System.out.printf(
+        Locale.ROOT,
+        "%s: killed at %d of %d system calls%n",
+        getClass().getSimpleName(),
+        killed,
+        points.size());
     assertThat(killed).as("killed at %s", points).isEqualTo(points.size()).isPositive();
   }
 
