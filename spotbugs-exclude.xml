@@ -41,8 +41,13 @@
   </Match>
   <!-- These paths lie in the directory of a test, so each has a parent and a file name. -->
   <Match>
-    <Class name="~io\.election\.storage\.tck\.crash\.(LoopMountedDisk|DiskLog)"/>
+    <Class name="~io\.election\.storage\.tck\..*"/>
     <Bug pattern="NP_NULL_ON_SOME_PATH_FROM_RETURN_VALUE"/>
+  </Match>
+  <!-- Test kits start the programs and servers that their tests name, and talk to them on loopback. -->
+  <Match>
+    <Class name="~io\.election\.(storage\.tck|contracts|fixtures)\..*"/>
+    <Bug pattern="COMMAND_INJECTION,UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/>
   </Match>
   <!-- A list of numbers. -->
   <Match>
