@@ -1,0 +1,40 @@
+package io.election.client.partition;
+
+import io.election.api.Leader;
+import io.election.api.named.NamedResponse;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The holders of the names under a prefix, as a server has listed them.
+ *
+ * @param holders by name; a free name is missing
+ * @param isComplete false while a new leader of the cluster waits for holders (rule N13)
+ */
+public record HolderList(Map<String, Leader> holders, boolean isComplete) {
+
+  /**
+   * Joins the pages that a cluster's leader has answered.
+   *
+   * @param now the time of day, from which the beginning of each leadership is counted back
+   */
+  public static HolderList of(List<NamedResponse.Elections> pages, Instant now) {
+    Map<String, Leader> holders = new HashMap<>();
+    for (NamedResponse.Elections page : pages) {
+      for (NamedResponse.Election election : page.elections()) {
+        if (election.holder() != null) {
+          holders.put(
+              election.name(),
+              new Leader(
+                  election.holder().name(),
+                  election.holder().address(),
+                  election.token(),
+                  now.minusMillis(election.heldForMillis())));
+        }
+      }
+    }
+    return new HolderList(holders, pages.stream().allMatch(page -> page.inheritingMillis() == 0));
+  }
+}
