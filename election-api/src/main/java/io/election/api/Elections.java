@@ -1,5 +1,7 @@
 package io.election.api;
 
+import java.util.function.Consumer;
+
 /**
  * The named elections of a cluster: as many as anybody wants, each with a leader of its own. A name
  * needs no configuration.
@@ -24,4 +26,36 @@ public interface Elections {
    * when that has ended. Returns at once.
    */
   void leave(String name);
+
+  /**
+   * Joins the workers that share a group of partitions evenly, until {@link Partitions#close} or
+   * the end of the application. Returns at once. Asked for the same name again, it gives the same
+   * object. The names that begin with {@code name + "/"} belong to the group: do not enter or leave
+   * them yourself.
+   *
+   * <p>All workers must state the same count. A worker with another count takes no partition until
+   * the others have stopped, and says so in the log and in {@link Partitions#status}.
+   *
+   * @param name such as {@code orders}
+   * @param count from 1 to {@link Partitions#MAX_COUNT}
+   * @throws IllegalArgumentException if no group can have that name or count, or if the group is
+   *     open here with another count
+   * @throws IllegalStateException if the application stops
+   * @throws UnsupportedOperationException if this implementation has no partitions
+   */
+  default Partitions partitions(String name, int count) {
+    throw new UnsupportedOperationException(
+        getClass().getName()
+            + " does not implement Elections.partitions; a wrapper must pass the call on");
+  }
+
+  /**
+   * Tells an observer of each group that is open, and of each that {@link #partitions} opens later,
+   * on the thread that opens it. It is meant for metrics and health checks.
+   *
+   * @return ends it
+   */
+  default Registration observePartitions(Consumer<? super Partitions> observer) {
+    return () -> {};
+  }
 }

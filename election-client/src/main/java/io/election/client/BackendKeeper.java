@@ -9,6 +9,7 @@ import io.election.api.named.Numbered;
 import io.election.client.lease.LeaseSession;
 import io.election.client.lease.LeaseSession.Answer;
 import io.election.client.lease.LeaseSession.Call;
+import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -30,6 +31,7 @@ final class BackendKeeper extends LeaseKeeper {
   private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
 
   private final LeaseBackend backend;
+  private final long pollNanos;
 
   /** Guarded by itself. */
   private final LeaseSession session;
@@ -53,6 +55,7 @@ final class BackendKeeper extends LeaseKeeper {
     super(session, drainTimeout, client, clock, asking);
     this.session = session;
     this.backend = backend;
+    this.pollNanos = session.pollNanos();
     backend.onChange(() -> execute(this::look));
   }
 
@@ -60,6 +63,7 @@ final class BackendKeeper extends LeaseKeeper {
     synchronized (session) {
       session.look();
     }
+    partitions.hint();
   }
 
   @Override
@@ -82,6 +86,16 @@ final class BackendKeeper extends LeaseKeeper {
     } catch (LeaseException unknown) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  HolderList holders(String prefix) throws LeaseException {
+    return new HolderList(backend.holders(prefix), true);
+  }
+
+  @Override
+  long pollNanos() {
+    return pollNanos;
   }
 
   @Override

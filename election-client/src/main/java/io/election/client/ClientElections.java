@@ -1,10 +1,12 @@
 package io.election.client;
 
+import io.election.api.Partitions;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
 import io.election.api.named.LookalikeWarnings;
+import io.election.api.named.PartitionGroup;
 import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
 import io.election.tasks.ApplicationThreads;
@@ -57,12 +59,46 @@ final class ClientElections {
   /** See {@link io.election.api.Elections#election}. */
   LeasedElection election(String name) {
     lookalikes.check(ElectionName.check(name));
+    return enter(name);
+  }
+
+  private LeasedElection enter(String name) {
     return keeper.enter(name, () -> new LeasedElection(name, client, keeper, threads));
   }
 
   /** See {@link io.election.api.Elections#leave}. */
   void leave(String name) {
     keeper.leave(name);
+  }
+
+  /** See {@link io.election.api.Elections#partitions}. */
+  Partitions partitions(String name, int count) {
+    PartitionGroup asked = new PartitionGroup(name, count);
+    lookalikes.check(name);
+    return keeper.partitions.open(
+        asked,
+        group ->
+            new LeasedPartitions(
+                group,
+                client.name(),
+                keeper,
+                new PartitionElections(group, keeper, this::enter),
+                this::awaitDrain));
+  }
+
+  private void awaitDrain(CompletableFuture<?> drained) {
+    if (mayWait()) {
+      // If a listener for trouble blocks the keeper, the leases run out.
+      CompletableFuture<?> ended = CompletableFuture.anyOf(drained, closed);
+      if (!endsWithin(ended, TimeUnit.NANOSECONDS.convert(drainTimeout))) {
+        endsWithin(ended, PATIENCE_WHEN_CLOSING.toNanos());
+      }
+    }
+  }
+
+  /** K4: a drain waits for work and for the keeper, so they must not wait for it. */
+  private boolean mayWait() {
+    return !ApplicationWork.isCalledByWork() && !keeper.isOwnThread();
   }
 
   /**
@@ -73,11 +109,12 @@ final class ClientElections {
    * @param end frees the engine's resources, last of all
    */
   void close(Supplier<CompletableFuture<?>> release, Runnable end) {
+    keeper.partitions.close();
     CompletableFuture<Void> drained = keeper.drain();
     if (!isClosing.getAndSet(true)) {
       keeper.asking.execute(() -> finish(drained, release, end));
     }
-    if (!ApplicationWork.isCalledByWork() && !keeper.isOwnThread()) {
+    if (mayWait()) {
       endsWithin(closed, Long.MAX_VALUE);
     }
   }

@@ -2,6 +2,8 @@ package io.election.client;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.Partitions;
+import io.election.api.Registration;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
@@ -246,6 +248,16 @@ public final class ElectionClient implements Elections, AutoCloseable {
   @Override
   public void leave(String name) {
     participation.leave(name);
+  }
+
+  @Override
+  public Partitions partitions(String name, int count) {
+    return participation.partitions(name, count);
+  }
+
+  @Override
+  public Registration observePartitions(Consumer<? super Partitions> observer) {
+    return keeper.partitions.observe(observer);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.Leader;
+import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
@@ -8,6 +9,7 @@ import io.election.api.thread.DaemonThreads;
 import io.election.client.participation.ClientEffect;
 import io.election.client.participation.ClientStates;
 import io.election.client.participation.Leases;
+import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -42,6 +44,8 @@ abstract class LeaseKeeper {
 
   /** Runs what blocks until somebody answers. */
   final Executor asking;
+
+  final PartitionGroups partitions = new PartitionGroups(this);
 
   private final Client client;
 
@@ -89,6 +93,12 @@ abstract class LeaseKeeper {
 
   /** Who leads this name, if that can be found out. Blocks. */
   abstract Optional<Leader> leaderOf(String name);
+
+  /** The holders of the names that begin with a prefix. Blocks. */
+  abstract HolderList holders(String prefix) throws LeaseException;
+
+  /** How often the server is meant to be asked for changes; 0 if it does not say. */
+  abstract long pollNanos();
 
   // What is done for leases. On the keeper's thread.
 
@@ -199,6 +209,13 @@ abstract class LeaseKeeper {
     }
   }
 
+  /** The token by which the session holds a name, also during a drain; 0 if it does not. */
+  final long heldToken(String name) {
+    synchronized (session) {
+      return lease(name, clock.getAsLong()).term();
+    }
+  }
+
   /** See {@link ClientStates#follows}. */
   final boolean follows(LeasedElection election) {
     synchronized (session) {
@@ -234,11 +251,12 @@ abstract class LeaseKeeper {
       next.run();
     }
     advance();
+    long listAtNanos = partitions.turn();
     boolean isSilent;
     synchronized (session) {
       isSilent = participation.isSilent();
     }
-    long wakeUp = exchange(isSilent);
+    long wakeUp = Math.min(exchange(isSilent), listAtNanos);
     // The session may have found that a lease is over, and may have more to say after that.
     boolean hasChanged = advance();
     warn();

@@ -45,6 +45,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   private final ApplicationWork work;
 
   private volatile boolean isObserved;
+  private volatile Runnable onAcquired = () -> {};
   private volatile @Nullable Leader other;
   private volatile long lookedUpNanos = System.nanoTime() - KNOWLEDGE_NANOS;
   private volatile @Nullable Leader self;
@@ -89,17 +90,31 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   /** Who else leads is asked in the background, when somebody wants to know it. */
   @Override
   public Optional<Leader> leader() {
-    Glance glance = glance();
-    if (glance.leads()) {
-      Leader known = self;
-      return Optional.of(
-          known != null && known.term() == glance.term() ? known : asLeader(glance.term()));
+    Optional<Leader> own = asOwnLeader();
+    if (own.isPresent()) {
+      return own;
     }
     if (System.nanoTime() - lookedUpNanos >= KNOWLEDGE_NANOS && keeper.follows(this)) {
       lookedUpNanos = System.nanoTime();
       keeper.lookUp(this);
     }
     return Optional.ofNullable(other);
+  }
+
+  /** This client, if it leads. For any thread. */
+  Optional<Leader> asOwnLeader() {
+    Glance glance = glance();
+    if (!glance.leads()) {
+      return Optional.empty();
+    }
+    Leader known = self;
+    return Optional.of(
+        known != null && known.term() == glance.term() ? known : asLeader(glance.term()));
+  }
+
+  /** Sets what runs on the keeper's thread when a leadership begins. */
+  void onAcquired(Runnable listener) {
+    onAcquired = listener;
   }
 
   /** From now on it knows who leads before anybody asks. For any thread. */
@@ -153,6 +168,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
     self = leader;
     other = null;
     isWarned = false;
+    onAcquired.run();
     work.changed(leaderChanged(leader, token, "this client was elected"));
     work.leadershipBegan(
         new LeadershipAcquired(++lastSequence, leadershipOf(token), Instant.now()));

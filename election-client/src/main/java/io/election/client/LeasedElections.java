@@ -1,6 +1,8 @@
 package io.election.client;
 
 import io.election.api.Election;
+import io.election.api.Partitions;
+import io.election.api.Registration;
 import io.election.api.lease.BackendElections;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
@@ -19,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -229,6 +232,16 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   @Override
   public void leave(String name) {
     participation.leave(name);
+  }
+
+  @Override
+  public Partitions partitions(String name, int count) {
+    return participation.partitions(name, count);
+  }
+
+  @Override
+  public Registration observePartitions(Consumer<? super Partitions> observer) {
+    return keeper.partitions.observe(observer);
   }
 
   /**

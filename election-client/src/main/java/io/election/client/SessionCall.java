@@ -37,7 +37,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, Duration patience)
     NodeClient.Answer answer =
         new NodeClient(url, access, patience, driver.mayBeBalancer(url))
             .exchange(
-                request instanceof NamedRequest.Detach ? "DELETE" : "POST",
+                method(),
                 path,
                 SessionJson.write(Polls.copy(request, attempt.waitNanos())),
                 patience.plusNanos(attempt.waitNanos()));
@@ -54,10 +54,21 @@ record SessionCall(NamedRequest request, SearchDriver driver, Duration patience)
           false);
     }
     NamedResponse.Refused refused = SessionJson.refusal(refusal);
+    if (request instanceof NamedRequest.Browse && answer.httpStatus() == Reason.LIMIT.status()) {
+      // A leader that writes too many lists has not failed, and the session must keep asking it.
+      return outcome(new NamedResponse.Refused(Reason.LIMIT, refusal.words(), 0, 0), null);
+    }
     if (refused == null) {
       throw refusal.explained(access);
     }
     return outcome(refused, refusal.leader());
+  }
+
+  private String method() {
+    if (request instanceof NamedRequest.Browse) {
+      return "GET";
+    }
+    return request instanceof NamedRequest.Detach ? "DELETE" : "POST";
   }
 
   /** Any answer but "not leading" is the leader's. */

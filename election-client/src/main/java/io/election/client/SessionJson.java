@@ -25,6 +25,9 @@ final class SessionJson {
 
   /** Where a session's requests go. */
   static String path(NamedRequest request) {
+    if (request instanceof NamedRequest.Browse browse) {
+      return BrowseJson.path(browse);
+    }
     if (request instanceof Attach attach) {
       return path(attach.session()) + "/attach";
     }
@@ -104,6 +107,9 @@ final class SessionJson {
    * @throws IllegalArgumentException if that is not understood
    */
   static NamedResponse read(NamedRequest request, byte[] body) {
+    if (request instanceof NamedRequest.Browse) {
+      return BrowseJson.read(body);
+    }
     if (request instanceof NamedRequest.Detach) {
       return new NamedResponse.Ended();
     }

@@ -1,18 +1,24 @@
 package io.election.client;
 
 import io.election.api.Leader;
+import io.election.api.lease.LeaseException;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedRequest.Browse;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.Numbered;
 import io.election.client.NodeException.Problem;
 import io.election.client.named.ClientSession;
 import io.election.client.named.ClientSession.Sent;
+import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -86,6 +92,35 @@ final class SessionKeeper extends LeaseKeeper {
   @Override
   Optional<Leader> leaderOf(String name) {
     return line.leaderOf(name);
+  }
+
+  @Override
+  HolderList holders(String prefix) throws LeaseException {
+    List<NamedResponse.Elections> pages = new ArrayList<>();
+    Optional<Browse> next = Optional.of(HolderList.firstPage(prefix));
+    while (next.isPresent()) {
+      NamedResponse.Elections page = browse(next.get());
+      pages.add(page);
+      next = HolderList.nextPage(next.get(), page);
+    }
+    return HolderList.of(pages, Instant.now());
+  }
+
+  private NamedResponse.Elections browse(Browse request) throws LeaseException {
+    try {
+      NamedResponse response = line.ask(request);
+      if (response instanceof NamedResponse.Refused refused) {
+        throw new LeaseException(refused.detail(), null);
+      }
+      return (NamedResponse.Elections) response;
+    } catch (NodeException | ForbiddenNameException failure) {
+      throw new LeaseException(String.valueOf(failure.getMessage()), failure);
+    }
+  }
+
+  @Override
+  long pollNanos() {
+    return 0;
   }
 
   @Override

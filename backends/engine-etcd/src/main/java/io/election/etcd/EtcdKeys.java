@@ -98,6 +98,23 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
     return List.of(range(leader), range(wanted));
   }
 
+  /** Reads the keys of the leaders of all names that begin with a prefix. */
+  static RequestOp leadersUnder(String prefix) {
+    ByteString first = of(prefix).leader();
+    // UTF-8 has no byte 0xFF, so the last byte can always be raised.
+    byte[] end = first.toByteArray();
+    end[end.length - 1]++;
+    return RequestOp.newBuilder()
+        .setRequestRange(
+            RangeRequest.newBuilder().setKey(first).setRangeEnd(ByteString.copyFrom(end)))
+        .build();
+  }
+
+  /** The name of the election whose leader has this key. */
+  static String name(KeyValue key) {
+    return key.getKey().substring(LEADERS.size()).toStringUtf8();
+  }
+
   static RequestOp range(ByteString key) {
     return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
   }

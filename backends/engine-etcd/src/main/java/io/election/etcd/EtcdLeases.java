@@ -169,6 +169,15 @@ public final class EtcdLeases implements LeaseBackend {
         .map(EtcdKeys::leader);
   }
 
+  @Override
+  public Map<String, Leader> holders(String prefix) throws LeaseException {
+    Map<String, Leader> holders = new LinkedHashMap<>();
+    for (KeyValue key : transact(EtcdKeys.leadersUnder(prefix)).getResponseRange().getKvsList()) {
+      holders.put(EtcdKeys.name(key), EtcdKeys.leader(key));
+    }
+    return holders;
+  }
+
   /** Keeps the name for the candidate while the holder drains, and for up to a ttl after that. */
   @Override
   public void prefer(String name, String candidate) throws LeaseException {

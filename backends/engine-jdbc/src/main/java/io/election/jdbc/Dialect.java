@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +134,16 @@ abstract class Dialect {
     }
   }
 
+  /** Reads the rows whose names begin with exactly this prefix. */
+  final Map<String, Stored> list(DatabaseCall call, String table, String prefix)
+      throws SQLException {
+    return query(
+        call,
+        "SELECT " + COLUMNS + " FROM " + table + " WHERE name LIKE ? ESCAPE '!'",
+        List.of(prefix.replaceAll("[!%_]", "!$0") + "%"),
+        query -> records(query, name -> name.startsWith(prefix)));
+  }
+
   /** Adds the condition for these names to a query, and runs it. */
   Map<String, Stored> select(
       DatabaseCall call, String all, Collection<String> names, Set<String> wanted)
@@ -143,11 +154,16 @@ abstract class Dialect {
 
   final Map<String, Stored> records(PreparedStatement query, Set<String> wanted)
       throws SQLException {
+    return records(query, wanted::contains);
+  }
+
+  private Map<String, Stored> records(PreparedStatement query, Predicate<String> isWanted)
+      throws SQLException {
     Map<String, Stored> records = new HashMap<>();
     try (ResultSet rows = query.executeQuery()) {
       while (rows.next()) {
         String name = rows.getString(1);
-        if (wanted.contains(name)) {
+        if (isWanted.test(name)) {
           String holder = rows.getString(2);
           Owner owner =
               holder == null

@@ -80,6 +80,16 @@ public final class LeaseTable implements LeaseRecords {
   }
 
   @Override
+  public Map<String, Stored> list(String prefix) throws LeaseException {
+    Table table = setup.table();
+    try {
+      return threads.call(call -> table.dialect().list(call, table.sql(), prefix));
+    } catch (SQLException failure) {
+      throw setup.failure(table, failure);
+    }
+  }
+
+  @Override
   public boolean write(LeaseRecord record, String version) throws LeaseException {
     WriteResults results = writeAll(List.of(new Stored(record, version)));
     LeaseException failure = results.failed().get(record.name());

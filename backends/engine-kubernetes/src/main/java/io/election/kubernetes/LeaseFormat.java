@@ -18,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +35,9 @@ final class LeaseFormat {
 
   /** Holds a token that does not fit into the 32 bits of {@code leaseTransitions} (rule F2). */
   private static final String TOKEN = "election/token";
+
+  /** A label that is the same for all names with the same text before their first slash. */
+  private static final String ROOT = "election/root";
 
   /** The names that are stored unchanged. Kubernetes allows more, but stored names must stay. */
   private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
@@ -67,6 +71,23 @@ final class LeaseFormat {
     }
   }
 
+  /** The label selector for a superset of the names with this prefix; empty for all Leases. */
+  static String selector(String prefix) {
+    return root(prefix).map(root -> ROOT + "=" + root).orElse("");
+  }
+
+  private static Optional<String> root(String election) {
+    int slash = election.indexOf('/');
+    return slash < 0 ? Optional.empty() : Optional.of(objectName(election.substring(0, slash)));
+  }
+
+  /** The election that a Lease stands for; empty if it is not ours, or a copy of ours. */
+  static Optional<String> election(JsonNode lease) {
+    JsonNode metadata = lease.path("metadata");
+    return Optional.of(text(metadata.path("annotations"), ELECTION))
+        .filter(name -> objectName(name).equals(text(metadata, "name")));
+  }
+
   /** A Lease that does not exist yet. */
   static ObjectNode blank(String election) {
     ObjectNode lease = JsonNodeFactory.instance.objectNode();
@@ -84,6 +105,7 @@ final class LeaseFormat {
     ObjectNode metadata = lease.withObjectProperty("metadata");
     // The server keeps them if an update has none.
     metadata.remove("managedFields");
+    root(record.name()).ifPresent(root -> metadata.withObjectProperty("labels").put(ROOT, root));
     ObjectNode annotations = metadata.withObjectProperty("annotations");
     annotations.put(ELECTION, record.name());
     annotations.put(ADDRESS, holder == null ? "" : holder.address());

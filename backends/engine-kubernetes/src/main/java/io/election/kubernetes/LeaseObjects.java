@@ -1,8 +1,10 @@
 package io.election.kubernetes;
 
 import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.LeaseException;
@@ -78,6 +80,35 @@ public final class LeaseObjects implements LeaseRecords {
         found.put(name, snapshot.stored());
       }
     }
+    return found;
+  }
+
+  @Override
+  public Map<String, Stored> list(String prefix) throws LeaseException {
+    Map<String, Stored> found = new HashMap<>();
+    String continuation = "";
+    do {
+      ApiReply reply = requests.list(LeaseFormat.selector(prefix), continuation);
+      if (!reply.isSuccess()) {
+        throw new LeaseException(
+            reply.refusal(requests.namespace())
+                + (reply.status() == HTTP_FORBIDDEN ? "; partitions also need list" : ""),
+            null);
+      }
+      ObjectNode page = reply.json();
+      if (!page.path("kind").asText().equals("LeaseList")) {
+        throw new LeaseException(
+            "the answer of Kubernetes is not a list of Leases; check the address of the API server",
+            null);
+      }
+      for (JsonNode lease : page.path("items")) {
+        String name = LeaseFormat.election(lease).orElse("");
+        if (!name.isEmpty() && name.startsWith(prefix)) {
+          found.put(name, new Stored(LeaseFormat.record(name, lease), LeaseFormat.version(lease)));
+        }
+      }
+      continuation = page.path("metadata").path("continue").asText("");
+    } while (!continuation.isEmpty());
     return found;
   }
 

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.utils.AsyncUtils;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -50,6 +51,8 @@ final class LeaseRequests implements AutoCloseable {
 
   /** The API server accepts no larger object. */
   private static final int MOST_BYTES = 3 << 20;
+
+  static final int LEASES_A_PAGE = 250;
 
   private static final String JSON = "application/json";
   private static final Pattern NAMESPACE = Pattern.compile("[-a-z0-9]{1,63}");
@@ -118,6 +121,21 @@ final class LeaseRequests implements AutoCloseable {
 
   ApiReply get(String object) throws LeaseException {
     return send(request("/" + object), reads);
+  }
+
+  /**
+   * Reads one page of a list.
+   *
+   * @param selector of labels; empty for all Leases
+   * @param continuation as the page before has given it; empty for the first
+   */
+  ApiReply list(String selector, String continuation) throws LeaseException {
+    String query =
+        "?limit="
+            + LEASES_A_PAGE
+            + (selector.isEmpty() ? "" : "&labelSelector=" + URLEncoder.encode(selector, UTF_8))
+            + (continuation.isEmpty() ? "" : "&continue=" + URLEncoder.encode(continuation, UTF_8));
+    return send(request(query), reads);
   }
 
   ApiReply create(String lease) throws LeaseException {

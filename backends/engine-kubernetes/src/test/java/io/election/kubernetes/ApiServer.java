@@ -2,6 +2,7 @@ package io.election.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -21,12 +22,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /**
  * The part of Kubernetes that keeps Lease objects. It can be stopped and started, be slow, refuse
@@ -103,6 +106,8 @@ final class ApiServer implements LeaseServer {
     Answer answer;
     if (refusal != 0) {
       answer = failure(refusal);
+    } else if (method.equals("GET") && name.isEmpty()) {
+      answer = list(exchange.getRequestURI().getQuery());
     } else {
       answer = method.equals("GET") ? get(name) : write(method, (ObjectNode) sent);
     }
@@ -126,6 +131,28 @@ final class ApiServer implements LeaseServer {
 
   private synchronized Answer get(String name) {
     return leases.containsKey(name) ? new Answer(200, leases.get(name)) : failure(404);
+  }
+
+  private synchronized Answer list(String query) {
+    Map<String, String> asked = new HashMap<>();
+    Pattern.compile("([^&=]+)=([^&]*)")
+        .matcher(query)
+        .results()
+        .forEach(pair -> asked.put(pair.group(1), pair.group(2)));
+    String[] label = asked.getOrDefault("labelSelector", "=").split("=", -1);
+    ObjectNode page = JSON.createObjectNode().put("kind", "LeaseList");
+    ArrayNode items = page.putArray("items");
+    for (ObjectNode lease :
+        new TreeMap<>(leases).tailMap(asked.getOrDefault("continue", "")).values()) {
+      if (items.size() == Integer.parseInt(asked.get("limit"))) {
+        page.putObject("metadata").put("continue", lease.at("/metadata/name").asText());
+        break;
+      }
+      if (lease.at("/metadata/labels").path(label[0]).asText().equals(label[1])) {
+        items.add(lease);
+      }
+    }
+    return new Answer(200, page);
   }
 
   /** As on the real server, an update without a uid creates a Lease that does not exist. */

@@ -58,6 +58,18 @@ public interface LeaseBackend extends AutoCloseable {
   Optional<Leader> observe(String name) throws LeaseException;
 
   /**
+   * The holders of all names that begin with a prefix, as {@link #observe} would report each. Only
+   * {@linkplain io.election.api.Partitions partitions} need it. The answer must have every grant
+   * that was made before the call and still lasts, and must drop a holder that has stopped
+   * renewing.
+   *
+   * @return by name; a name that nobody holds is missing
+   */
+  default Map<String, Leader> holders(String prefix) throws LeaseException {
+    throw new LeaseException("this engine cannot list holders: " + description(), null);
+  }
+
+  /**
    * Asks whoever leads this name to hand it over (see {@link Renewal#WANTED_ELSEWHERE}). The name
    * is kept for the other one for a while.
    *

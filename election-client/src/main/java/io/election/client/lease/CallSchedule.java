@@ -101,10 +101,13 @@ final class CallSchedule {
   /** A client that also renews polls half as often, so that it costs the server no more. */
   private long pollNanos() {
     long factor = 1L + acquisitions.size() / NAMES_PER_POLL_INTERVAL;
-    Duration beat = Duration.ofNanos(beatNanos);
-    Duration poll = policy.pollInterval().compareTo(beat) < 0 ? policy.pollInterval() : beat;
-    double nanos = (double) poll.toNanos() * factor * (renewals.size() == 0 ? 1 : 2);
+    double nanos = (double) shortestPollNanos() * factor * (renewals.size() == 0 ? 1 : 2);
     return (long) Math.min(nanos, (double) beatNanos);
+  }
+
+  long shortestPollNanos() {
+    Duration beat = Duration.ofNanos(beatNanos);
+    return (policy.pollInterval().compareTo(beat) < 0 ? policy.pollInterval() : beat).toNanos();
   }
 
   /** G8: the client takes no further name while it cannot keep up with those that it has. */

@@ -35,6 +35,15 @@ public interface LeaseRecords extends AutoCloseable {
   Map<String, Stored> read(Collection<String> names) throws LeaseException;
 
   /**
+   * The latest records of all names that begin with a prefix. Only partitions need it.
+   *
+   * @return by name
+   */
+  default Map<String, Stored> list(String prefix) throws LeaseException {
+    throw new LeaseException("this engine cannot list holders: " + description(), null);
+  }
+
+  /**
    * Writes a record if it still has this version. There is one answer to the question who was
    * first: of two writes with the same version one succeeds.
    *

@@ -115,6 +115,11 @@ public final class LeaseSession implements Leases {
     return leaseNanos;
   }
 
+  /** How often a client that waits for a few names asks for them. */
+  public long pollNanos() {
+    return schedule.shortestPollNanos();
+  }
+
   /** Wants to lead this name until it {@linkplain #leave leaves}. */
   public void want(String name) {
     if (desires.computeIfAbsent(name, wanted -> new Desire()).grant == null) {

@@ -239,7 +239,21 @@ public final class RecordBackend implements LeaseBackend {
   @Override
   public Optional<Leader> observe(String name) throws LeaseException {
     Stored stored = records.read(List.of(name)).get(name);
+    return holder(name, stored, clock.getAsLong());
+  }
+
+  @Override
+  public Map<String, Leader> holders(String prefix) throws LeaseException {
+    Map<String, Stored> found = records.list(prefix);
     long now = clock.getAsLong();
+    Map<String, Leader> holders = new HashMap<>();
+    found.forEach(
+        (name, stored) -> holder(name, stored, now).ifPresent(held -> holders.put(name, held)));
+    return holders;
+  }
+
+  /** Q1: a holder whose record has not changed for its ttl counts as absent. */
+  private Optional<Leader> holder(String name, @Nullable Stored stored, long now) {
     Sighting sighting = see(name, stored, now);
     if (stored == null || stored.record().holder() == null) {
       return Optional.empty();

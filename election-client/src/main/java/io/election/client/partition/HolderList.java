@@ -1,11 +1,13 @@
 package io.election.client.partition;
 
 import io.election.api.Leader;
+import io.election.api.named.NamedRequest.Browse;
 import io.election.api.named.NamedResponse;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The holders of the names under a prefix, as a server has listed them.
@@ -14,6 +16,20 @@ import java.util.Map;
  * @param isComplete false while a new leader of the cluster waits for holders (rule N13)
  */
 public record HolderList(Map<String, Leader> holders, boolean isComplete) {
+
+  /** The first request for the names under a prefix. */
+  public static Browse firstPage(String prefix) {
+    return new Browse(prefix, "", Browse.MOST);
+  }
+
+  /** The request that follows an answer; empty if that was the last page. */
+  public static Optional<Browse> nextPage(Browse asked, NamedResponse.Elections page) {
+    List<NamedResponse.Election> names = page.elections();
+    return names.size() < asked.limit()
+        ? Optional.empty()
+        : Optional.of(
+            new Browse(asked.prefix(), names.get(names.size() - 1).name(), asked.limit()));
+  }
 
   /**
    * Joins the pages that a cluster's leader has answered.

@@ -138,7 +138,8 @@ final class WorkerShare {
     List<Integer> newestFirst = new ArrayList<>(wanted);
     newestFirst.removeAll(adopted);
     Collections.reverse(newestFirst);
-    List<Integer> order = new ArrayList<>(newestFirst.stream().filter(each -> !owns(each)).toList());
+    List<Integer> order =
+        new ArrayList<>(newestFirst.stream().filter(each -> !owns(each)).toList());
     if (isSettled) {
       newestFirst.stream().filter(this::owns).forEach(order::add);
     }

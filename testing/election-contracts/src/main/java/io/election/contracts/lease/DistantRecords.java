@@ -18,6 +18,11 @@ public record DistantRecords(LeaseRecords records, LeaseNetwork network) impleme
   }
 
   @Override
+  public Map<String, Stored> list(String prefix) throws LeaseException {
+    return network.ask(() -> records.list(prefix));
+  }
+
+  @Override
   public boolean write(LeaseRecord record, String version) throws LeaseException {
     return network.ask(() -> records.write(record, version));
   }

@@ -26,6 +26,11 @@ public final class RecordsInMemory implements LeaseRecords, LeaseServer {
   }
 
   @Override
+  public synchronized Map<String, Stored> list(String prefix) {
+    return read(records.keySet().stream().filter(name -> name.startsWith(prefix)).toList());
+  }
+
+  @Override
   public synchronized boolean write(LeaseRecord record, String version) {
     Stored present = records.get(record.name());
     if (!version.equals(present == null ? NO_VERSION : present.version())) {

@@ -1,0 +1,215 @@
+package io.election.client;
+
+import io.election.api.Leader;
+import io.election.api.PartitionStatus;
+import io.election.api.PartitionTask;
+import io.election.api.Partitions;
+import io.election.api.Registration;
+import io.election.api.named.ElectionName;
+import io.election.api.named.PartitionGroup;
+import io.election.client.partition.HolderList;
+import io.election.client.partition.PartitionPlanner;
+import java.lang.System.Logger.Level;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * One group of partitions in a client: carries out what its {@link PartitionPlanner} decides.
+ * Methods without {@code public} are for {@link PartitionGroups}.
+ */
+final class LeasedPartitions implements Partitions {
+
+  final PartitionGroup group;
+  private final LeaseKeeper keeper;
+  private final Consumer<CompletableFuture<?>> awaitDrain;
+  private final CompletableFuture<Void> drained = new CompletableFuture<>();
+
+  /** The lock of all that follows. It is taken before the session's, never after it. */
+  private final PartitionPlanner planner;
+
+  private final PartitionElections elections;
+
+  /** After {@link #close}: the token of each partition that is still held for its task. */
+  private final Map<String, Long> draining = new HashMap<>();
+
+  private boolean isOpen = true;
+  private Optional<String> reported = Optional.empty();
+
+  /**
+   * Takes part from the keeper's next turn on.
+   *
+   * @param awaitDrain blocks until a drain has ended, if the calling thread may wait
+   */
+  LeasedPartitions(
+      PartitionGroup group,
+      String worker,
+      LeaseKeeper keeper,
+      PartitionElections elections,
+      Consumer<CompletableFuture<?>> awaitDrain) {
+    this.group = group;
+    this.keeper = keeper;
+    this.elections = elections;
+    this.awaitDrain = awaitDrain;
+    this.planner =
+        new PartitionPlanner(
+            group,
+            worker,
+            keeper.leaseNanos(),
+            keeper.pollNanos(),
+            elections,
+            new SplittableRandom(),
+            keeper.clock.getAsLong());
+  }
+
+  @Override
+  public String name() {
+    return group.name();
+  }
+
+  @Override
+  public int count() {
+    return group.count();
+  }
+
+  @Override
+  public Registration run(PartitionTask task) {
+    Registration registration;
+    synchronized (planner) {
+      registration = elections.run(Objects.requireNonNull(task));
+    }
+    return () -> {
+      synchronized (planner) {
+        registration.close();
+      }
+    };
+  }
+
+  @Override
+  public SortedSet<Integer> mine() {
+    return Collections.unmodifiableSortedSet(elections.owned());
+  }
+
+  @Override
+  public Optional<Leader> owner(int partition) {
+    return elections
+        .ownLeader(group.partition(partition))
+        .or(
+            () -> {
+              synchronized (planner) {
+                return planner.owner(partition);
+              }
+            });
+  }
+
+  @Override
+  public PartitionStatus status() {
+    SortedSet<Integer> mine = mine();
+    synchronized (planner) {
+      long unowned =
+          IntStream.range(0, isOpen ? count() : 0)
+              .filter(partition -> !mine.contains(partition) && planner.owner(partition).isEmpty())
+              .count();
+      return new PartitionStatus(
+          planner.workers(), mine.size(), (int) unowned, elections.arrivals(), planner.trouble());
+    }
+  }
+
+  @Override
+  public void close() {
+    synchronized (planner) {
+      if (isOpen) {
+        stopPlanning();
+        planner.close();
+      }
+    }
+    keeper.execute(() -> {});
+    awaitDrain.accept(drained);
+  }
+
+  void stopPlanning() {
+    synchronized (planner) {
+      isOpen = false;
+      for (int partition = 0; partition < count(); partition++) {
+        String name = group.partition(partition);
+        draining.putIfAbsent(name, keeper.heldToken(name));
+      }
+      draining.values().removeIf(token -> token == 0);
+    }
+  }
+
+  boolean isOpen() {
+    synchronized (planner) {
+      return isOpen;
+    }
+  }
+
+  boolean isDrained() {
+    return drained.isDone();
+  }
+
+  void advance() {
+    synchronized (planner) {
+      if (isOpen) {
+        planner.advance();
+        return;
+      }
+      draining.entrySet().removeIf(held -> keeper.heldToken(held.getKey()) != held.getValue());
+      if (draining.isEmpty()) {
+        drained.complete(null);
+      }
+    }
+  }
+
+  void hint() {
+    synchronized (planner) {
+      planner.hint();
+    }
+  }
+
+  long listAtNanos() {
+    synchronized (planner) {
+      return isOpen ? planner.listAtNanos() : Long.MAX_VALUE;
+    }
+  }
+
+  void beginList() {
+    synchronized (planner) {
+      planner.beginList(keeper.clock.getAsLong());
+    }
+  }
+
+  void listed(HolderList holders) {
+    plan(() -> planner.listed(holders, keeper.clock.getAsLong()));
+  }
+
+  void listFailed(String cause) {
+    plan(() -> planner.listFailed(cause, keeper.clock.getAsLong()));
+  }
+
+  private void plan(Runnable input) {
+    Optional<String> trouble;
+    synchronized (planner) {
+      if (!isOpen) {
+        return;
+      }
+      input.run();
+      trouble = planner.trouble().map(NodeJson::printable);
+      if (trouble.equals(reported)) {
+        return;
+      }
+      reported = trouble;
+    }
+    String subject = "partitions of " + ElectionName.shown(name()) + ": ";
+    trouble.ifPresentOrElse(
+        cause -> keeper.warn(subject + cause),
+        () -> keeper.say(Level.INFO, subject + "the trouble has ended"));
+  }
+}
