@@ -104,7 +104,7 @@ final class LeasedPartitions implements Partitions {
         .or(
             () -> {
               synchronized (planner) {
-                return planner.owner(partition);
+                return isOpen ? planner.owner(partition) : Optional.empty();
               }
             });
   }
@@ -113,8 +113,11 @@ final class LeasedPartitions implements Partitions {
   public PartitionStatus status() {
     SortedSet<Integer> mine = mine();
     synchronized (planner) {
+      if (!isOpen) {
+        return new PartitionStatus(0, mine.size(), 0, elections.arrivals(), Optional.empty());
+      }
       long unowned =
-          IntStream.range(0, isOpen ? count() : 0)
+          IntStream.range(0, count())
               .filter(partition -> !mine.contains(partition) && planner.owner(partition).isEmpty())
               .count();
       return new PartitionStatus(

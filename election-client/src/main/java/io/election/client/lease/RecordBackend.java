@@ -249,7 +249,32 @@ public final class RecordBackend implements LeaseBackend {
     Map<String, Leader> holders = new HashMap<>();
     found.forEach(
         (name, stored) -> holder(name, stored, now).ifPresent(held -> holders.put(name, held)));
+    clearAbandoned(found.values(), now);
     return holders;
+  }
+
+  /**
+   * Releases records that nobody has taken over from a dead holder. Each new client would otherwise
+   * count that holder for a ttl. The condition is that of a take-over (rule G3), with a second ttl
+   * in which nothing competes with one.
+   */
+  private void clearAbandoned(Collection<Stored> found, long now) {
+    List<Stored> writes = new ArrayList<>();
+    for (Stored stored : found) {
+      LeaseRecord record = stored.record();
+      if (record.holder() != null
+          && writes.size() < records.callPolicy().namesPerCall()
+          && see(record.name(), stored, now).isOlderThan(record.ttl().multipliedBy(2), now)) {
+        writes.add(new Stored(record.released(), stored.version()));
+      }
+    }
+    try {
+      if (!writes.isEmpty()) {
+        records.writeAll(writes);
+      }
+    } catch (LeaseException unwritten) {
+      // The list is right without it, and the next one tries again.
+    }
   }
 
   /** Q1: a holder whose record has not changed for its ttl counts as absent. */

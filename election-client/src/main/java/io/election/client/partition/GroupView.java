@@ -79,7 +79,6 @@ final class GroupView {
             agreeing.add(identity(holder));
           }
         });
-    rivals.values().forEach(slots -> slots.values().forEach(of -> agreeing.remove(identity(of))));
     return owners.values().stream().anyMatch(owner -> agreeing.contains(identity(owner)));
   }
 

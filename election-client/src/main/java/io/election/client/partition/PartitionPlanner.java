@@ -151,16 +151,16 @@ public final class PartitionPlanner {
 
   /** The holder of a partition in the latest complete list. */
   public Optional<Leader> owner(int partition) {
-    return isBlind || isClosed ? Optional.empty() : Optional.ofNullable(view.owners.get(partition));
+    return isBlind ? Optional.empty() : Optional.ofNullable(view.owners.get(partition));
   }
 
   /** The number of workers in the latest complete list. */
   public int workers() {
-    return isBlind || isClosed ? 0 : view.workers.size();
+    return isBlind ? 0 : view.workers.size();
   }
 
   /** The reason why this worker takes no partitions, in one line. */
   public Optional<String> trouble() {
-    return isClosed ? Optional.empty() : Optional.ofNullable(failure).or(slot::objection);
+    return Optional.ofNullable(failure).or(slot::objection);
   }
 }

@@ -77,8 +77,8 @@ final class WorkerSlot {
     if (isAdmitted()) {
       return;
     }
-    boolean isProven = ownsPartitions || view.provesCount(number);
-    if (isProven || (view.owners.isEmpty() && view.rivals.isEmpty())) {
+    boolean isAgreed = view.rivals.isEmpty() && (view.owners.isEmpty() || view.provesCount(number));
+    if (isAgreed || ownsPartitions) {
       stand(view);
       admittedToken = isIn(view) ? token() : Numbered.NONE;
       return;

@@ -1,5 +1,11 @@
 package io.election.test;
 
+import java.util.function.Consumer;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.List;
+import io.election.api.named.PartitionGroup;
+import io.election.api.Registration;
+import io.election.api.Partitions;
 import io.election.api.Elections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,11 +25,34 @@ import java.util.concurrent.ConcurrentHashMap;
 public class FakeElections implements Elections {
 
   private final Map<String, FakeElection> elections = new ConcurrentHashMap<>();
+  private final Map<String, FakePartitions> groups = new ConcurrentHashMap<>();
+  private final List<Consumer<? super Partitions>> observers = new CopyOnWriteArrayList<>();
 
   /** The election of this name, the same one until it is left. */
   @Override
   public FakeElection election(String name) {
     return elections.computeIfAbsent(name, first -> new FakeElection());
+  }
+
+  /** The group of this name, the same one until it is closed. This worker owns nothing at first. */
+  @Override
+  public FakePartitions partitions(String name, int count) {
+    PartitionGroup asked = new PartitionGroup(name, count);
+    FakePartitions fresh = new FakePartitions(asked, closed -> groups.remove(name, closed));
+    FakePartitions present = groups.putIfAbsent(name, fresh);
+    if (present != null) {
+      new PartitionGroup(name, present.count()).requireCount(count);
+      return present;
+    }
+    observers.forEach(observer -> observer.accept(fresh));
+    return fresh;
+  }
+
+  @Override
+  public Registration observePartitions(Consumer<? super Partitions> observer) {
+    observers.add(observer);
+    groups.values().forEach(observer);
+    return () -> observers.remove(observer);
   }
 
   @Override

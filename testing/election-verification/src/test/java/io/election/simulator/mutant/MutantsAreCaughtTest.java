@@ -2,6 +2,7 @@ package io.election.simulator.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.simulator.PartitionsTrial;
 import io.election.simulator.LeaseHarness;
 import io.election.simulator.ScheduleTrial;
 import io.election.simulator.SimulationHarness;
@@ -64,6 +65,9 @@ class MutantsAreCaughtTest {
     }
     if (judge.equals(TokenFloorHarness.class.getSimpleName())) {
       return world.run(TokenFloorHarness.class);
+    }
+    if (judge.equals(PartitionsTrial.class.getSimpleName())) {
+      return world.run(PartitionsTrial.Seeds.class);
     }
     if (judge.equals(LEASES)) {
       return world.run(LeaseHarness.class);
