@@ -1,5 +1,6 @@
 package io.election.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,6 +76,28 @@ class LeaseObjectsTest extends LeaseBackendContract {
   @Override
   protected int seeds() {
     return 1;
+  }
+
+  @Test
+  void listReadsAllPagesAndOnlyTheLeasesOfItsGroup() throws LeaseException {
+    try (ApiServer server = new ApiServer();
+        LeaseObjects objects = new LeaseObjects(server.access(), TTL)) {
+      int leases = LeaseRequests.LEASES_A_PAGE + 1;
+      for (int number = 0; number < leases; number++) {
+        objects.write(new LeaseRecord("orders/" + number, null, 1, TTL, ""), LeaseObjects.NO_VERSION);
+      }
+      objects.write(new LeaseRecord("prices/0", null, 1, TTL, ""), LeaseObjects.NO_VERSION);
+      server.requests.clear();
+
+      assertThat(objects.list("prices/")).containsOnlyKeys("prices/0");
+      assertThat(server.requests).hasSize(1);
+      assertThat(objects.list("orders/")).hasSize(leases);
+
+      server.refusal = 403;
+      assertThatExceptionOfType(LeaseException.class)
+          .isThrownBy(() -> objects.list("orders/"))
+          .withMessageEndingWith("partitions also need list");
+    }
   }
 
   @Test

@@ -44,7 +44,7 @@ final class ClusterInMemory implements AutoCloseable {
         && election.holder() != null;
   }
 
-  private synchronized CompletableFuture<NamedResponse> ask(NamedRequest request) {
+  synchronized CompletableFuture<NamedResponse> ask(NamedRequest request) {
     CompletableFuture<NamedResponse> answer = new CompletableFuture<>();
     open.put(++exchanges, answer);
     step(new NamedInput.Asked(exchanges, "", request));

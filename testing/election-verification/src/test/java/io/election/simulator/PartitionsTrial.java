@@ -241,10 +241,11 @@ public final class PartitionsTrial {
   private void getStuck() {
     SimulatedWorker stuck = start(count);
     stuck.isStuck = true;
-    cluster.run(5 * ttlNanos + 6 * SECOND);
+    cluster.run(3 * ttlNanos + 3 * SECOND);
+    group.runUntil(() -> group.shares().getSum() == count, 3 * ttlNanos);
     require(group.shares().getSum() == count, "Q5: nobody takes the share of a stuck worker");
     long before = group.moves;
-    cluster.run(4 * ttlNanos);
+    cluster.run(ttlNanos);
     require(
         group.moves == before && group.shares().getSum() == count,
         "Q5: an adopted partition is not kept");

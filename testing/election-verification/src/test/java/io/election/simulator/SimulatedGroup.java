@@ -4,7 +4,7 @@ import static io.election.simulator.ClientWitness.require;
 
 import io.election.api.named.PartitionGroup;
 import io.election.client.lease.LeaseRecords;
-import io.election.client.lease.RecordsInMemory;
+import io.election.contracts.lease.RecordsInMemory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;

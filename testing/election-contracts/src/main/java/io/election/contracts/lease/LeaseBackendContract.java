@@ -1,5 +1,6 @@
 package io.election.contracts.lease;
 
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Leader;
@@ -53,6 +54,11 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
   /** The shortest that the server can have. */
   protected Duration ttl() {
     return Duration.ofSeconds(1);
+  }
+
+  /** Whether the backend implements {@link LeaseBackend#holders}, which partitions need. */
+  protected boolean listsHolders() {
+    return true;
   }
 
   @BeforeEach
@@ -148,6 +154,41 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
     assertThat(leader.term()).isEqualTo(grant.token());
     first.release(List.of(grant));
     assertThat(second.observe("billing")).isEmpty();
+  }
+
+  @Test
+  void holdersUnderAPrefixAreListedWhileTheyRenew() throws LeaseException {
+    if (!listsHolders()) {
+      assertThatExceptionOfType(LeaseException.class).isThrownBy(() -> second.holders("o_é%/"));
+      return;
+    }
+    // The last four would match as a pattern of SQL, without regard to case, or as a range of keys.
+    List<String> names =
+        List.of("o_é%/1", "o_é%/workers/2/0", "oxéx/1", "O_É%/1", "o_é%", "o_é%0");
+    List<Grant> grants = first.acquire(names, ada, ttl());
+    first.release(first.acquire(List.of("o_é%/0"), ada, ttl()));
+
+    Map<String, Leader> holders = second.holders("o_é%/");
+
+    assertThat(holders).containsOnlyKeys("o_é%/1", "o_é%/workers/2/0");
+    assertThat(holders.get("o_é%/1").id()).isEqualTo("ada");
+    assertThat(holders.get("o_é%/1").address()).isEqualTo("n1:8080");
+    assertThat(grants).contains(new Grant("o_é%/1", ada, ttl(), holders.get("o_é%/1").term()));
+    world.pass(2 * ttl().toNanos());
+    assertThat(second.holders("o_é%/")).isEmpty();
+    assertThat(first.holders("o_é%/")).as("for a client that has not looked before").isEmpty();
+  }
+
+  @Test
+  void workersSharePartitions() throws Exception {
+    if (listsHolders()) {
+      SharedPartitions.run(
+          name ->
+              LeasedElections.on(clock -> server.connect(clock, LeaseNetwork.direct()))
+                  .name(name)
+                  .ttl(ttl())
+                  .open());
+    }
   }
 
   @Test

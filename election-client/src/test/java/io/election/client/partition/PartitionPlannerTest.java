@@ -1,0 +1,120 @@
+package io.election.client.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Leader;
+import io.election.api.named.PartitionGroup;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** The planner of the worker ada, whose server grants each free name at once. */
+class PartitionPlannerTest implements Candidacies {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final String SLOT_OF_BOB = "orders/workers/4/1";
+
+  private final Map<String, Leader> holders = new HashMap<>();
+  private final PartitionPlanner planner =
+      new PartitionPlanner(
+          new PartitionGroup("orders", 4), "ada", 6 * SECOND, 0, this, new SplittableRandom(1), 0);
+  private long tokens;
+  private long now;
+
+  @Override
+  public void enter(String name) {
+    holders.computeIfAbsent(name, free -> holder("ada"));
+  }
+
+  @Override
+  public void leave(String name) {
+    if (token(name) != 0) {
+      holders.remove(name);
+    }
+  }
+
+  @Override
+  public long token(String name) {
+    Leader holder = holders.get(name);
+    return holder != null && holder.id().equals("ada") ? holder.term() : 0;
+  }
+
+  private Leader holder(String id) {
+    return new Leader(id, "", ++tokens, Instant.EPOCH);
+  }
+
+  private void list(int seconds, boolean isComplete) {
+    for (int second = 0; second < seconds; second++) {
+      now += SECOND;
+      planner.beginList(now);
+      planner.listed(new HolderList(Map.copyOf(holders), isComplete), now);
+    }
+  }
+
+  private void ownAllAndMeetBob() {
+    list(2, true);
+    assertThat(holders).hasSize(5).containsKey("orders/workers/4/0");
+    holders.put(SLOT_OF_BOB, holder("bob"));
+  }
+
+  @Test
+  void newestPartitionsAreGivenUpWhenTheWorkersHaveSettled() {
+    ownAllAndMeetBob();
+
+    list(3, true);
+    assertThat(holders).containsKeys("orders/2", "orders/3");
+    list(1, true);
+
+    assertThat(holders).containsOnlyKeys("orders/0", "orders/1", "orders/workers/4/0", SLOT_OF_BOB);
+  }
+
+  @Test
+  void workerThatRestartsAllTheTimeGetsNothing() {
+    ownAllAndMeetBob();
+
+    for (int restart = 0; restart < 10; restart++) {
+      list(2, true);
+      holders.put(SLOT_OF_BOB, holder("bob"));
+    }
+
+    assertThat(holders).hasSize(6);
+  }
+
+  @Test
+  void incompleteListsDecideNothingAndRestartTheSettleTime() {
+    ownAllAndMeetBob();
+    list(3, true);
+
+    list(20, false);
+    list(3, true);
+
+    assertThat(holders).hasSize(6);
+  }
+
+  @Test
+  void listThatIsOlderThanTheTtlIsDropped() {
+    planner.beginList(0);
+
+    planner.listed(new HolderList(Map.of(), true), 6 * SECOND);
+
+    assertThat(holders).isEmpty();
+    assertThat(planner.trouble()).contains("cannot read the owners: the answer came too late");
+  }
+
+  @Test
+  void holderOutsideTheGroupKeepsItFromStarting() {
+    holders.put("orders/7", holder("script"));
+    holders.put("orders/archive", holder("other"));
+
+    list(3, true);
+    assertThat(holders).hasSize(2);
+    assertThat(planner.trouble().orElseThrow()).startsWith("partition 7 is held by script");
+
+    holders.remove("orders/7");
+    list(2, true);
+    assertThat(holders).hasSize(6);
+    assertThat(planner.trouble()).isEmpty();
+  }
+}
