@@ -1,7 +1,7 @@
 package io.election.kubernetes;
 
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.lease.LeaseBackend;
@@ -84,7 +84,8 @@ class LeaseObjectsTest extends LeaseBackendContract {
         LeaseObjects objects = new LeaseObjects(server.access(), TTL)) {
       int leases = LeaseRequests.LEASES_A_PAGE + 1;
       for (int number = 0; number < leases; number++) {
-        objects.write(new LeaseRecord("orders/" + number, null, 1, TTL, ""), LeaseObjects.NO_VERSION);
+        objects.write(
+            new LeaseRecord("orders/" + number, null, 1, TTL, ""), LeaseObjects.NO_VERSION);
       }
       objects.write(new LeaseRecord("prices/0", null, 1, TTL, ""), LeaseObjects.NO_VERSION);
       server.requests.clear();

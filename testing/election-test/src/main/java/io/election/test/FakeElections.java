@@ -1,14 +1,14 @@
 package io.election.test;
 
-import java.util.function.Consumer;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.List;
-import io.election.api.named.PartitionGroup;
-import io.election.api.Registration;
-import io.election.api.Partitions;
 import io.election.api.Elections;
+import io.election.api.Partitions;
+import io.election.api.Registration;
+import io.election.api.named.PartitionGroup;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /**
  * Named elections that a test decides, each on its own. Of each, this is node 1 of three, as in

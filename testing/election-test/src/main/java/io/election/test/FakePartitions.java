@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  * orders.handOver(17); // asks it to stop; it may still write a checkpoint
  * }</pre>
  *
- * <p>This is worker 1, and the other one is worker 2. To be driven by one thread at a time; the code under
- * test may ask it from any.
+ * <p>This is worker 1, and the other one is worker 2. To be driven by one thread at a time; the
+ * code under test may ask it from any.
  */
 public final class FakePartitions implements Partitions {
 

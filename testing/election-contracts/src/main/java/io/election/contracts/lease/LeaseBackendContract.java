@@ -1,7 +1,7 @@
 package io.election.contracts.lease;
 
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.election.api.Leader;
 import io.election.api.lease.Grant;
@@ -163,8 +163,7 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
       return;
     }
     // The last four would match as a pattern of SQL, without regard to case, or as a range of keys.
-    List<String> names =
-        List.of("o_é%/1", "o_é%/workers/2/0", "oxéx/1", "O_É%/1", "o_é%", "o_é%0");
+    List<String> names = List.of("o_é%/1", "o_é%/workers/2/0", "oxéx/1", "O_É%/1", "o_é%", "o_é%0");
     List<Grant> grants = first.acquire(names, ada, ttl());
     first.release(first.acquire(List.of("o_é%/0"), ada, ttl()));
 

@@ -51,8 +51,7 @@ final class SharedPartitions {
 
     first.close();
     await(
-        "the last worker runs all",
-        () -> second.mine().size() == COUNT && running.size() == COUNT);
+        "the last worker runs all", () -> second.mine().size() == COUNT && running.size() == COUNT);
     assertThat(ownedTwice).as("partitions with two owners").isEmpty();
   }
 

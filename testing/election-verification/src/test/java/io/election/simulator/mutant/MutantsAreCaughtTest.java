@@ -2,8 +2,8 @@ package io.election.simulator.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.simulator.PartitionsTrial;
 import io.election.simulator.LeaseHarness;
+import io.election.simulator.PartitionsTrial;
 import io.election.simulator.ScheduleTrial;
 import io.election.simulator.SimulationHarness;
 import io.election.simulator.TestedCommit;
