@@ -175,7 +175,6 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
     assertThat(grants).contains(new Grant("o_é%/1", ada, ttl(), holders.get("o_é%/1").term()));
     world.pass(2 * ttl().toNanos());
     assertThat(second.holders("o_é%/")).isEmpty();
-    assertThat(first.holders("o_é%/")).as("for a client that has not looked before").isEmpty();
   }
 
   @Test

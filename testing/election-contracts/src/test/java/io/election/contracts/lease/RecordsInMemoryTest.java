@@ -3,6 +3,7 @@ package io.election.contracts.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.lease.Grant;
+import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.RecordBackend;
@@ -74,5 +75,25 @@ class RecordsInMemoryTest extends LeaseBackendContract {
     assertThat(acquire(backend, ADA, SHORT)).isEmpty();
     clock.addAndGet(SHORT.toNanos());
     assertThat(acquire(backend, ADA, SHORT)).extracting(Grant::token).containsExactly(token + 1);
+  }
+
+  @Test
+  void listClearsTheRecordOfADeadHolderForLaterClients() throws LeaseException {
+    RecordsInMemory records = new RecordsInMemory();
+    AtomicLong now = new AtomicLong();
+    Duration ttl = Duration.ofSeconds(1);
+    Owner dead = new Owner("ada", "", "1");
+    new RecordBackend(records, now::get).acquire(List.of("orders/0"), dead, ttl);
+    LeaseBackend witness = new RecordBackend(records, now::get);
+    assertThat(witness.holders("orders/")).hasSize(1);
+
+    now.set(2 * ttl.toNanos());
+    assertThat(witness.holders("orders/")).isEmpty();
+
+    LeaseBackend later = new RecordBackend(records, now::get);
+    assertThat(later.holders("orders/")).isEmpty();
+    assertThat(later.acquire(List.of("orders/0"), new Owner("bob", "", "2"), ttl))
+        .extracting(Grant::token)
+        .containsExactly(2L);
   }
 }
