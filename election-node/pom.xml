@@ -31,7 +31,16 @@
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
+      <artifactId>election-client</artifactId>
+    </dependency>
+    <!-- The default store and transport, which are found as services. -->
+    <dependency>
+      <groupId>io.election</groupId>
       <artifactId>storage-file</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>transport-stream</artifactId>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -41,6 +50,11 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -54,4 +68,18 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

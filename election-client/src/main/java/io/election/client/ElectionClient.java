@@ -270,7 +270,12 @@ public final class ElectionClient implements Elections, AutoCloseable {
    */
   @Override
   public void close() {
-    participation.close(this::endSession, asking::shutdown);
+    participation.close(
+        this::endSession,
+        () -> {
+          asking.shutdown();
+          line.close();
+        });
   }
 
   private CompletableFuture<?> endSession() {

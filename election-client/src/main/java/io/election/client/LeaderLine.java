@@ -34,6 +34,11 @@ final class LeaderLine implements SessionKeeper.Line {
 
   /** Relies on the session's search: many names may be looked up at once. */
   @Override
+  public void close() {
+    driver.keepNoIdleThreads();
+  }
+
+  @Override
   public Optional<Leader> leaderOf(String name) {
     URI url = driver.likelyLeader();
     try {

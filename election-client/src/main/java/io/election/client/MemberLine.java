@@ -99,6 +99,11 @@ final class MemberLine implements SessionKeeper.Line {
   }
 
   @Override
+  public void close() {
+    driver.keepNoIdleThreads();
+  }
+
+  @Override
   public Optional<Leader> leaderOf(String name) {
     return askNode(new NamedRequest.Show(name)) instanceof NamedResponse.Election election
         ? leaderOf(election)

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +36,7 @@ final class SearchDriver {
   private @Nullable String clusterId;
   private final Duration patience;
   private final @Nullable NodeAccess listAccess;
-  private final Executor threads =
+  private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           0,
           Integer.MAX_VALUE,
@@ -265,6 +264,11 @@ final class SearchDriver {
 
   private static boolean isLoopback(URI url) {
     return Loopback.isCalled(String.valueOf(url.getHost()));
+  }
+
+  /** Makes each thread end as soon as its attempt has. */
+  void keepNoIdleThreads() {
+    threads.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
   }
 
   /** See {@link LeaderFinder#given}. */

@@ -51,6 +51,9 @@ final class SessionKeeper extends LeaseKeeper {
 
     /** Who leads this name, if that can be found out. Blocks, too. */
     Optional<Leader> leaderOf(String name);
+
+    /** Releases idle threads, after the last request. */
+    default void close() {}
   }
 
   /**

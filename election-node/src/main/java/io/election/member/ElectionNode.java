@@ -3,6 +3,7 @@ package io.election.member;
 import io.election.api.Election;
 import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
+import io.election.api.Elections;
 import io.election.api.Impediment;
 import io.election.api.MembersControl;
 import io.election.api.log.LogQueue;
@@ -49,12 +50,15 @@ public final class ElectionNode implements AutoCloseable {
   private static final System.Logger LOG = QueuedLogger.create();
 
   private final MemberRuntime runtime;
+  private final MemberElections named;
   private final @Nullable BooleanSupplier healthCheck;
   private boolean isStarted;
   private boolean isClosed;
 
-  private ElectionNode(MemberRuntime runtime, @Nullable BooleanSupplier healthCheck) {
+  private ElectionNode(
+      MemberRuntime runtime, MemberElections named, @Nullable BooleanSupplier healthCheck) {
     this.runtime = runtime;
+    this.named = named;
     this.healthCheck = healthCheck;
   }
 
@@ -90,6 +94,16 @@ public final class ElectionNode implements AutoCloseable {
     return runtime.election();
   }
 
+  /**
+   * Returns the named elections of the cluster, in which this member takes part under its id. Each
+   * name has a leader of its own, which need not be the cluster's.
+   *
+   * @throws IllegalStateException if this is first called after {@link #close}
+   */
+  public Elections elections() {
+    return named.of(runtime);
+  }
+
   /** Returns the state and the history of this node. */
   public ElectionMonitor monitor() {
     return runtime.monitor();
@@ -114,8 +128,9 @@ public final class ElectionNode implements AutoCloseable {
   }
 
   /**
-   * Stops the node and releases its port and its data directory. A leader first waits for its work,
-   * for {@code election.drain-timeout} at most, and hands over. Closing twice does no harm.
+   * Leaves all named elections, stops the node, and releases its threads, its port and its data
+   * directory. A leader first waits for its work, for {@code election.drain-timeout} at most, and
+   * hands over. Closing twice does no harm.
    */
   @Override
   public synchronized void close() {
@@ -125,12 +140,13 @@ public final class ElectionNode implements AutoCloseable {
     isClosed = true;
     try {
       runtime.stopWatchingHealth();
+      named.close(isStarted ? runtime::beginRelease : () -> {});
       if (isStarted) {
         runtime.release();
       }
     } finally {
       runtime.close();
-      LogQueue.shared().flush();
+      LogQueue.shared().flushAndEndThread();
     }
   }
 
@@ -195,6 +211,21 @@ public final class ElectionNode implements AutoCloseable {
       return set("election.security.shared-secret-file", file.toString());
     }
 
+    /**
+     * Makes the member speak mutual TLS, and nothing else. The PEM files are read again when they
+     * change.
+     *
+     * @param certificate {@code election.security.certificate}; it has the DNS name {@code node-ID}
+     * @param privateKey {@code election.security.private-key}
+     * @param authority {@code election.security.certificate-authority}, which signs the members'
+     *     certificates
+     */
+    public Builder tls(Path certificate, Path privateKey, Path authority) {
+      return set("election.security.certificate", certificate.toString())
+          .set("election.security.private-key", privateKey.toString())
+          .set("election.security.certificate-authority", authority.toString());
+    }
+
     /** Offers a store to {@code election.storage}. It hides a service of the same name. */
     public Builder store(ElectionStoreFactory store) {
       stores.add(Objects.requireNonNull(store, "store"));
@@ -213,7 +244,7 @@ public final class ElectionNode implements AutoCloseable {
       return this;
     }
 
-    /** Sets what runs listeners and leader tasks with the context that they expect. */
+    /** Sets what makes the threads of listeners and leader tasks, and gives them their context. */
     public Builder container(Container container) {
       this.container = Objects.requireNonNull(container, "container");
       return this;
@@ -241,7 +272,8 @@ public final class ElectionNode implements AutoCloseable {
      */
     public Builder alone() {
       this.mode = Hosting.Mode.IN_MEMORY;
-      return this;
+      NoPeers transport = new NoPeers();
+      return transport(transport).set("election.transport", transport.name());
     }
 
     /**
@@ -253,23 +285,22 @@ public final class ElectionNode implements AutoCloseable {
     public ElectionNode build() {
       try {
         Settings settings = Settings.of(new BuilderKeys(Map.copyOf(keys), source));
-        NodeConfiguration configuration = NodeConfiguration.read(settings, new PlainHosting(mode));
-        if (configuration.resignWhenUnhealthy() && healthCheck == null) {
+        if (settings.flag("election.resign-when-unhealthy") && healthCheck == null) {
           throw new StartRefusedException(
               "election.resign-when-unhealthy=true needs a health check; give the builder one with healthCheck(...)");
         }
         settings.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        MemberElections named = new MemberElections(settings, container);
+        List<ElectionStoreFactory> allStores = Providers.stores(stores, loader);
+        List<PeerTransportFactory> allTransports = Providers.transports(transports, loader);
+        NodeConfiguration configuration = NodeConfiguration.read(settings, new PlainHosting(mode));
         return new ElectionNode(
-            new MemberRuntime(
-                configuration,
-                Providers.stores(stores, loader),
-                Providers.transports(transports, loader),
-                metrics,
-                container),
+            new MemberRuntime(configuration, allStores, allTransports, metrics, container),
+            named,
             healthCheck);
       } finally {
         // A program may end at once after a refusal.
-        LogQueue.shared().flush();
+        LogQueue.shared().flushAndEndThread();
       }
     }
 

@@ -8,6 +8,11 @@ import java.util.Optional;
 record PlainHosting(Mode mode) implements Hosting {
 
   @Override
+  public boolean hasServer() {
+    return false;
+  }
+
+  @Override
   public int port() {
     return 7101;
   }

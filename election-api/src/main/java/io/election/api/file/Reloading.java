@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -57,7 +58,10 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
   private final BiConsumer<Level, String> log;
   private final Map<Path, Reading> pipes = new HashMap<>();
   private volatile T value;
-  private volatile boolean isClosed;
+
+  // Guarded by READER.
+  private boolean isClosed;
+  private @Nullable Future<?> nextPoll;
 
   /** The latest read, and the latest one that was parsed. */
   private Map<Path, Reading> seen;
@@ -87,7 +91,7 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
   public static <T> Reloading<T> of(Collection<Path> paths, Parser<T> parser) {
     Reloading<T> credential =
         new Reloading<>(paths, parser, (level, line) -> reports.accept(level, line));
-    schedule(new WeakReference<>(credential));
+    credential.schedule(new WeakReference<>(credential));
     return credential;
   }
 
@@ -109,7 +113,16 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
 
   @Override
   public void close() {
-    isClosed = true;
+    synchronized (READER) {
+      isClosed = true;
+      if (nextPoll != null) {
+        nextPoll.cancel(false);
+      }
+      if (READER.getQueue().isEmpty()) {
+        // Ends the idle thread at once.
+        READER.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+      }
+    }
   }
 
   /** Reads the files once more. Only one thread calls this. */
@@ -156,21 +169,25 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
     return Objects.requireNonNull(readings.get(path));
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Each run schedules the next, also if it fails.
-  private static void schedule(WeakReference<Reloading<?>> reference) {
-    READER.schedule(
-        () -> {
-          Reloading<?> credential = reference.get();
-          if (credential != null && !credential.isClosed) {
-            try {
-              credential.poll();
-            } finally {
-              schedule(reference);
-            }
-          }
-        },
-        PERIOD_MILLIS,
-        TimeUnit.MILLISECONDS);
+  private void schedule(WeakReference<Reloading<?>> self) {
+    synchronized (READER) {
+      if (!isClosed) {
+        READER.setKeepAliveTime(2 * PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        nextPoll = READER.schedule(() -> pollAgain(self), PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    }
+  }
+
+  /** Static, so that the reader does not keep the credential alive. */
+  private static void pollAgain(WeakReference<Reloading<?>> reference) {
+    Reloading<?> credential = reference.get();
+    if (credential != null) {
+      try {
+        credential.poll();
+      } finally {
+        credential.schedule(reference);
+      }
+    }
   }
 
   /** The thread ends when it has no files, so it does not keep an undeployed application alive. */
@@ -178,6 +195,7 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
     ScheduledThreadPoolExecutor reader =
         new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("election-credentials"));
     reader.setKeepAliveTime(2 * PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    reader.setRemoveOnCancelPolicy(true);
     reader.allowCoreThreadTimeOut(true);
     return reader;
   }

@@ -83,7 +83,7 @@ public final class LogQueue {
    * @param write writes the line, and may block
    */
   public synchronized void add(long bytes, Runnable write) {
-    if (Thread.currentThread().equals(writer)) {
+    if (isWriter()) {
       // A log handler writes to a queued stream. The text keeps the place of its line, and is
       // written when the handler has released its lock.
       nested.add(write);
@@ -147,6 +147,28 @@ public final class LogQueue {
     return written >= target;
   }
 
+  /**
+   * Like {@link #flush()}, and then ends the thread if it has nothing to write. The next line
+   * starts another one.
+   */
+  public void flushAndEndThread() {
+    flush();
+    Thread idle;
+    synchronized (this) {
+      idle = writer;
+      if (idle == null || written < added) {
+        return;
+      }
+      writer = null;
+      notifyAll();
+    }
+    try {
+      idle.join(FLUSH_LIMIT.toMillis());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   private void run() {
     Thread atExit = new Thread(this::flush, "election-log-flush");
     attempt(() -> Runtime.getRuntime().addShutdownHook(atExit));
@@ -176,7 +198,7 @@ public final class LogQueue {
   private synchronized @Nullable Line next() {
     long end = System.nanoTime() + IDLE_LIMIT.toNanos();
     for (long left = IDLE_LIMIT.toNanos();
-        lines.isEmpty() && left > 0;
+        lines.isEmpty() && isWriter() && left > 0;
         left = end - System.nanoTime()) {
       try {
         TimeUnit.NANOSECONDS.timedWait(this, left);
@@ -184,10 +206,17 @@ public final class LogQueue {
         break;
       }
     }
+    if (!isWriter()) {
+      return null;
+    }
     if (lines.isEmpty()) {
       writer = null;
     }
     return lines.poll();
+  }
+
+  private boolean isWriter() {
+    return Thread.currentThread().equals(writer);
   }
 
   private synchronized @Nullable Runnable nextNested() {

@@ -87,6 +87,13 @@ public final class SharedSecret {
             }));
   }
 
+  /** Stops following the file, if there is one. The secrets stay as they are. */
+  public void stopReloading() {
+    if (secrets instanceof Reloading<?> file) {
+      file.close();
+    }
+  }
+
   /**
    * Version 0.1.0 takes a byte order mark for a part of the secret. Its form is accepted, too, so
    * that a cluster with such a file keeps a leader while it is upgraded.

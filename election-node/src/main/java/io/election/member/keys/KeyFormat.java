@@ -7,6 +7,7 @@ import io.election.api.named.NamedRequest;
 import io.election.api.transport.ClusterId;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.LastWords;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -59,6 +60,23 @@ public final class KeyFormat {
   public static String clusterId(String text) {
     require(ClusterId.isValid(text), "write " + ClusterId.FORM);
     return text;
+  }
+
+  public static InetSocketAddress listenAddress(String text) {
+    Member written = Member.of(1, text);
+    InetSocketAddress address = new InetSocketAddress(written.host(), written.port());
+    require(
+        !address.isUnresolved(),
+        "the host is unknown; write an address of this machine, or 0.0.0.0 for all");
+    return address;
+  }
+
+  public static Duration clientTtl(String text) {
+    Duration ttl = DurationFormat.parse(text);
+    require(
+        ttl.toMillis() >= NamedRequest.SHORTEST_TTL_MILLIS,
+        "write 1s or more; in less, a leader that only pauses would be replaced all the time");
+    return ttl;
   }
 
   static List<String> addresses(String text) {

@@ -17,6 +17,7 @@ final class KeyTable {
                   entry("election.engine", "raft"),
                   entry("election.cluster-id", "local"),
                   entry("election.join", ""),
+                  entry("election.listen", ""),
                   entry("election.bootstrap", "true"),
                   entry("election.timings", "fixed"),
                   entry("election.heartbeat-interval", "100ms"),
@@ -59,6 +60,9 @@ final class KeyTable {
                   entry("election.etcd.tls-configuration", ""),
                   entry("election.security.shared-secret-file", ""),
                   entry("election.security.tls-configuration", ""),
+                  entry("election.security.certificate", ""),
+                  entry("election.security.private-key", ""),
+                  entry("election.security.certificate-authority", ""),
                   entry("election.security.protect-reads", "false"),
                   entry("election.security.insecure", "false"),
                   entry("election.security.open-steering", "false"))));

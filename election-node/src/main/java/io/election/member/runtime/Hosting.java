@@ -20,12 +20,15 @@ public interface Hosting {
   /** Returns how the process runs. */
   Mode mode();
 
+  /** Returns whether a server of the application owns the member's port. */
+  boolean hasServer();
+
   /** Returns the port that a node shows if no key gives it an address. */
   int port();
 
   /** Returns whether a member's host is on the loopback interface. */
   boolean isOnLoopback(String host);
 
-  /** Returns {@code key=value} of a setting that makes the node listen beyond loopback. */
+  /** Returns {@code key=value} of a setting that makes that server listen beyond loopback. */
   Optional<String> exposedBy();
 }

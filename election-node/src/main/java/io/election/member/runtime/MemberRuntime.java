@@ -5,15 +5,18 @@ import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.HandOverResult;
 import io.election.api.Impediment;
+import io.election.api.MembersChanged;
+import io.election.api.file.Reloading;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.api.transport.LocalNode;
 import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
-import io.election.api.transport.TransportSettings;
+import io.election.api.transport.SharedSecret;
 import io.election.engine.Timings;
 import io.election.engine.driver.ElectionLoop;
 import io.election.engine.driver.LoopControl;
@@ -23,18 +26,22 @@ import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.peer.ObservedTransport;
 import io.election.tasks.ListenerFailures;
+import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,10 +56,10 @@ public final class MemberRuntime implements AutoCloseable {
   private final ElectionLoop loop;
   private final PeerWatch monitor;
   private final FoundingWatch founding;
+  private final NodeConfiguration configuration;
+  private final Optional<Reloading<SSLContext>> tls;
   private final boolean listensFirst;
   private final Duration releasePatience;
-  private final boolean handsOverOnShutdown;
-  private final boolean resignsWhenUnhealthy;
   private @Nullable HealthWatch health;
   private @Nullable CompletableFuture<HandOverResult> released;
 
@@ -71,34 +78,43 @@ public final class MemberRuntime implements AutoCloseable {
       Instruments.Factory measures,
       Container application) {
     Timings timings = configuration.timings();
-    handsOverOnShutdown = configuration.releaseOnShutdown();
     releasePatience =
         timings
             .drainTimeout()
             .plus(configuration.longestTtl())
             .plus(timings.timeoutMax().multipliedBy(3));
-    resignsWhenUnhealthy = configuration.resignWhenUnhealthy();
     if (configuration.isDoorOpen()) {
       NodeLog.warn(
           "node %s accepts messages from anybody, since election.security.insecure=true: anybody on its network can disrupt the election",
           configuration.nodeId());
     }
     NodeTokenFloor floor = new NodeTokenFloor(configuration.tokenFloor());
-    ElectionStoreFactory storeFactory =
-        chooseStore(configuration.storage(), withMemoryInTests(configuration.mode(), stores));
-    transport =
-        open(
-            choose(
-                "election.transport",
-                "transport",
-                configuration.transport(),
-                transports,
-                PeerTransportFactory::name),
-            configuration.transportSettings());
+    this.configuration = configuration;
+    Optional<Reloading<SSLContext>> openedTls = Optional.empty();
+    PeerTransport openedTransport = null;
     ElectionStore openedStore = null;
     Instruments registered = null;
     boolean ready = false;
     try {
+      ElectionStoreFactory storeFactory =
+          chooseStore(configuration.storage(), withMemoryInTests(configuration.mode(), stores));
+      PeerTransportFactory transportFactory =
+          choose(
+              "election.transport",
+              "transport",
+              configuration.transport(),
+              transports,
+              PeerTransportFactory::name);
+      try {
+        tls =
+            openedTls =
+                configuration.endpoint().tls().map(files -> files.open(configuration.nodeId()));
+        transport =
+            openedTransport =
+                transportFactory.open(configuration.transportSettings(), new Receiver());
+      } catch (IllegalArgumentException unusable) {
+        throw new StartRefusedException(unusable, "%s", unusable.getMessage());
+      }
       store = openedStore = storeFactory.open(configuration.storeLocation());
       RandomGenerator random = new SecureRandom();
       NodeRecord record = NodeRecord.countStart(store, configuration, floor.floor().term(), random);
@@ -137,7 +153,7 @@ public final class MemberRuntime implements AutoCloseable {
       throw new StartRefusedException(refused, "%s", refused.getMessage());
     } finally {
       if (!ready) {
-        close(transport, registered, openedStore);
+        close(openedTls, openedTransport, registered, openedStore);
       }
     }
   }
@@ -147,14 +163,6 @@ public final class MemberRuntime implements AutoCloseable {
     return mode == Hosting.Mode.TEST || mode == Hosting.Mode.IN_MEMORY
         ? Stream.concat(stores.stream(), Stream.of(new MemoryStoreFactory())).toList()
         : stores;
-  }
-
-  private static PeerTransport open(PeerTransportFactory factory, TransportSettings settings) {
-    try {
-      return factory.open(settings);
-    } catch (IllegalArgumentException unusable) {
-      throw new StartRefusedException(unusable, "%s", unusable.getMessage());
-    }
   }
 
   /**
@@ -199,7 +207,14 @@ public final class MemberRuntime implements AutoCloseable {
 
   public void start() {
     founding.look();
-    loop.election().subscribe(event -> founding.look());
+    loop.election()
+        .subscribe(
+            event -> {
+              founding.look();
+              if (event instanceof MembersChanged changed) {
+                transport.membersChanged(changed.configuration().members());
+              }
+            });
     transport.prepare();
     loop.start();
     monitor.start();
@@ -211,7 +226,7 @@ public final class MemberRuntime implements AutoCloseable {
    * @param healthy whether the application is healthy at present; may block
    */
   public synchronized void watchHealth(BooleanSupplier healthy) {
-    if (resignsWhenUnhealthy) {
+    if (configuration.resignWhenUnhealthy()) {
       health = new HealthWatch(monitor(), control(), healthy);
       health.start();
     }
@@ -259,7 +274,9 @@ public final class MemberRuntime implements AutoCloseable {
     if (released == null) {
       LoopControl control = loop.control();
       released =
-          (handsOverOnShutdown ? control.handOverBeforeStop() : control.drainBeforeStop())
+          (configuration.releaseOnShutdown()
+                  ? control.handOverBeforeStop()
+                  : control.drainBeforeStop())
               .toCompletableFuture();
     }
     return released;
@@ -285,6 +302,16 @@ public final class MemberRuntime implements AutoCloseable {
     return loop.named();
   }
 
+  /** Returns a new way to the named elections at the leader, for a member without HTTP. */
+  public LeaderRelay relay() {
+    return new LeaderRelay(
+        loop.election(),
+        configuration.nodeId(),
+        loop.named(),
+        transport,
+        configuration.timings().timeoutMax());
+  }
+
   /** Gives leadership up, stops, releases the data directory. Closing twice does no harm. */
   @Override
   public void close() {
@@ -293,14 +320,21 @@ public final class MemberRuntime implements AutoCloseable {
     try {
       loop.close();
     } finally {
-      close(transport, metrics, store);
+      close(tls, transport, metrics, store);
     }
   }
 
-  private static void close(
-      PeerTransport transport, @Nullable Instruments metrics, @Nullable ElectionStore store) {
+  private void close(
+      Optional<Reloading<SSLContext>> tls,
+      @Nullable PeerTransport transport,
+      @Nullable Instruments metrics,
+      @Nullable ElectionStore store) {
     try {
-      transport.close();
+      configuration.security().sharedSecret().ifPresent(SharedSecret::stopReloading);
+      tls.ifPresent(Reloading::close);
+      if (transport != null) {
+        transport.close();
+      }
       if (metrics != null) {
         metrics.close();
       }
@@ -308,6 +342,35 @@ public final class MemberRuntime implements AutoCloseable {
       if (store != null) {
         store.close();
       }
+    }
+  }
+
+  /** This node as its transport sees it. */
+  private final class Receiver implements LocalNode {
+
+    @Override
+    public Optional<InetSocketAddress> listenAddress() {
+      return configuration.endpoint().address();
+    }
+
+    @Override
+    public Optional<Supplier<SSLContext>> tls() {
+      return tls.map(files -> files);
+    }
+
+    @Override
+    public PeerRequestHandler peerRequests() {
+      return loop;
+    }
+
+    @Override
+    public NamedRequestHandler namedRequests() {
+      return loop.named();
+    }
+
+    @Override
+    public Optional<ElectionMonitor> monitor() {
+      return configuration.endpoint().protectsReads() ? Optional.empty() : Optional.of(founding);
     }
   }
 }

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
  * @param founding when the node may found a cluster
  * @param isDoorOpen strangers can upset the election, and {@code election.security.insecure} says
  *     that they may
+ * @param endpoint the port, unless a server of the application owns it
  * @param directory {@code node-ID} below {@code election.data-dir}
  */
 public record NodeConfiguration(
@@ -50,9 +51,8 @@ public record NodeConfiguration(
     Path directory,
     Duration longestTtl,
     TermFloor tokenFloor,
-    Hosting.Mode mode) {
-
-  private static final String TLS = "election.security.tls-configuration";
+    Hosting.Mode mode,
+    MemberEndpoint endpoint) {
 
   /** Set by the test kit, for a node of its own in an application that lists members. */
   private static final String ALONE = "io.election.alone";
@@ -96,34 +96,51 @@ public record NodeConfiguration(
             ? self(configured, givenId.get())
             : new Member(givenId.orElse(configured.get(0).id()), "localhost", host.port());
     List<Member> members = isAlone ? List.of(self) : configured;
-    PeerSecurity security =
-        isAlone ? PeerSecurity.NONE : new PeerSecurity(keys.text(TLS), keys.sharedSecret());
-    if (!isAlone && security.tlsConfiguration().isEmpty()) {
-      refuseHttps(keys);
+    MemberEndpoint endpoint =
+        isAlone ? MemberEndpoint.NONE : MemberEndpoint.read(keys, host, self, members);
+    String tlsKey =
+        host.hasServer() ? MemberEndpoint.TLS_CONFIGURATION : MemberEndpoint.CERTIFICATE;
+    Optional<String> tls = isAlone ? Optional.empty() : keys.text(tlsKey);
+    if (!isAlone && tls.isEmpty()) {
+      refuseHttps(keys, tlsKey);
     }
     // Looked at where requests come in; checked here, before anything else starts.
     keys.flag("election.security.protect-reads");
     keys.flag("election.security.open-steering");
     keys.flag("election.dashboard");
-    return new NodeConfiguration(
-        clusterId(keys),
-        self.id(),
-        members,
-        isAlone ? List.of() : keys.join(),
-        founding(keys, isAlone),
-        (forgets ? PATIENT : timings(keys)).withDrainTimeout(keys.drainTimeout()),
-        isAlone ? 1 : keys.value("election.priority", KeyFormat::priority),
-        keys.flag("election.release-on-shutdown"),
-        keys.flag("election.resign-when-unhealthy"),
-        forgets ? MemoryStoreFactory.NAME : storage(keys),
-        keys.value("election.transport", KeyFormat::name),
-        security,
-        !isAlone && isDoorOpen(keys, host, security, members),
-        isAlone ? LastWords.OFF : keys.value("election.last-words", KeyFormat::lastWords),
-        directory(keys, self.id()),
-        keys.value("election.named.max-ttl", KeyFormat::longestTtl),
-        NodeTokenFloor.read(keys),
-        mode);
+    Optional<SharedSecret> secret = isAlone ? Optional.empty() : keys.sharedSecret();
+    PeerSecurity security = new PeerSecurity(tls, secret);
+    try {
+      return new NodeConfiguration(
+          clusterId(keys),
+          self.id(),
+          members,
+          isAlone ? List.of() : keys.join(),
+          founding(keys, isAlone),
+          (forgets ? PATIENT : timings(keys)).withDrainTimeout(keys.drainTimeout()),
+          isAlone ? 1 : keys.value("election.priority", KeyFormat::priority),
+          keys.flag("election.release-on-shutdown"),
+          keys.flag("election.resign-when-unhealthy"),
+          forgets ? MemoryStoreFactory.NAME : storage(keys),
+          keys.value("election.transport", KeyFormat::name),
+          security,
+          !isAlone
+              && isDoorOpen(
+                  keys,
+                  security.isNone()
+                      ? openDoor(host, members).or(endpoint::exposedBy)
+                      : Optional.empty(),
+                  tlsKey),
+          isAlone ? LastWords.OFF : keys.value("election.last-words", KeyFormat::lastWords),
+          directory(keys, self.id()),
+          keys.value("election.named.max-ttl", KeyFormat::longestTtl),
+          NodeTokenFloor.read(keys),
+          mode,
+          endpoint);
+    } catch (StartRefusedException refused) {
+      secret.ifPresent(SharedSecret::stopReloading);
+      throw refused;
+    }
   }
 
   /**
@@ -148,11 +165,11 @@ public record NodeConfiguration(
   }
 
   /** The scheme of an address chooses nothing, so https must not promise what is not there. */
-  private static void refuseHttps(Settings keys) {
+  private static void refuseHttps(Settings keys, String tlsKey) {
     Optional<String> https = keys.httpsAddress();
     if (https.isPresent()) {
       throw new StartRefusedException(
-          "%s cannot be used: members speak https only with %s", https.get(), TLS);
+          "%s cannot be used: members speak https only with %s", https.get(), tlsKey);
     }
   }
 
@@ -237,14 +254,12 @@ public record NodeConfiguration(
     }
   }
 
-  private static boolean isDoorOpen(
-      Settings keys, Hosting host, PeerSecurity security, List<Member> members) {
+  private static boolean isDoorOpen(Settings keys, Optional<String> openDoor, String tlsKey) {
     boolean insecure = keys.flag("election.security.insecure");
-    Optional<String> openDoor = security.isNone() ? openDoor(host, members) : Optional.empty();
     if (openDoor.isPresent() && !insecure) {
       throw new StartRefusedException(
           "%s is not on the loopback interface, so strangers could upset the election; set election.security.shared-secret-file to one secret for all members, or %s to a certificate for each, or election.security.insecure=true on a network that only members reach",
-          openDoor.get(), TLS);
+          openDoor.get(), tlsKey);
     }
     return openDoor.isPresent();
   }

@@ -324,7 +324,8 @@ class NodeRecordTest {
             Path.of("data", "node-1"),
             Duration.ofSeconds(15),
             floor.floor(),
-            mode);
+            mode,
+            MemberEndpoint.NONE);
     return new MemberRuntime(
         configuration,
         List.of(new Stores()),

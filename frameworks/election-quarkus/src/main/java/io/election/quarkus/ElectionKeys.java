@@ -45,6 +45,12 @@ public interface ElectionKeys {
   ConfigValue join();
 
   /**
+   * For a member without Quarkus: {@code host:port} to listen on. By default the port of its own
+   * member entry: on loopback if that entry is there, else on every interface.
+   */
+  ConfigValue listen();
+
+  /**
    * {@code false}: a node with an empty data directory never founds a cluster. It waits until its
    * cluster calls, or for {@code election members init}. Only this rules out a second cluster after
    * disks are lost.
@@ -310,6 +316,18 @@ public interface ElectionKeys {
      * that name them {@code node-ID}.
      */
     ConfigValue tlsConfiguration();
+
+    /**
+     * For a member without Quarkus: a file with its certificate (PEM), which names it {@code
+     * node-ID}. It speaks TLS only, and needs the next two keys.
+     */
+    ConfigValue certificate();
+
+    /** A file with the private key (PEM) of that certificate. */
+    ConfigValue privateKey();
+
+    /** A file with the certificates (PEM) that sign those of the members. */
+    ConfigValue certificateAuthority();
 
     /** {@code true}: reading needs a login. */
     @WithDefault("false")

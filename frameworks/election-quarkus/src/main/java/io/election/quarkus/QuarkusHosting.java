@@ -53,6 +53,11 @@ record QuarkusHosting(SmallRyeConfig config, Settings keys) implements Hosting {
   }
 
   @Override
+  public boolean hasServer() {
+    return true;
+  }
+
+  @Override
   public int port() {
     int port = config.getOptionalValue("quarkus.http.port", Integer.class).orElse(0);
     return port == 0 ? 8080 : port;

@@ -11,6 +11,7 @@ import io.election.engine.Founding;
 import io.election.engine.TermFloor;
 import io.election.engine.Timings;
 import io.election.member.runtime.Hosting;
+import io.election.member.runtime.MemberEndpoint;
 import io.election.member.runtime.NodeConfiguration;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.EnvConfigSource;
@@ -82,7 +83,8 @@ class NodeConfigurationTest {
                 Path.of("data", "node-2"),
                 Duration.ofSeconds(15),
                 new TermFloor(0),
-                Hosting.Mode.NORMAL));
+                Hosting.Mode.NORMAL,
+                MemberEndpoint.NONE));
   }
 
   @Test
@@ -207,6 +209,14 @@ class NodeConfigurationTest {
     Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef\n");
     open.put("election.security.shared-secret-file", secret.toString());
     assertThat(read(open).isDoorOpen()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"election.listen", "election.security.certificate"})
+  void theKeysOfAPlainMemberAreRefused(String key) {
+    assertThatThrownBy(() -> read(nodeOneAnd(key, "a")))
+        .isInstanceOf(StartRefused.class)
+        .hasMessageContaining(key + " cannot be used: Quarkus owns this node's port; write ");
   }
 
   @Test
