@@ -49,6 +49,36 @@
     <Class name="~io\.election\.(storage\.tck|contracts|fixtures)\..*"/>
     <Bug pattern="COMMAND_INJECTION,UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/>
   </Match>
+  <!-- Its tasks end with an exception when a socket is closed, which is their normal end. -->
+  <Match>
+    <Class name="io.election.contracts.FaultyLink"/>
+    <Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/>
+  </Match>
+  <!-- Test servers take random ports, are found where Debian installs them, and read their settings as another user. -->
+  <Match>
+    <Class name="~io\.election\.fixtures\.servers\..*"/>
+    <Bug pattern="PREDICTABLE_RANDOM,DMI_HARDCODED_ABSOLUTE_FILENAME,OVERLY_PERMISSIVE_FILE_PERMISSION"/>
+  </Match>
+  <!-- The caller has the loop. -->
+  <Match>
+    <Class name="io.election.fixtures.nodes.ScriptedLeader"/>
+    <Bug pattern="WA_NOT_IN_LOOP"/>
+  </Match>
+  <!-- HTTP and JSON have the same line ends on every platform. -->
+  <Match>
+    <Class name="~io\.election\.(fixtures\.nodes\.ScriptedNodes|transport\.stream\.HttpReply)"/>
+    <Bug pattern="VA_FORMAT_STRING_USES_NEWLINE"/>
+  </Match>
+  <!-- No part of the pattern of a request line can match the character that begins the next part. -->
+  <Match>
+    <Class name="io.election.transport.stream.HttpExchange"/>
+    <Bug pattern="REDOS"/>
+  </Match>
+  <!-- Only the periodic sweep uses the time of renewal. -->
+  <Match>
+    <Class name="io.election.transport.stream.InboundConnection"/>
+    <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE"/>
+  </Match>
   <!-- A list of numbers. -->
   <Match>
     <Class name="~io\.election\.simulator\..*"/>
