@@ -49,6 +49,7 @@
     <module>testing/election-verification</module>
     <module>testing/engine-verification</module>
     <module>testing/election-fuzzing</module>
+    <module>testing/election-compatibility</module>
     <module>examples/scheduled-job</module>
   </modules>
 

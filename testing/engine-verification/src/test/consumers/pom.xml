@@ -11,6 +11,7 @@
   <modules>
     <module>client</module>
     <module>client-with-jackson</module>
+    <module>backend</module>
     <module>etcd</module>
     <module>jdbc</module>
     <module>kubernetes</module>
@@ -50,6 +51,15 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.5.4</version>
+        <configuration>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <!-- One backend is wrong on purpose. ConsumerTest reads the reports. -->
+          <testFailureIgnore>true</testFailureIgnore>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>

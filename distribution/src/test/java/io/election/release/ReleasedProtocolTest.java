@@ -20,6 +20,7 @@ import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.TransferToken;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
+import io.election.fixtures.release.Baseline;
 import io.election.transport.rest.security.ClockReading;
 import io.election.transport.rest.security.RequestSignature;
 import io.election.transport.rest.security.SigningKey;
@@ -131,7 +132,7 @@ class ReleasedProtocolTest {
       String name, T message, Function<T, byte[]> writer, Function<byte[], T> reader)
       throws IOException {
     byte[] present = writer.apply(message);
-    byte[] released = Baseline.read("protocol/" + name + ".json", present);
+    byte[] released = Baseline.ofProject().read("protocol/" + name + ".json", present);
 
     assertThat(reader.apply(released)).isEqualTo(message);
     // A node passes over fields that it does not know.
@@ -148,7 +149,8 @@ class ReleasedProtocolTest {
         RequestSignature.sign(
             key, 2, 1, new ClockReading(TOKEN.number(), 1234), "POST", path, body);
     List<String> released =
-        Baseline.read(
+        Baseline.ofProject()
+            .read(
                 "protocol/signatures.txt",
                 present.toHeader() + "\n" + present.signAnswer(key, 200, body) + "\n")
             .lines()

@@ -7,6 +7,7 @@ import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreLocation;
 import io.election.api.store.Vote;
+import io.election.fixtures.release.Baseline;
 import io.election.storage.file.FileElectionStoreFactory;
 import io.election.storage.h2.H2ElectionStoreFactory;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class ReleasedRecordTest {
     Path file =
         Files.write(
             released.resolve(name),
-            Baseline.read("record/" + name, Files.readAllBytes(present.resolve(name))));
+            Baseline.ofProject().read("record/" + name, Files.readAllBytes(present.resolve(name))));
 
     try (ElectionStore store = stores.open(new StoreLocation("orders", 1, released))) {
       assertThat(store.load()).contains(STATE);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.election.cli.ElectionCommandLine;
 import io.election.cli.control.ForceNewClusterCommand;
 import io.election.cli.output.ExitCode;
+import io.election.fixtures.release.Baseline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,12 +30,12 @@ class ReleasedSurfaceTest {
 
   @Test
   void keysKeepTheirNamesAndDefaults() throws IOException {
-    Baseline.isKeptBy("configuration.txt", rows("configuration.md", 3, 2));
+    Baseline.ofProject().isKeptBy("configuration.txt", rows("configuration.md", 3, 2));
   }
 
   @Test
   void metricsKeepTheirNamesKindsAndTags() throws IOException {
-    Baseline.isKeptBy("metrics.txt", rows("metrics.md", 5, 4));
+    Baseline.ofProject().isKeptBy("metrics.txt", rows("metrics.md", 5, 4));
   }
 
   /** The first cells of each row about one of our names, in the tables with so many columns. */
@@ -54,7 +55,7 @@ class ReleasedSurfaceTest {
     election.getSubcommands().get("members").addSubcommand(new ForceNewClusterCommand(null));
     describe(election.getCommandSpec(), lines);
     Stream.of(ExitCode.values()).forEach(code -> lines.add("exit " + code.number() + " " + code));
-    Baseline.isKeptBy("command-line.txt", lines);
+    Baseline.ofProject().isKeptBy("command-line.txt", lines);
   }
 
   private static void describe(CommandSpec command, List<String> lines) {
@@ -80,7 +81,7 @@ class ReleasedSurfaceTest {
     List<String> lines = new ArrayList<>();
     describe("", document.get("paths"), lines);
     describe("", document.get("components"), lines);
-    Baseline.isKeptBy("http.txt", lines);
+    Baseline.ofProject().isKeptBy("http.txt", lines);
   }
 
   private static void describe(String place, JsonNode json, List<String> lines) {

@@ -88,7 +88,7 @@ final class ConsumerBuild {
                 "-Ddownloaded.url=" + downloaded.toUri(),
                 "-Delection.version=" + version,
                 "-Ddriver.version=" + DriverInfo.DRIVER_VERSION,
-                "compile"),
+                "test"),
             log);
     try {
       int status = maven.waitFor();
@@ -101,6 +101,12 @@ final class ConsumerBuild {
   /** The class path that Maven has resolved for the project of this engine. */
   String classPath(String engine) throws IOException {
     return Files.readString(projects.resolve(Path.of(engine, "target", "class-path.txt")));
+  }
+
+  /** Surefire's summary of a test class in the project {@code backend}. */
+  String report(String test) throws IOException {
+    return Files.readString(
+        projects.resolve("backend/target/surefire-reports/org.acme." + test + ".txt"));
   }
 
   /** The jars of others on that class path, each as {@code group/artifact/version}. */

@@ -73,6 +73,15 @@ class ConsumerTest {
     }
   }
 
+  @Test
+  void authorOfABackendRunsTheContract() throws IOException {
+    assertThat(build.report("OwnBackendTest"))
+        .containsPattern("Tests run: \\d\\d, Failures: 0, Errors: 0, Skipped: 0");
+    assertThat(build.report("WrongBackendTest"))
+        .contains("Tests run: 1, Failures: 1")
+        .containsPattern("two lead|the token does not rise");
+  }
+
   private static List<String> versions(List<String> jars, String beginning) {
     return jars.stream()
         .filter(jar -> jar.matches(beginning + ".*"))

@@ -1,31 +1,54 @@
-package io.election.release;
+package io.election.compatibility;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.election.fixtures.release.Baseline;
+import io.smallrye.config.ConfigMapping;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What was compiled against the last release compiles and links against this one. */
+/** What was compiled against a release compiles and links against this one. */
 class ReleasedJavaApiTest {
+
+  /** The packages and classes that docs/reference/versions.md calls stable. */
+  private static final Pattern STABLE =
+      Pattern.compile(
+          "io\\.election\\.("
+              + "(api|etcd|jdbc|kubernetes|test|contracts|storage\\.tck)\\..*"
+              + "|(client|member|quarkus|quarkus\\.runtime)\\.[A-Z].*"
+              + "|client\\.lease\\.(RecordBackend|LeaseRecord).*"
+              + "|engine\\.loop\\.Container)");
 
   @Test
   void nothingGoesAndNothingMoreMustBeImplemented() throws IOException {
+    // The importer only lists the classes.
+    ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
     List<String> lines =
         new ClassFileImporter()
-            .importPackages("io.election.api", "io.election.client").stream()
-                .filter(type -> !type.getPackageName().startsWith("io.election.client."))
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("io.election")
+                .stream()
+                .filter(type -> STABLE.matcher(type.getName()).matches())
+                .filter(
+                    type ->
+                        type.getModifiers().contains(JavaModifier.PUBLIC)
+                            || type.getModifiers().contains(JavaModifier.PROTECTED))
                 .<Class<?>>map(JavaClass::reflect)
                 .filter(ReleasedJavaApiTest::isVisible)
                 .flatMap(ReleasedJavaApiTest::describe)
                 .toList();
 
-    Baseline.isKeptBy("java.txt", lines);
+    Baseline.ofProject().isKeptBy("java.txt", lines);
   }
 
   private static boolean isVisible(Class<?> type) {
@@ -34,6 +57,11 @@ class ReleasedJavaApiTest {
 
   private static boolean isVisible(int modifiers) {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+  }
+
+  /** Quarkus implements these interfaces, so each new key may add a method. */
+  private static boolean isConfigMapping(Class<?> type) {
+    return type.getNestHost().isAnnotationPresent(ConfigMapping.class);
   }
 
   private static Stream<String> describe(Class<?> type) {
@@ -49,7 +77,7 @@ class ReleasedJavaApiTest {
             Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods()))
         .filter(method -> isVisible(method.getModifiers()) && !method.isSynthetic())
         .forEach(method -> facts.add(method.toGenericString()));
-    if (Modifier.isAbstract(type.getModifiers()) && !type.isSealed()) {
+    if (Modifier.isAbstract(type.getModifiers()) && !type.isSealed() && !isConfigMapping(type)) {
       // One line, so that one more is a change.
       facts.add(
           "must implement "
