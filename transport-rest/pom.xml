@@ -27,6 +27,11 @@
       <groupId>io.election</groupId>
       <artifactId>election-http</artifactId>
     </dependency>
+    <!-- A node with an HTTP server accepts both transports on its one port. -->
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>transport-stream</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-vertx</artifactId>
@@ -51,6 +56,11 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-contracts</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

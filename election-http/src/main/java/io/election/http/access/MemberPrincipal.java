@@ -36,6 +36,11 @@ public class MemberPrincipal {
     return user.isEmpty() && certificate != null ? subjectOf(certificate) : user;
   }
 
+  /** Whether anybody can log in, so that named elections require a login or a member's proof. */
+  public boolean areLoginsPossible() {
+    return logins.arePossible();
+  }
+
   private static String subjectOf(String pem) {
     return Pem.certificates(TextFile.of("the client's certificate", pem))
         .get(0)

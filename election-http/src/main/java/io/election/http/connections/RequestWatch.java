@@ -2,6 +2,7 @@ package io.election.http.connections;
 
 import io.election.http.json.Json;
 import io.election.http.json.Problem;
+import io.netty.channel.Channel;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.impl.Http1xServerConnection;
@@ -21,6 +22,21 @@ public final class RequestWatch {
 
   public static void install(Router router) {
     router.route().order(BEFORE_ALL_ELSE).handler(RequestWatch::watch);
+  }
+
+  /**
+   * Exempts a connection from the limits on requests, after its upgrade to a protocol that has
+   * limits of its own. Must run on its event loop, after the response has ended.
+   */
+  public static void release(Channel channel) {
+    RequestDeadline deadline = RequestDeadline.of(channel);
+    BufferMeter meter = channel.pipeline().get(BufferMeter.class);
+    if (deadline != null && meter != null) {
+      deadline.requestBegins(false);
+      meter.requestBegins(true);
+      // The meter ignores the rest of a body after its answer, and this one never ends.
+      meter.answerEnds();
+    }
   }
 
   private static void watch(RoutingContext context) {

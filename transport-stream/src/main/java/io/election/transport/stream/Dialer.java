@@ -1,5 +1,6 @@
 package io.election.transport.stream;
 
+import io.election.api.Member;
 import io.election.api.transport.TransportSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -18,18 +19,18 @@ record Dialer(
     TransportSettings settings,
     Optional<Supplier<SSLContext>> tls,
     String pathPrefix,
-    Resolver resolver) {
-
-  /** Looks a host name up, and may block. */
-  interface Resolver {
-    InetAddress[] resolve(String host) throws UnknownHostException;
-  }
+    StreamTransport.Resolver resolver) {
 
   /** The secret and the TLS context with which a connection is opened. */
   record Credentials(Optional<byte[]> secret, Optional<SSLContext> tls) {
     boolean isSameAs(Credentials other) {
       return tls.equals(other.tls) && Arrays.equals(secret.orElse(null), other.secret.orElse(null));
     }
+  }
+
+  /** May block. */
+  InetAddress[] resolve(Member peer) throws UnknownHostException {
+    return resolver.resolve(peer.host());
   }
 
   Credentials credentials() {

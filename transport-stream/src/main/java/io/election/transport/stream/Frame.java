@@ -21,7 +21,7 @@ record Frame(int type, int call, FieldReader fields) {
   /** An empty request, or its empty response. */
   static final int PING = 4;
 
-  /** The response to a request that could not be read; it holds the cause as text. */
+  /** The response to a request that is unreadable or rejected; it holds the cause as text. */
   static final int ERROR = 5;
 
   /** The accepting end asks for a new connection, since its TLS credentials have changed. */

@@ -101,7 +101,7 @@ abstract class OpenCall<T> {
       if (frame.type() == type) {
         result.complete(decode(frame.fields(), reader));
       } else if (frame.type() == Frame.ERROR) {
-        fail("the peer cannot read the request: ", frame.fields().text());
+        fail("the peer rejects the request: ", frame.fields().text());
       } else {
         fail("the response is unusable: ", "its frame has the type " + frame.type());
       }

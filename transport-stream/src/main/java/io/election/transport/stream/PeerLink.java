@@ -159,7 +159,7 @@ final class PeerLink {
   private void resolve(OutboundConnection attempt, int turn) {
     Runnable next;
     try {
-      InetAddress[] addresses = dialer.resolver().resolve(peer.host());
+      InetAddress[] addresses = dialer.resolve(peer);
       next = () -> attempt.connect(addresses[Math.floorMod(turn, addresses.length)]);
     } catch (UnknownHostException unknown) {
       next = () -> lost(attempt, unknown);

@@ -13,6 +13,7 @@ import io.election.api.transport.TransportSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,6 +76,13 @@ public final class StreamTransport implements PeerTransport {
     }
   }
 
+  /** Looks host names up. It runs on a thread of its own, and may block. */
+  @FunctionalInterface
+  public interface Resolver {
+    /** Returns at least one address. */
+    InetAddress[] resolve(String host) throws UnknownHostException;
+  }
+
   /**
    * Opens a transport, and binds the node's listen address if it has one.
    *
@@ -82,19 +90,14 @@ public final class StreamTransport implements PeerTransport {
    * @throws IllegalArgumentException if the address cannot be bound
    */
   public static StreamTransport open(
-      TransportSettings settings, LocalNode node, String pathPrefix) {
-    return open(settings, node, pathPrefix, InetAddress::getAllByName);
-  }
-
-  static StreamTransport open(
-      TransportSettings settings, LocalNode node, String pathPrefix, Dialer.Resolver resolver) {
+      TransportSettings settings, LocalNode node, String pathPrefix, Resolver resolver) {
     StreamTransport transport = new StreamTransport(settings, node, pathPrefix, resolver);
     transport.reactor.start();
     return transport;
   }
 
   private StreamTransport(
-      TransportSettings settings, LocalNode node, String pathPrefix, Dialer.Resolver resolver) {
+      TransportSettings settings, LocalNode node, String pathPrefix, Resolver resolver) {
     this.settings = settings;
     members = settings.peers();
     reactor = new Reactor("election-stream-" + settings.nodeId(), this::sweep);

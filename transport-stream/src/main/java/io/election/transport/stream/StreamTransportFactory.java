@@ -5,6 +5,7 @@ import io.election.api.transport.LocalNode;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import java.net.InetAddress;
 
 /** Opens the transport {@code stream} for a member that listens itself. */
 public final class StreamTransportFactory implements PeerTransportFactory {
@@ -41,6 +42,6 @@ public final class StreamTransportFactory implements PeerTransportFactory {
           "election.last-words=on is not possible: only node.jar and Quarkus applications send"
               + " crash notifications; write auto or off");
     }
-    return StreamTransport.open(settings, node, "");
+    return StreamTransport.open(settings, node, "", InetAddress::getAllByName);
   }
 }

@@ -66,7 +66,8 @@ final class TestMember
   Optional<SharedSecret> secret = Optional.empty();
   Optional<Supplier<SSLContext>> tls = Optional.empty();
   Optional<ElectionMonitor> monitor = Optional.empty();
-  Dialer.Resolver resolver = InetAddress::getAllByName;
+  StreamTransport.Resolver resolver = InetAddress::getAllByName;
+  PeerRequestHandler handler = this;
   Duration timeout = PATIENCE;
   volatile BiFunction<String, NamedRequest, CompletionStage<NamedResponse>> named =
       (principal, request) -> CompletableFuture.completedStage(new NamedResponse.Ended());
@@ -163,7 +164,7 @@ final class TestMember
 
   @Override
   public PeerRequestHandler peerRequests() {
-    return this;
+    return handler;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.election.cli.cluster;
 
 import io.election.cli.cluster.ClusterPlan.Storage;
+import io.election.cli.cluster.ClusterPlan.Transport;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,13 @@ public final class ClusterCommand implements Callable<Integer> {
   private Storage storage;
 
   @Option(
+      names = "--transport",
+      paramLabel = "rest|stream",
+      defaultValue = "rest",
+      description = "The transport between the nodes (default: ${DEFAULT-VALUE}).")
+  private Transport transport;
+
+  @Option(
       names = "--data-dir",
       paramLabel = "DIR",
       description =
@@ -84,7 +92,7 @@ public final class ClusterCommand implements Callable<Integer> {
             ? Path.of("data", "cluster-of-" + nodes + "-at-" + basePort)
             : dataDirectory;
     try {
-      return new ClusterPlan(nodes, basePort, storage, directory);
+      return new ClusterPlan(nodes, basePort, storage, transport, directory);
     } catch (IllegalArgumentException exception) {
       throw new ParameterException(spec.commandLine(), exception.getMessage());
     }

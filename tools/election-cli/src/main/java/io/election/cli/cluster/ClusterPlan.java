@@ -17,9 +17,11 @@ import java.util.stream.IntStream;
  * @param nodes how many, from 1 to {@link #MOST_NODES}
  * @param basePort the port of node 1; the others follow it
  * @param storage what all nodes keep their votes in
+ * @param transport the transport between the nodes
  * @param dataDirectory where each node has its own directory
  */
-record ClusterPlan(int nodes, int basePort, Storage storage, Path dataDirectory) {
+record ClusterPlan(
+    int nodes, int basePort, Storage storage, Transport transport, Path dataDirectory) {
 
   /** More than any real election needs, and about what a laptop carries. */
   static final int MOST_NODES = 9;
@@ -30,6 +32,16 @@ record ClusterPlan(int nodes, int basePort, Storage storage, Path dataDirectory)
   enum Storage {
     FILE,
     H2;
+
+    String configuredName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** A transport that every node comes with. */
+  enum Transport {
+    REST,
+    STREAM;
 
     String configuredName() {
       return name().toLowerCase(Locale.ROOT);

@@ -90,6 +90,7 @@ final class NodeLauncher {
       command.add("-Delection.members." + member.id() + "=" + member.address());
     }
     command.add("-Delection.storage=" + plan.storage().configuredName());
+    command.add("-Delection.transport=" + plan.transport().configuredName());
     command.add("-Delection.data-dir=" + plan.dataDirectory());
     // Not even a cluster that is killed at once leaves its nodes behind.
     command.add("-Dnode.stop-with=" + ProcessHandle.current().pid());

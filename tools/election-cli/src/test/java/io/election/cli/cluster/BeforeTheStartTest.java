@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.cli.cluster.ClusterPlan.Storage;
+import io.election.cli.cluster.ClusterPlan.Transport;
 import io.election.cli.output.CommandFailure;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,7 +21,8 @@ class BeforeTheStartTest {
   @Test
   void aPortInUse() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      ClusterPlan plan = new ClusterPlan(1, taken.getLocalPort(), Storage.FILE, directory);
+      ClusterPlan plan =
+          new ClusterPlan(1, taken.getLocalPort(), Storage.FILE, Transport.REST, directory);
 
       assertThatThrownBy(plan::requireFreePorts)
           .isInstanceOf(CommandFailure.class)

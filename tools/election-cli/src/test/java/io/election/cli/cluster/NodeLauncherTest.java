@@ -3,6 +3,7 @@ package io.election.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.cli.cluster.ClusterPlan.Storage;
+import io.election.cli.cluster.ClusterPlan.Transport;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,8 @@ class NodeLauncherTest {
 
   @Test
   void aNodeIsToldWhoItIsWhoTheOthersAreAndWithWhomToStop() {
-    ClusterPlan plan = new ClusterPlan(2, 9001, Storage.H2, Path.of("some where"));
+    ClusterPlan plan =
+        new ClusterPlan(2, 9001, Storage.H2, Transport.STREAM, Path.of("some where"));
 
     List<String> command = new NodeLauncher(plan, Path.of("node.jar")).commandFor(2);
 
@@ -24,6 +26,7 @@ class NodeLauncherTest {
             "-Delection.members.1=127.0.0.1:9001",
             "-Delection.members.2=127.0.0.1:9002",
             "-Delection.storage=h2",
+            "-Delection.transport=stream",
             "-Delection.data-dir=some where",
             "-Dnode.stop-with=" + ProcessHandle.current().pid());
   }

@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,11 @@ class MemberTls {
                     usable(name, settings.nodeId()), peer.id(), settings.rpcTimeout(), vertx));
   }
 
+  /** The configuration for sockets of the JDK; it follows the certificates that are in use. */
+  Supplier<SSLContext> context(String name, int nodeId) {
+    return new RegistryTlsContext(this, name, nodeId, vertx);
+  }
+
   /** The certificates that are in use: this node's, then those that it trusts. */
   List<Set<Certificate>> certificates(String name, int nodeId) {
     TlsConfiguration tls = usable(name, nodeId);
@@ -91,7 +98,7 @@ class MemberTls {
     return ownCertificate(usable(name, nodeId), nodeId).orElseThrow();
   }
 
-  private TlsConfiguration usable(String name, int nodeId) {
+  TlsConfiguration usable(String name, int nodeId) {
     return inUse.computeIfAbsent(name, first -> checked(name, nodeId));
   }
 

@@ -35,7 +35,7 @@ final class PeerTlsConfiguration extends BaseTlsConfiguration {
     this.patience = patience;
   }
 
-  private static X509TrustManager chain(TlsConfiguration own, Vertx vertx) {
+  static X509TrustManager chain(TlsConfiguration own, Vertx vertx) {
     try {
       return Arrays.stream(
               own.getTrustStoreOptions().getTrustManagerFactory(vertx).getTrustManagers())

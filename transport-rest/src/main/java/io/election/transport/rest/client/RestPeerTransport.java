@@ -7,11 +7,17 @@ import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.TransportSettings;
 import io.election.transport.rest.lastwords.BequestKeeper;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.impl.VertxInternal;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +86,19 @@ final class RestPeerTransport implements PeerTransport {
         .computeIfAbsent(
             Place.of(member), place -> CompletableFuture.supplyAsync(() -> connect(member)))
         .thenCompose(peer -> peer.send(request));
+  }
+
+  /** Blocks while Vert.x looks a name up, so both transports see an address change equally soon. */
+  InetAddress[] resolve(String host) throws UnknownHostException {
+    try {
+      Promise<InetAddress> address = Promise.promise();
+      ((VertxInternal) vertx).resolveAddress(host, address);
+      return new InetAddress[] {address.future().toCompletionStage().toCompletableFuture().get()};
+    } catch (ExecutionException unknown) {
+      throw new UnknownHostException(host + ": " + unknown.getCause().getMessage());
+    } catch (InterruptedException | RejectedExecutionException closed) {
+      throw new UnknownHostException(host + ": the transport is closed");
+    }
   }
 
   /** Makes connections with the certificates as they are now, without losing a call. */

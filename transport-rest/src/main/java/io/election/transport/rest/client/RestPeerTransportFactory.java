@@ -1,9 +1,13 @@
 package io.election.transport.rest.client;
 
+import io.election.api.transport.LocalNode;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.http.access.Endpoints;
+import io.election.http.access.MemberPrincipal;
 import io.election.http.access.TlsFiles;
+import io.election.transport.stream.StreamTransport;
 import io.quarkus.tls.CertificateUpdatedEvent;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
@@ -15,6 +19,8 @@ import jakarta.interceptor.Interceptor;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.eclipse.microprofile.config.Config;
 
 /** Opens transports over HTTP. */
@@ -27,12 +33,18 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
   private final List<TlsFileWatch> watches = new CopyOnWriteArrayList<>();
   private final Config config;
   private final Event<CertificateUpdatedEvent> updates;
+  private final StreamRoute route;
+  private final MemberPrincipal principal;
 
   RestPeerTransportFactory(
       PeerEventLoop eventLoop,
       MemberTls tls,
       Config config,
-      Event<CertificateUpdatedEvent> updates) {
+      Event<CertificateUpdatedEvent> updates,
+      StreamRoute route,
+      MemberPrincipal principal) {
+    this.route = route;
+    this.principal = principal;
     this.eventLoop = eventLoop;
     this.tls = tls;
     this.config = config;
@@ -53,6 +65,48 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
    */
   @Override
   public PeerTransport open(TransportSettings settings) {
+    return openRest(settings);
+  }
+
+  /** The node also accepts {@code stream}, and uses it for peers that speak nothing else. */
+  @Override
+  public PeerTransport open(TransportSettings settings, LocalNode node) {
+    return openBoth(settings, node, false);
+  }
+
+  PeerTransport openBoth(TransportSettings settings, LocalNode node, boolean prefersStream) {
+    RestPeerTransport rest = openRest(settings);
+    try {
+      Optional<Supplier<SSLContext>> context =
+          settings.security().tlsConfiguration().map(name -> tls.context(name, settings.nodeId()));
+      StreamTransport stream =
+          StreamTransport.open(
+              settings,
+              new SharedPortNode(node, context, !settings.security().isNone() || isOpenToElect()),
+              Endpoints.prefix(),
+              rest::resolve);
+      route.serve(stream);
+      return new FallbackTransport(rest, stream, settings, prefersStream);
+    } catch (RuntimeException refused) {
+      rest.close();
+      throw refused;
+    }
+  }
+
+  /**
+   * Whether the HTTP API lets a caller without any proof take part in named elections. Without
+   * {@code insecure}, a node that asks its peers for no proof listens on the loopback interface.
+   */
+  private boolean isOpenToElect() {
+    return !principal.areLoginsPossible()
+        && (isOn("election.security.open-steering") || !isOn("election.security.insecure"));
+  }
+
+  private boolean isOn(String key) {
+    return config.getOptionalValue(key, Boolean.class).orElse(false);
+  }
+
+  private RestPeerTransport openRest(TransportSettings settings) {
     Optional<String> configuration = settings.security().tlsConfiguration();
     if (configuration.isEmpty()) {
       return start(settings);

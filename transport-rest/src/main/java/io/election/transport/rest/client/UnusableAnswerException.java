@@ -12,6 +12,8 @@ final class UnusableAnswerException extends ProtocolException {
 
   private static final long serialVersionUID = 1L;
 
+  private final boolean asksForUpgrade;
+
   /** Another member than the one that was asked. */
   UnusableAnswerException(Member asked, int answering) {
     super(
@@ -21,6 +23,7 @@ final class UnusableAnswerException extends ProtocolException {
             answering,
             asked.address(),
             asked.id()));
+    asksForUpgrade = false;
   }
 
   /**
@@ -39,6 +42,12 @@ final class UnusableAnswerException extends ProtocolException {
             status,
             more,
             hint(status, isProblem, path)));
+    asksForUpgrade = status == 426;
+  }
+
+  /** Whether the peer speaks only the transport {@code stream}. */
+  boolean asksForUpgrade() {
+    return asksForUpgrade;
   }
 
   private static String hint(int status, boolean isProblem, String path) {

@@ -1,0 +1,112 @@
+package io.election.transport.rest.client;
+
+import io.quarkus.tls.TlsConfiguration;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayInputStream;
+import java.security.cert.CRL;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * The members' TLS configuration as a context of the JDK. The registry reads its files again
+ * whether or not they have changed, so the context is replaced only if their content differs.
+ */
+final class RegistryTlsContext implements Supplier<SSLContext> {
+
+  private final MemberTls tls;
+  private final String name;
+  private final int nodeId;
+  private final Vertx vertx;
+
+  private TlsConfiguration seen;
+  private List<?> content;
+  private SSLContext context;
+
+  /**
+   * @throws IllegalArgumentException if the configuration cannot be used
+   */
+  RegistryTlsContext(MemberTls tls, String name, int nodeId, Vertx vertx) {
+    this.tls = tls;
+    this.name = name;
+    this.nodeId = nodeId;
+    this.vertx = vertx;
+    seen = tls.usable(name, nodeId);
+    content = List.of(tls.certificates(name, nodeId), revocationLists(seen));
+    context = contextOf(seen, vertx);
+  }
+
+  @Override
+  public synchronized SSLContext get() {
+    TlsConfiguration latest = tls.usable(name, nodeId);
+    if (!latest.equals(seen)) {
+      seen = latest;
+      List<?> latestContent = List.of(tls.certificates(name, nodeId), revocationLists(latest));
+      if (!latestContent.equals(content)) {
+        context = contextOf(latest, vertx);
+        content = latestContent;
+      }
+    }
+    return context;
+  }
+
+  private static List<Buffer> revocationLists(TlsConfiguration configuration) {
+    return configuration.getSSLOptions().getCrlValues();
+  }
+
+  private static SSLContext contextOf(TlsConfiguration configuration, Vertx vertx) {
+    try {
+      List<CRL> revoked = new ArrayList<>();
+      for (Buffer list : revocationLists(configuration)) {
+        revoked.addAll(
+            CertificateFactory.getInstance("X.509")
+                .generateCRLs(new ByteArrayInputStream(list.getBytes())));
+      }
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          configuration.getKeyStoreOptions().getKeyManagerFactory(vertx).getKeyManagers(),
+          new TrustManager[] {
+            new Unrevoked(PeerTlsConfiguration.chain(configuration, vertx), revoked)
+          },
+          null);
+      return context;
+    } catch (Exception unusable) {
+      throw new IllegalArgumentException(
+          "quarkus.tls." + configuration.getName() + " cannot be used: " + unusable.getMessage(),
+          unusable);
+    }
+  }
+
+  /** Applies the revocation lists, as Vert.x does for the calls of {@code rest}. */
+  private record Unrevoked(X509TrustManager trust, List<CRL> lists) implements X509TrustManager {
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type)
+        throws CertificateException {
+      trust.checkServerTrusted(chain, type);
+      for (X509Certificate certificate : chain) {
+        if (lists.stream().anyMatch(list -> list.isRevoked(certificate))) {
+          throw new CertificateException("the certificate there is revoked");
+        }
+      }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type)
+        throws CertificateException {
+      throw new CertificateException("this trust manager checks servers only");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return trust.getAcceptedIssuers();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.election.transport.rest.client;
+
+import io.election.http.connections.RequestWatch;
+import io.election.http.json.Problem;
+import io.election.transport.stream.StreamTransport;
+import io.election.transport.stream.StreamUpgrade;
+import io.netty.channel.Channel;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.impl.Http1xServerConnection;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands an upgraded connection from the HTTP server to the stream transport. The route precedes the
+ * application's filters and logins, since members prove themselves in the handshake.
+ */
+@Singleton
+class StreamRoute {
+
+  /** Only {@link RequestWatch} comes earlier. */
+  private static final int ORDER = Integer.MIN_VALUE + 1;
+
+  private volatile @Nullable StreamTransport transport;
+
+  void install(@Observes Router router) {
+    router.route().order(ORDER).handler(this::route);
+  }
+
+  /** Without a transport, the request for an upgrade gets the 404 that older nodes answer. */
+  void serve(@Nullable StreamTransport opened) {
+    transport = opened;
+  }
+
+  private void route(RoutingContext context) {
+    HttpServerRequest request = context.request();
+    StreamTransport stream = transport;
+    if (stream != null
+        && StreamTransport.PROTOCOL.equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))
+        && request.method().equals(HttpMethod.GET)
+        && request.path().endsWith(StreamTransport.PATH)
+        && request.connection() instanceof Http1xServerConnection connection) {
+      upgrade(context, stream, connection.channel());
+    } else {
+      context.next();
+    }
+  }
+
+  /**
+   * Ends the response and then takes the channel. With {@code toNetSocket} the request would never
+   * end, and a graceful shutdown of Quarkus would wait for it.
+   */
+  private static void upgrade(RoutingContext context, StreamTransport stream, Channel channel) {
+    HttpServerRequest request = context.request().resume();
+    StreamUpgrade upgrade =
+        stream.negotiate(
+            request.getHeader(StreamTransport.HEADER),
+            request.remoteAddress().hostAddress(),
+            certificate(request.sslSession()));
+    context.response().putHeader(StreamTransport.HEADER, upgrade.header());
+    if (!upgrade.isAccepted()) {
+      new Problem(upgrade.status(), upgrade.refusal()).end(context);
+      return;
+    }
+    context
+        .response()
+        .setStatusCode(upgrade.status())
+        .putHeader(HttpHeaders.CONNECTION, HttpHeaders.UPGRADE)
+        .putHeader("Upgrade", StreamTransport.PROTOCOL)
+        .end();
+    RequestWatch.release(channel);
+    ChannelWire.attach(channel, upgrade);
+  }
+
+  private static Optional<X509Certificate> certificate(@Nullable SSLSession session) {
+    try {
+      return session == null
+          ? Optional.empty()
+          : Optional.of((X509Certificate) session.getPeerCertificates()[0]);
+    } catch (SSLPeerUnverifiedException noneShown) {
+      return Optional.empty();
+    }
+  }
+}
