@@ -783,6 +783,16 @@ paths:
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMediaType"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /raft/v1/stream:
+    get:
+      tags: [peers]
+      operationId: upgradeToStream
+      summary: Another member opens a lasting connection for binary frames.
+      description: >-
+        The request needs the headers `Upgrade: election-stream/1` and `X-Election-Stream`. A refusal names its cause in `X-Election-Stream`.
+      responses:
+        "101":
+          description: The connection carries frames from now on.
   /raft/v1/last-words:
     post:
       tags: [peers]

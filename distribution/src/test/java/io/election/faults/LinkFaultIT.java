@@ -22,7 +22,8 @@ class LinkFaultIT {
   /** More than two of the longest timeouts: whoever would disturb has the time to. */
   private static final Duration A_WHILE = Duration.ofSeconds(5);
 
-  @RegisterExtension private static final SharedCluster SHARED = new SharedCluster();
+  @RegisterExtension
+  private static final SharedCluster SHARED = new SharedCluster(NodeOptions::mixedTransports);
 
   private final Cluster cluster = SHARED.cluster();
   private final Network network = cluster.network();

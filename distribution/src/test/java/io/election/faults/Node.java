@@ -22,6 +22,9 @@ final class Node {
           "election.timeout.min", "1s",
           "election.timeout.max", "2s");
 
+  /** {@code rest}, {@code stream} or {@code mixed} for all scenarios; empty if each one chooses. */
+  private static final String TRANSPORT = System.getProperty("faults.transport", "");
+
   /** The mounts are the program's own: so is what it reads there. */
   private static final String READING_UPTIME = "mount --bind \"$0\" /proc/uptime && exec \"$@\"";
 
@@ -115,6 +118,13 @@ final class Node {
     settings.put("election.security.open-steering", "true");
     settings.put("election.data-dir", disk.directory().toString());
     settings.putAll(options.settings());
+    if (!TRANSPORT.isEmpty()) {
+      NodeOptions chosen =
+          TRANSPORT.equals("mixed")
+              ? NodeOptions.mixedTransports(id)
+              : NodeOptions.onTransport(TRANSPORT);
+      settings.putAll(chosen.settings());
+    }
     return settings;
   }
 }

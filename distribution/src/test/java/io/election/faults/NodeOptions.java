@@ -25,6 +25,15 @@ record NodeOptions(
     return new NodeOptions(environment, Cluster.ALL, Map.of(), Optional.empty());
   }
 
+  static NodeOptions onTransport(String name) {
+    return PLAIN.with(Map.of("election.transport", name));
+  }
+
+  /** Nodes with an odd id call their peers by {@code stream}, and the others by {@code rest}. */
+  static NodeOptions mixedTransports(int id) {
+    return onTransport(id % 2 == 1 ? "stream" : "rest");
+  }
+
   NodeOptions with(Map<String, String> settings) {
     return new NodeOptions(environment, members, settings, uptime);
   }

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("faults")
 class ProcessFaultIT {
 
-  @RegisterExtension private static final SharedCluster SHARED = new SharedCluster();
+  @RegisterExtension
+  private static final SharedCluster SHARED = new SharedCluster(NodeOptions::mixedTransports);
 
   private final Cluster cluster = SHARED.cluster();
 

@@ -70,6 +70,7 @@ class OpenApiOfALeaderTest {
           "GET /q/health/live 503",
           "GET /q/health/ready 503",
           "GET /q/health/started 503",
+          "GET /raft/v1/stream 101",
           "POST /raft/v1/request-vote 503",
           "POST /raft/v1/append-entries 503",
           "POST /raft/v1/named-table 503",

@@ -210,7 +210,7 @@ public record Configuration(
     String host = parts[1].substring(0, Math.max(0, colon));
     return new Member(
         Integer.parseInt(parts[0]),
-        host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
+        host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host,
         Integer.parseInt(parts[1].substring(colon + 1)),
         kind(parts[2]),
         parts[3].equals(NOTHING) ? null : kind(parts[3]),

@@ -86,7 +86,7 @@ public interface ElectionKeys {
   @WithDefault("file")
   ConfigValue storage();
 
-  /** {@code rest}, or the name of a transport on the class path. */
+  /** {@code rest}, {@code stream}, or the name of a transport on the class path. */
   @WithDefault("rest")
   ConfigValue transport();
 
