@@ -41,7 +41,12 @@ class LastWordsIT {
     command.addAll(
         NodeJar.command(
             List.of("-XX:+ExitOnOutOfMemoryError"),
-            NodeJar.node(node, PORTS, "-Delection.timeout.min=8s", "-Delection.timeout.max=12s")));
+            NodeJar.node(
+                node,
+                PORTS,
+                "-D" + NodeJar.mixedTransports(node),
+                "-Delection.timeout.min=8s",
+                "-Delection.timeout.max=12s")));
     RUNNING.put(node, JavaProcess.start(directory, Map.of(), command));
   }
 

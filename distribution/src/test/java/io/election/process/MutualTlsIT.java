@@ -66,6 +66,7 @@ class MutualTlsIT {
   private void start(int node) {
     String[] settings =
         Stream.of(
+                NodeJar.mixedTransports(node),
                 "election.heartbeat-interval=500ms",
                 "election.timeout.min=6s",
                 "election.timeout.max=10s",
@@ -90,6 +91,7 @@ class MutualTlsIT {
     NodeAnswer leader = boot(Duration.ofDays(1));
     strangersChangeNothing(leader);
     handsOverAndFailsOver(leader);
+    assertThat(running.values()).noneMatch(node -> node.output().contains("by the transport"));
   }
 
   private void strangersChangeNothing(NodeAnswer leader) throws IOException {

@@ -51,6 +51,11 @@ public final class NodeJar {
     return all;
   }
 
+  /** The setting by which nodes with an odd id use {@code stream}, and the others {@code rest}. */
+  static String mixedTransports(int id) {
+    return "election.transport=" + (id % 2 == 1 ? "stream" : "rest");
+  }
+
   /** The arguments of one node of a cluster on these ports, whose ids are 1, 2, … */
   public static String[] node(int id, List<Integer> ports, String... more) {
     Stream<String> members =

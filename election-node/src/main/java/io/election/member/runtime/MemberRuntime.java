@@ -215,6 +215,8 @@ public final class MemberRuntime implements AutoCloseable {
                 transport.membersChanged(changed.configuration().members());
               }
             });
+    // The members on record may differ from those in the settings.
+    transport.membersChanged(loop.monitor().status().configuration().members());
     transport.prepare();
     loop.start();
     monitor.start();
