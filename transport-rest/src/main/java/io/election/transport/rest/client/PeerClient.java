@@ -156,8 +156,8 @@ final class PeerClient implements AutoCloseable {
       Buffer body,
       CompletionStage<?> result) {
     if (result.toCompletableFuture().isDone()) {
-      // The connection came too late, and serves the next call.
-      request.reset();
+      // The connection came too late, and serves the next call. Vert.x would log the reset.
+      request.exceptionHandler(reset -> {}).reset();
       return Future.failedFuture("the call was given up");
     }
     request.putHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON);
