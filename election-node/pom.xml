@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>election.node</module.name>
+    <slow.tests>ElectionNodeTest</slow.tests>
   </properties>
 
   <dependencies>

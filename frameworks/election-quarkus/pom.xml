@@ -11,7 +11,7 @@
 
   <artifactId>election-quarkus</artifactId>
   <name>Election: Quarkus</name>
-  <description>A node as CDI beans of a Quarkus application: configuration, life cycle, events, health.</description>
+  <description>The member of election-node as CDI beans of a Quarkus application: life cycle, events, health.</description>
 
   <properties>
     <module.name>election.quarkus</module.name>

@@ -3,6 +3,7 @@ package io.election.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -13,6 +14,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.election.engine.loop.Container;
+import io.election.member.metrics.Instruments;
 
 /** Arrows run one way, between modules and between packages. */
 @AnalyzeClasses(packages = "io.election", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -85,6 +87,17 @@ class ModuleDependenciesTest {
           .mayOnlyAccessLayers("api", "Quarkus", "HTTP", "command line", "file store", "H2 store")
           .whereLayer("command line")
           .mayOnlyAccessLayers("api", "tasks", "client", "engine", "simulator");
+
+  @ArchTest
+  static final ArchRule A_MEMBER_NEEDS_NO_LIBRARY =
+      classes()
+          .that(
+              resideInAPackage("io.election.member..")
+                  .and(not(resideInAPackage("io.election.member.metrics")))
+                  .or(belongToAnyOf(Instruments.class)))
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage("io.election..", "java..", "javax.net..", "org.jspecify..");
 
   @ArchTest
   static final ArchRule NO_CIRCLE_BETWEEN_PACKAGES =

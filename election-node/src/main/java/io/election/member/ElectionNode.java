@@ -140,7 +140,7 @@ public final class ElectionNode implements AutoCloseable {
     isClosed = true;
     try {
       runtime.stopWatchingHealth();
-      named.close(isStarted ? runtime::beginRelease : () -> {});
+      named.close(isStarted ? runtime::release : () -> {});
       if (isStarted) {
         runtime.release();
       }

@@ -11,6 +11,7 @@ import io.election.api.transport.TransportSettings;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.StartRefusedException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +102,8 @@ class ElectionNodeBuilderTest {
 
   @Test
   void aMemberOnLoopbackListensThereAlone() {
-    assertThat(listenAddress(nodeOne())).isEqualTo(new InetSocketAddress("127.0.0.1", 7101));
+    assertThat(listenAddress(nodeOne()))
+        .isEqualTo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7101));
   }
 
   @Test
@@ -113,7 +115,7 @@ class ElectionNodeBuilderTest {
 
     assertThat(listenAddress(builder)).isEqualTo(new InetSocketAddress(7101));
     assertThat(listenAddress(builder.set("election.listen", "127.0.0.1:9000")))
-        .isEqualTo(new InetSocketAddress("127.0.0.1", 9000));
+        .isEqualTo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 9000));
   }
 
   @Test

@@ -1,8 +1,9 @@
 package io.election.api.store;
 
 /**
- * Opens stores of one kind. An implementation is a CDI bean in a jar on the class path; the
- * configuration key {@code election.storage} chooses it by {@link #name()}.
+ * Opens stores of one kind. An implementation is a service of {@link java.util.ServiceLoader}, or
+ * in Quarkus a CDI bean; the configuration key {@code election.storage} chooses it by {@link
+ * #name()}.
  */
 public interface ElectionStoreFactory {
 

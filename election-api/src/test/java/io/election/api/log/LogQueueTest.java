@@ -57,6 +57,18 @@ class LogQueueTest {
     }
   }
 
+  @Test
+  void theThreadEndsOnRequestAndTheNextLineStartsAnother() {
+    List<Thread> writers = new CopyOnWriteArrayList<>();
+    for (int line = 0; line < 2; line++) {
+      queue.add(0, () -> writers.add(Thread.currentThread()));
+      assertThat(queue.flush(PATIENCE)).isTrue();
+      queue.flushAndEndThread();
+    }
+
+    assertThat(writers).hasSize(2).doesNotHaveDuplicates();
+  }
+
   private static void write(Pipe.SinkChannel sink, int bytes) {
     try {
       sink.write(ByteBuffer.allocate(bytes));
