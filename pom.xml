@@ -50,6 +50,7 @@
     <module>testing/engine-verification</module>
     <module>testing/election-fuzzing</module>
     <module>testing/election-compatibility</module>
+    <module>testing/election-benchmarks</module>
     <module>examples/scheduled-job</module>
   </modules>
 

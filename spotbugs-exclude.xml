@@ -59,6 +59,14 @@
     <Class name="~io\.election\.fixtures\.servers\..*"/>
     <Bug pattern="PREDICTABLE_RANDOM,DMI_HARDCODED_ABSOLUTE_FILENAME,OVERLY_PERMISSIVE_FILE_PERMISSION"/>
   </Match>
+  <!-- Benchmarks and their servers start the programs and use the files and ports that their user names. -->
+  <Match>
+    <Class name="~io\.election\.(benchmarks|engines)\..*"/>
+    <Or>
+      <Bug category="SECURITY"/>
+      <Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME,DMI_RANDOM_USED_ONLY_ONCE,DM_EXIT,VO_VOLATILE_INCREMENT"/>
+    </Or>
+  </Match>
   <!-- The caller has the loop. -->
   <Match>
     <Class name="io.election.fixtures.nodes.ScriptedLeader"/>

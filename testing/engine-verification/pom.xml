@@ -14,7 +14,7 @@
   <description>The same faults and measurements for every engine, on real processes and real servers.</description>
 
   <properties>
-    <!-- There are only tests: nothing that could be put into a repository. -->
+    <!-- Tests and their servers: nothing for a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <slow.tests>*Test</slow.tests>
@@ -24,37 +24,30 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-client</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>engine-etcd</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>engine-jdbc</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>engine-kubernetes</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.agroal</groupId>
       <artifactId>agroal-pool</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -64,7 +57,6 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
@@ -74,7 +66,6 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-fixtures</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -27,7 +27,7 @@ class QueuedLoggingTest {
   /** The queue itself, programs of their own, and {@code node.jar}, whose streams are queued. */
   private static final Pattern EXEMPT =
       Pattern.compile(
-          "/api/log/|/(examples|election-cli|storage-tck|election-benchmarks|distribution|deployment|target|src/test)/");
+          "/api/log/|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|target|src/test)/");
 
   @Test
   void noModuleWritesPastTheQueue() throws IOException {

@@ -7,6 +7,7 @@ import io.election.client.ClusterClient;
 import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
 import io.election.client.NodeException;
+import io.election.fixtures.nodes.RoundRobinBalancer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,7 +154,7 @@ class FrozenLeaderIT {
 
   @Test
   void clientsBehindABalancerSurviveAFrozenLeader() throws Exception {
-    try (HidingBalancer balancer = new HidingBalancer(ports.subList(0, 3))) {
+    try (RoundRobinBalancer balancer = RoundRobinBalancer.hiding(ports.subList(0, 3))) {
       hold(balancer.url());
       hold(balancer.url());
 
@@ -161,7 +162,7 @@ class FrozenLeaderIT {
         freezeLeader();
       }
 
-      assertThat(troubles).noneMatch(trouble -> trouble.contains(HidingBalancer.HIDDEN_HOST));
+      assertThat(troubles).noneMatch(trouble -> trouble.contains(RoundRobinBalancer.HIDDEN_HOST));
       JavaProcess list = command(balancer.url(), "elections", "list");
       assertThat(list.exitCode()).as(list.errors()).isZero();
       assertThat(list.output()).contains(runs.keySet());

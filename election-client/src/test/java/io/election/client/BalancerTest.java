@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
+import io.election.fixtures.nodes.RoundRobinBalancer;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
@@ -33,7 +34,7 @@ class BalancerTest {
   private final ScriptedNodes nodes = new ScriptedNodes();
   private ScriptedNode follower;
   private ScriptedNode leader;
-  private RoundRobin balancer;
+  private RoundRobinBalancer balancer;
   private List<URI> given;
 
   @BeforeEach
@@ -48,7 +49,7 @@ class BalancerTest {
             .answers("/elections/events", 421, elsewhere)
             .answers("/election/resign", 409, "{\"leaderId\":1}");
     leader = nodes.node().says(ScriptedNodes.leading(1, 7));
-    balancer = new RoundRobin(follower, follower, leader);
+    balancer = RoundRobinBalancer.before(follower, follower, leader);
     given = List.of(URI.create(balancer.url()));
   }
 

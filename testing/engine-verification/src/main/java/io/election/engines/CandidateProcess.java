@@ -23,11 +23,11 @@ import javax.sql.DataSource;
 /**
  * A process that wants to lead, and prints its token and the time whenever it finds that it does.
  */
-final class Candidate {
+public final class CandidateProcess {
 
   private static final long PAUSE_NANOS = 1_000_000;
 
-  private Candidate() {}
+  private CandidateProcess() {}
 
   /** Takes the engine, the ttl, and the ports of the server. */
   public static void main(String... arguments) throws SQLException {
@@ -61,7 +61,7 @@ final class Candidate {
   }
 
   /** Describes a client of the server of an engine other than {@code raft}. */
-  static LeasedElections.Builder on(String engine, List<Integer> ports) throws SQLException {
+  public static LeasedElections.Builder on(String engine, List<Integer> ports) throws SQLException {
     String urls = EtcdServers.addresses(ports);
     return switch (engine) {
       case "etcd" -> EtcdElections.on(urls);

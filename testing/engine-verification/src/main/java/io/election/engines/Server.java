@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 
 /** The running server of one engine. */
-interface Server extends AutoCloseable {
+public interface Server extends AutoCloseable {
 
   /** Starts that of an engine. The test is skipped if its program is missing. */
   static Server of(String engine) throws Exception {
@@ -45,7 +45,7 @@ interface Server extends AutoCloseable {
       this(started(3));
     }
 
-    static EtcdServers started(int members) throws IOException {
+    public static EtcdServers started(int members) throws IOException {
       assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
       return EtcdServers.of(members);
     }
@@ -79,7 +79,7 @@ interface Server extends AutoCloseable {
 
   /** One PostgreSQL. */
   record Database(PostgreSql primary) implements Server {
-    Database() throws IOException {
+    public Database() throws IOException {
       this(
           PostgreSql.start(
               PostgreSql.programs()

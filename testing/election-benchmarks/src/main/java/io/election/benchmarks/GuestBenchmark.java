@@ -1,13 +1,14 @@
-package io.election.engines;
+package io.election.benchmarks;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.LeadershipLost;
 import io.election.client.LeasedElections;
 import io.election.contracts.FaultyLink;
+import io.election.engines.CandidateProcess;
+import io.election.engines.Server;
 import io.election.fixtures.servers.PostgreSql;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -21,40 +22,54 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 
 /**
- * Prints the figures under "Many names" and "A locked row" in docs/reference/engines.md, which has
- * the command. No build runs it.
+ * Measures how many names a client leads on a distant server, and its sessions while a row is
+ * locked.
  */
-class GuestBenchmark {
+final class GuestBenchmark {
 
-  private static final int WATCHED_SECONDS = Integer.getInteger("watched.seconds", 30);
-  private static final int LOCKED_SECONDS = Integer.getInteger("locked.seconds", 300);
+  private static final String CASES = "jdbc,etcd,kubernetes,locked-row";
   private static final Logger LOG = Logger.getLogger("io.election");
 
-  @BeforeAll
-  static void logNoLineForEachName() {
-    LOG.setLevel(Level.WARNING);
+  private final List<String> cases;
+  private final int watchedSeconds;
+  private final int lockedSeconds;
+  private final int names;
+
+  GuestBenchmark(BenchmarkOptions options) {
+    cases = options.choices("--measure", CASES, CASES);
+    watchedSeconds = options.number("--watched", 30);
+    lockedSeconds = options.number("--locked", 300);
+    names = options.number("--names", 5_000);
+    options.check();
   }
 
-  @Test
-  void manyNames() throws Exception {
-    System.out.println("| engine | round trip | wanted | led | led after | lost | trouble |");
-    lead("jdbc", 10, 5_000);
-    lead("etcd", 10, 5_000);
-    lead("kubernetes", 40, 200);
-    lead("kubernetes", 40, 3_000);
+  void run() throws Exception {
+    // The client would log a line for each name.
+    LOG.setLevel(Level.WARNING);
+    Markdown.table("engine | round trip | wanted | led | led after | lost | trouble");
+    for (String engine : List.of("jdbc", "etcd")) {
+      if (cases.contains(engine)) {
+        lead(engine, 10, names);
+      }
+    }
+    if (cases.contains("kubernetes")) {
+      lead("kubernetes", 40, 200);
+      lead("kubernetes", 40, 3_000);
+    }
+    if (cases.contains("locked-row")) {
+      lockedRow();
+    }
   }
 
   /** Watches one client from when it has all its names, or reports that it can take no more. */
-  private static void lead(String engine, int roundTripMillis, int count) throws Exception {
+  private void lead(String engine, int roundTripMillis, int count) throws Exception {
     try (Server server =
             engine.equals("etcd") ? new Server.Etcd(Server.Etcd.started(1)) : Server.of(engine);
         FaultyLink link =
             new FaultyLink(server.ports().get(0), Duration.ofMillis(roundTripMillis));
-        LeasedElections elections = Candidate.on(engine, List.of(link.port())).open()) {
+        LeasedElections elections = CandidateProcess.on(engine, List.of(link.port())).open()) {
       // This waits for the connection and the table.
       awaitLeadership(elections.election("first"));
       elections.leave("first");
@@ -69,10 +84,9 @@ class GuestBenchmark {
         SECONDS.sleep(1);
       }
       long seconds = NANOSECONDS.toSeconds(System.nanoTime() - begin);
-      SECONDS.sleep(WATCHED_SECONDS);
-      System.out.printf(
-          Locale.ROOT,
-          "| `%s` | %d ms | %,d | %,d | %d s | %d | %s |%n",
+      SECONDS.sleep(watchedSeconds);
+      Markdown.row(
+          "`%s` | %d ms | %,d | %,d | %d s | %d | %s",
           engine,
           roundTripMillis,
           count,
@@ -84,7 +98,9 @@ class GuestBenchmark {
   }
 
   private static void awaitLeadership(Election election) throws InterruptedException {
-    assertThat(election.awaitLeadership(Duration.ofMinutes(1))).isPresent();
+    if (election.awaitLeadership(Duration.ofMinutes(1)).isEmpty()) {
+      throw new IllegalStateException("the client did not lead within a minute");
+    }
   }
 
   private static boolean isFull(LeasedElections elections) {
@@ -95,15 +111,14 @@ class GuestBenchmark {
     return elections.stream().filter(Election::isLeader).count();
   }
 
-  @Test
-  void lockedRow() throws Exception {
+  private void lockedRow() throws Exception {
     List<LeasedElections> replicas = new ArrayList<>();
     try (Server.Database server = new Server.Database();
         Connection operator = DriverManager.getConnection(server.primary().url("postgres"));
         Statement statement = operator.createStatement()) {
       AtomicInteger lost = new AtomicInteger();
       for (int replica = 0; replica < 3; replica++) {
-        LeasedElections elections = Candidate.on("jdbc", server.ports()).open();
+        LeasedElections elections = CandidateProcess.on("jdbc", server.ports()).open();
         replicas.add(elections);
         elections.election("billing");
         elections
@@ -114,11 +129,11 @@ class GuestBenchmark {
       IntSummaryStatistics before = sessions(server.primary(), 10);
       operator.setAutoCommit(false);
       statement.execute("UPDATE election_lease SET beat = beat + 1 WHERE name = 'billing'");
-      IntSummaryStatistics firstHalf = sessions(server.primary(), LOCKED_SECONDS / 2);
-      IntSummaryStatistics secondHalf = sessions(server.primary(), LOCKED_SECONDS / 2);
+      IntSummaryStatistics firstHalf = sessions(server.primary(), lockedSeconds / 2);
+      IntSummaryStatistics secondHalf = sessions(server.primary(), lockedSeconds / 2);
       System.out.printf(
           Locale.ROOT,
-          "most sessions: %d before, %d in the first half, %d in the second; the other name was lost %d times; %s%n",
+          "%nmost sessions: %d before, %d in the first half, %d in the second; the other name was lost %d times; %s%n",
           before.getMax(),
           firstHalf.getMax(),
           secondHalf.getMax(),

@@ -1,5 +1,8 @@
 package io.election.engines;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import io.election.fixtures.servers.LocalHost;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,7 +18,7 @@ import java.util.concurrent.Semaphore;
  * Processes that want to lead. Each says when it finds that it does, by the clock that all
  * processes of a machine share, and so it is known from outside whether there were ever two.
  */
-final class Candidates implements AutoCloseable {
+public final class Candidates implements AutoCloseable {
 
   /** What a candidate prints once it has reached the server. */
   static final String TAKES_PART = "takes part";
@@ -37,21 +40,21 @@ final class Candidates implements AutoCloseable {
    * @param fromNanos the process led at this time at the latest
    * @param untilNanos and still at this time at the earliest
    */
-  record Reign(Process leader, long token, long fromNanos, long untilNanos) {}
+  public record Reign(Process leader, long token, long fromNanos, long untilNanos) {}
 
-  Candidates(String engine, Duration ttl) {
+  public Candidates(String engine, Duration ttl) {
     this.engine = engine;
     this.ttl = ttl;
   }
 
   /** Starts one more, and waits until it knows who leads. */
-  Process start(List<Integer> ports) throws IOException, InterruptedException {
+  public Process start(List<Integer> ports) throws IOException, InterruptedException {
     List<String> command =
         LocalHost.java(
             "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n",
             "-cp",
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-            Candidate.class.getName(),
+            CandidateProcess.class.getName(),
             engine,
             ttl.toString());
     ports.forEach(port -> command.add(port.toString()));
@@ -71,7 +74,7 @@ final class Candidates implements AutoCloseable {
   }
 
   private void hear(Process process) {
-    try (BufferedReader output = process.inputReader()) {
+    try (BufferedReader output = process.inputReader(UTF_8)) {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         if (line.equals(TAKES_PART)) {
           takesPart.release();
@@ -95,19 +98,19 @@ final class Candidates implements AutoCloseable {
   }
 
   /** Waits until somebody leads by a higher token than this. */
-  synchronized Reign awaitLaterThan(long token) throws InterruptedException {
+  public synchronized Reign awaitLaterThan(long token) throws InterruptedException {
     while (reigns.tailMap(token + 1).isEmpty()) {
       wait();
     }
-    return reigns.get(reigns.lastKey());
+    return reign(reigns.lastKey());
   }
 
   /** Waits until somebody is known to lead after this moment, by whatever token. */
-  synchronized Reign awaitLeaderAt(long nanos) throws InterruptedException {
-    while (reigns.isEmpty() || reigns.get(reigns.lastKey()).untilNanos() < nanos) {
+  public synchronized Reign awaitLeaderAt(long nanos) throws InterruptedException {
+    while (reigns.isEmpty() || reign(reigns.lastKey()).untilNanos() < nanos) {
       wait();
     }
-    return reigns.get(reigns.lastKey());
+    return reign(reigns.lastKey());
   }
 
   /** Waits until somebody leads by a lease that the server gives from now on. */
@@ -116,25 +119,25 @@ final class Candidates implements AutoCloseable {
   }
 
   /** As far as it is known now. */
-  synchronized Reign reign(long token) {
-    return reigns.get(token);
+  public synchronized Reign reign(long token) {
+    return requireNonNull(reigns.get(token));
   }
 
   synchronized Reign latest() {
-    return reigns.get(reigns.lastKey());
+    return reign(reigns.lastKey());
   }
 
   /**
    * @throws AssertionError if two led at one time, or tokens did not rise
    */
-  synchronized void requireNeverTwo() {
+  public synchronized void requireNeverTwo() {
     if (!violation.isEmpty()) {
       throw new AssertionError(violation);
     }
     Reign before = null;
     for (Reign reign : reigns.values()) {
       if (before != null && reign.fromNanos() <= before.untilNanos()) {
-        throw new AssertionError("%s began before the end of %s".formatted(reign, before));
+        throw new AssertionError(reign + " began before the end of " + before);
       }
       before = reign;
     }

@@ -1,0 +1,55 @@
+package io.election.benchmarks;
+
+import java.util.stream.Stream;
+
+/** Runs one benchmark, which prints its tables as Markdown. The script {@code run} starts it. */
+public final class Benchmarks {
+
+  private static final String USAGE =
+      """
+      usage: testing/election-benchmarks/run BENCHMARK [--OPTION VALUE]...
+        beside-etcd  fail-over, hand-over, start and idle cost of several contenders, in turns
+        nodes        node.jar with each store and timing, with mutual TLS, or against another jar
+        load         requests, half-open connections and watchers on the leader
+        names        many named elections, beside etcd's leases
+        engines      fail-over of clients on each engine
+        guest        many names on a distant server, and a locked row
+      BENCHMARK --help lists its options with their defaults.
+      """;
+
+  private Benchmarks() {}
+
+  public static void main(String... arguments) {
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () ->
+                    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
+    try {
+      BenchmarkOptions options = new BenchmarkOptions(Stream.of(arguments).skip(1).toList());
+      switch (arguments.length == 0 ? "" : arguments[0]) {
+        case "beside-etcd" -> new BesideEtcdBenchmark(options).run();
+        case "nodes" -> new NodesBenchmark(options).run();
+        case "load" -> new LoadBenchmark(options).run();
+        case "names" -> new NamedElectionsBenchmark(options).run();
+        case "engines" -> new EnginesBenchmark(options).run();
+        case "guest" -> new GuestBenchmark(options).run();
+        default -> throw new BenchmarkOptions.Unusable(USAGE.strip());
+      }
+    } catch (BenchmarkOptions.Unusable unusable) {
+      System.err.println(unusable.getMessage());
+      System.exit(2);
+    } catch (Exception | AssertionError failure) {
+      giveUp(failure);
+    }
+    // The threads of clients would go on for ever.
+    System.exit(0);
+  }
+
+  /** Ends the program from any thread. */
+  static void giveUp(Throwable failure) {
+    System.err.print("the benchmark failed: ");
+    failure.printStackTrace(System.err);
+    System.exit(1);
+  }
+}

@@ -1,0 +1,162 @@
+package io.election.benchmarks;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/**
+ * A running contender. Times are read from its logs, so that no request disturbs what is measured.
+ */
+final class LoggedCluster implements AutoCloseable {
+
+  private static final int PAUSE_MILLIS = 200;
+
+  private final ClusterKind contender;
+  private final ProcessCluster cluster;
+  private final Random random;
+  private final long[] ticks = new long[ProcessCluster.NODES.size() + 1];
+  private int leader = 1;
+
+  /**
+   * @param random decides where between two heartbeats a fault comes
+   */
+  LoggedCluster(ClusterKind contender, Random random) throws IOException {
+    this.contender = contender;
+    this.cluster = new ProcessCluster(contender.launcher());
+    this.random = random;
+  }
+
+  /** Starts the nodes, and returns the milliseconds until one led. */
+  double boot() throws Exception {
+    Instant begin = Instant.now();
+    cluster.startAll();
+    double millis = awaitLeader(begin);
+    settle();
+    return millis;
+  }
+
+  /** Sends a signal to the leader, and returns the milliseconds until another led. */
+  double failOver(String signal) throws Exception {
+    findLeader();
+    Instant begin = Instant.now();
+    cluster.signal(signal, leader);
+    return awaitLeader(begin);
+  }
+
+  /** The same for KILL or STOP, after which the node comes back. */
+  double failOverAndRecover(String signal) throws Exception {
+    findLeader();
+    int former = leader;
+    double millis = failOver(signal);
+    if (signal.equals("KILL")) {
+      cluster.start(former);
+    } else {
+      cluster.signal("CONT", former);
+    }
+    settle();
+    return millis;
+  }
+
+  /** Transfers the leadership, and returns the milliseconds in which nobody led. */
+  double transfer() throws Exception {
+    findLeader();
+    int former = leader;
+    Instant begin = Instant.now();
+    contender.transfer().run(cluster, former, ProcessCluster.after(former));
+    awaitLeader(begin);
+    double gap = gapAfter(former, begin);
+    settle();
+    return gap;
+  }
+
+  /** Stops the leader with SIGTERM, and returns the milliseconds in which nobody led. */
+  double terminate() throws Exception {
+    findLeader();
+    int former = leader;
+    Instant begin = Instant.now();
+    failOver("TERM");
+    return gapAfter(former, begin);
+  }
+
+  private double gapAfter(int former, Instant since) throws IOException {
+    return cluster.gapInLogs(since, former, contender.handsOver(), leader, contender.leads());
+  }
+
+  int leaderships() throws IOException {
+    int count = 0;
+    for (int node : ProcessCluster.NODES) {
+      count += cluster.logged(node, contender.leads()).size();
+    }
+    return count;
+  }
+
+  void beginRest() throws IOException {
+    for (int node : ProcessCluster.NODES) {
+      ticks[node] = Readings.ticks(cluster.pid(node));
+    }
+  }
+
+  /** The figures of the leader and of a follower since {@link #beginRest}, by their rows. */
+  Map<String, Double> endRest(double seconds) throws IOException {
+    findLeader();
+    Map<String, Double> figures = new LinkedHashMap<>();
+    for (int node : List.of(leader, ProcessCluster.after(leader))) {
+      String role = node == leader ? "idle leader" : "idle follower";
+      long pid = cluster.pid(node);
+      figures.put(
+          role + ", processor (% of a core)", (Readings.ticks(pid) - ticks[node]) / seconds);
+      figures.put(role + ", resident (MiB)", Math.floor(Readings.residentMebibytes(pid)));
+      figures.put(
+          role + ", resident without mapped files (MiB)",
+          Math.floor(Readings.anonymousMebibytes(pid)));
+    }
+    return figures;
+  }
+
+  /** With short timeouts the leader may have changed by itself. */
+  private void findLeader() throws IOException {
+    for (int node : ProcessCluster.NODES) {
+      if (led(node).isAfter(led(leader))) {
+        leader = node;
+      }
+    }
+  }
+
+  private Instant led(int node) throws IOException {
+    return cluster.lastLogged(node, contender.leads());
+  }
+
+  private double awaitLeader(Instant since) throws Exception {
+    // Reading the logs at once would take a processor from the election.
+    Thread.sleep(PAUSE_MILLIS);
+    leader =
+        cluster.awaitAny(
+            "a node leads",
+            ProcessCluster.NODES,
+            PAUSE_MILLIS,
+            node -> led(node).isAfter(since.minusMillis(1)));
+    return (double) Duration.between(since, led(leader)).toMillis();
+  }
+
+  private void settle() throws Exception {
+    cluster.awaitAny(
+        "two nodes follow",
+        List.of(leader),
+        PAUSE_MILLIS,
+        any -> {
+          findLeader();
+          return ProcessCluster.beside(leader).stream()
+              .allMatch(node -> contender.follows().test(cluster, node));
+        });
+    Thread.sleep(1_000 + random.nextInt(100));
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

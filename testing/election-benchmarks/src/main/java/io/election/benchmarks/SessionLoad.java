@@ -1,0 +1,211 @@
+package io.election.benchmarks;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** A cluster and the sessions that lead names on it. All sessions run on one event loop. */
+abstract class SessionLoad implements AutoCloseable {
+
+  static final int TTL_MILLIS = 5_000;
+
+  /** The longest wait for an answer that is not held back on request, as in the client library. */
+  static final int PATIENCE_MILLIS = TTL_MILLIS / 5;
+
+  /** Between two attempts, as in the client library. */
+  static final int PAUSE_MILLIS = TTL_MILLIS / 20;
+
+  final ProcessCluster processes;
+  final Vertx vertx;
+  private final Context loop;
+  private final int sessions;
+  private final List<Candidate> candidates = new ArrayList<>();
+
+  /** The processor time of the nodes that have ended. */
+  private long ticksOfTheDead;
+
+  volatile boolean isHurried;
+  volatile long keepAlives;
+  volatile int lost;
+
+  SessionLoad(ProcessCluster.Launcher launcher, Vertx vertx, int sessions) throws IOException {
+    this.processes = new ProcessCluster(launcher);
+    this.vertx = vertx;
+    this.loop = vertx.getOrCreateContext();
+    this.sessions = sessions;
+  }
+
+  abstract Candidate candidate(int number);
+
+  abstract Future<Boolean> leads(int node);
+
+  abstract Future<Boolean> follows(int node);
+
+  abstract Future<?> move(int leader, int next);
+
+  void kill(int node) throws IOException {
+    ticksOfTheDead += Readings.ticks(processes.pid(node));
+    processes.process(node).destroyForcibly().onExit().join();
+  }
+
+  /** Waits until one node leads and the two others follow, and returns the leader. */
+  int awaitSettled() throws Exception {
+    int leader = awaitLeaderBeside(0);
+    for (int follower : ProcessCluster.beside(leader)) {
+      processes.awaitAny(
+          "node " + follower + " follows", List.of(follower), 20, node -> isTrue(follows(node)));
+    }
+    return leader;
+  }
+
+  int awaitLeaderBeside(int other) throws Exception {
+    return processes.awaitAny(
+        "a node leads", ProcessCluster.beside(other), 2, node -> isTrue(leads(node)));
+  }
+
+  /** Ends all nodes, and returns their processor time. */
+  long end() throws IOException {
+    for (int node : ProcessCluster.NODES) {
+      kill(node);
+    }
+    return ticksOfTheDead;
+  }
+
+  @Override
+  public void close() {
+    processes.close();
+  }
+
+  void handOver(int leader, int next) throws Exception {
+    onLoop(() -> move(leader, next));
+  }
+
+  private boolean isTrue(Future<Boolean> answer) throws Exception {
+    return answer.otherwise(false).toCompletionStage().toCompletableFuture().get();
+  }
+
+  /** Begins all sessions, at this node. */
+  void attach(int leader) throws Exception {
+    loop.runOnContext(
+        now -> {
+          for (int i = 0; i < sessions; i++) {
+            Candidate candidate = candidate(i);
+            candidate.node = leader;
+            candidates.add(candidate);
+            candidate.attach();
+          }
+        });
+    await("all sessions are attached", () -> isRenewedAfter(0));
+  }
+
+  /** Has each session lead so many names. */
+  void lead(int each, int together) throws Exception {
+    loop.runOnContext(
+        now -> {
+          for (int i = 0; i < sessions; i++) {
+            Candidate candidate = candidates.get(i);
+            String prefix = "jobs/" + i + "/";
+            candidate.want(
+                IntStream.range(candidate.leads, each).mapToObj(name -> prefix + name).toList(),
+                together);
+          }
+        });
+    await("all names have a leader", () -> countNames() >= each * sessions);
+  }
+
+  private int countNames() {
+    return candidates.stream().mapToInt(candidate -> candidate.leads).sum();
+  }
+
+  int leads() throws Exception {
+    CompletableFuture<Integer> count = new CompletableFuture<>();
+    loop.runOnContext(now -> count.complete(countNames()));
+    return count.get();
+  }
+
+  void turnTo(int leader) {
+    loop.runOnContext(now -> candidates.forEach(candidate -> candidate.turnTo(leader)));
+  }
+
+  /** Whether each session renews itself again as soon as it has an answer. */
+  void hurry(boolean isHurried) {
+    this.isHurried = isHurried;
+  }
+
+  boolean isRenewedAfter(long term) {
+    return candidates.size() == sessions
+        && candidates.stream().allMatch(candidate -> candidate.term > term);
+  }
+
+  long lastTerm() {
+    return candidates.stream().mapToLong(candidate -> candidate.term).max().orElse(0);
+  }
+
+  void await(String what, BooleanSupplier condition) throws Exception {
+    CompletableFuture<Void> isSo = new CompletableFuture<>();
+    onLoop(
+        () ->
+            vertx.setPeriodic(
+                2,
+                timer -> {
+                  if (condition.getAsBoolean()) {
+                    vertx.cancelTimer(timer);
+                    isSo.complete(null);
+                  }
+                }));
+    try {
+      isSo.get(ProcessCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException tooLate) {
+      throw processes.timedOut(what);
+    }
+  }
+
+  private void onLoop(Runnable task) {
+    loop.runOnContext(now -> task.run());
+  }
+
+  /** Leads names by one lease. Lives on the event loop. */
+  abstract static class Candidate {
+
+    /** The node that it asks. */
+    int node;
+
+    /** The latest term whose leader has renewed all that this one leads. */
+    volatile long term;
+
+    int leads;
+    private final List<String> wanted = new ArrayList<>();
+    private int together;
+
+    abstract void attach();
+
+    abstract void ask(List<String> names);
+
+    /** Asks this node from now on. */
+    abstract void turnTo(int node);
+
+    void want(List<String> names, int together) {
+      wanted.addAll(names);
+      this.together = together;
+      askForMore();
+    }
+
+    /** Calls this when it leads all that it has asked for. */
+    void askForMore() {
+      List<String> next = wanted.subList(0, Math.min(together, wanted.size()));
+      if (!next.isEmpty()) {
+        List<String> names = List.copyOf(next);
+        next.clear();
+        ask(names);
+      }
+    }
+  }
+}
