@@ -177,4 +177,9 @@
     <Class name="io.election.node.OutOfMemoryExit"/>
     <Bug pattern="INFORMATION_EXPOSURE_THROUGH_AN_ERROR_MESSAGE"/>
   </Match>
+  <!-- TLS goes on top if the URL asks for it, and RFC 6455 prescribes SHA-1 for the handshake. -->
+  <Match>
+    <Class name="io.election.client.TextSocket"/>
+    <Bug pattern="UNENCRYPTED_SOCKET,WEAK_MESSAGE_DIGEST_SHA1"/>
+  </Match>
 </FindBugsFilter>

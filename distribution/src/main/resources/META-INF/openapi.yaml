@@ -641,6 +641,22 @@ paths:
         "421": {$ref: "#/components/responses/AskTheLeader"}
         "429": {$ref: "#/components/responses/LimitReached"}
         "503": {$ref: "#/components/responses/NobodyDecides"}
+  /named/v1/sessions/{id}/stream:
+    get:
+      tags: [sessions]
+      operationId: sessionStream
+      summary: Opens a WebSocket for the keep-alives of a session.
+      description: >-
+        The client sends a KeepAlive without ops as one text frame of at most 1 KiB, and reads a KeptAlive before it sends the next.
+        The node closes the stream after a minute, at any other frame, and when it refuses a keep-alive.
+        The client then sends that keep-alive as a request. A handshake that offers extensions is refused.
+      parameters:
+        - {$ref: "#/components/parameters/SessionId"}
+      responses:
+        "101": {description: The connection is a WebSocket.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/WhoAsks"}
+        "403": {$ref: "#/components/responses/NameNotAllowed"}
   /q/health/live:
     get:
       tags: [operations]

@@ -152,6 +152,17 @@ class FrozenLeaderIT {
     }
   }
 
+  /** K12: a client that has just found its leader sends requests, so this waits for the stream. */
+  @Test
+  void clientOnItsStreamSurvivesAFrozenLeader() {
+    hold(urls(List.of(1, 2, 3)));
+
+    for (int freeze = 0; freeze < Math.min(FREEZES, 5); freeze++) {
+      await("the client waits on its stream", () -> SessionStreamIT.threadsOnStreams() > 0);
+      freezeLeader();
+    }
+  }
+
   @Test
   void clientsBehindABalancerSurviveAFrozenLeader() throws Exception {
     try (RoundRobinBalancer balancer = RoundRobinBalancer.hiding(ports.subList(0, 3))) {

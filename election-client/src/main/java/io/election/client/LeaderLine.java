@@ -14,6 +14,7 @@ final class LeaderLine implements SessionKeeper.Line {
   private final SearchDriver driver;
   private final NodeAccess access;
   private final Duration patience;
+  private final KeepAliveStream stream = new KeepAliveStream();
 
   /**
    * @param urls of nodes, at least one
@@ -28,13 +29,14 @@ final class LeaderLine implements SessionKeeper.Line {
 
   @Override
   public NamedResponse ask(NamedRequest request) throws NodeException, ForbiddenNameException {
-    SessionCall call = new SessionCall(request, driver, patience);
+    SessionCall call = new SessionCall(request, driver, patience, stream);
     return call.run(attempt -> call.send(attempt, access)).orFollowersAnswer().get();
   }
 
   /** Relies on the session's search: many names may be looked up at once. */
   @Override
   public void close() {
+    stream.close();
     driver.keepNoIdleThreads();
   }
 

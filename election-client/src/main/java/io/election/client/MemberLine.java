@@ -35,6 +35,7 @@ final class MemberLine implements SessionKeeper.Line {
   private final Supplier<Optional<URI>> otherLeader;
   private final NodeAccess access;
   private final Duration patience;
+  private final KeepAliveStream stream = new KeepAliveStream();
 
   /**
    * @param node asks the node in this process, which always answers
@@ -56,7 +57,7 @@ final class MemberLine implements SessionKeeper.Line {
 
   @Override
   public NamedResponse ask(NamedRequest request) throws NodeException, ForbiddenNameException {
-    SessionCall call = new SessionCall(request, driver, patience);
+    SessionCall call = new SessionCall(request, driver, patience, stream);
     SearchResult<Reply> result =
         call.run(
             attempt ->
@@ -100,6 +101,7 @@ final class MemberLine implements SessionKeeper.Line {
 
   @Override
   public void close() {
+    stream.close();
     driver.keepNoIdleThreads();
   }
 

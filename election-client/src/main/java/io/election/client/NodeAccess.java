@@ -240,6 +240,11 @@ public final class NodeAccess {
     return "no TLS connection: " + reason + trustAdvice;
   }
 
+  /** Returns the factory that requests over https use. */
+  SSLSocketFactory sockets() {
+    return tls == null ? HttpsURLConnection.getDefaultSSLSocketFactory() : tls.get().sockets();
+  }
+
   /** Prepares a connection to this node that is not open yet. */
   void applyTo(HttpURLConnection connection, URI url) {
     String login = authorizationAt(url);

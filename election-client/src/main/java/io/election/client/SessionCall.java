@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedRequest.KeepAlive;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
 import io.election.client.NodeException.Problem;
@@ -13,8 +14,9 @@ import java.net.URI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the copies of one request of a session over HTTP. */
-record SessionCall(NamedRequest request, SearchDriver driver, Duration patience) {
+/** Sends the copies of one request of a session, over HTTP or on its stream. */
+record SessionCall(
+    NamedRequest request, SearchDriver driver, Duration patience, KeepAliveStream stream) {
 
   /** A node's answer to the request, or its refusal of a name in it. */
   interface Reply {
@@ -33,16 +35,39 @@ record SessionCall(NamedRequest request, SearchDriver driver, Duration patience)
 
   Outcome<Reply> send(Attempt attempt, NodeAccess access) throws NodeException {
     URI url = attempt.url();
+    long waitNanos = attempt.waitNanos();
+    // Behind a balancer the stream could reach a follower, and would let the leader's connection
+    // idle out.
+    if (request instanceof KeepAlive keepAlive
+        && waitNanos > 0
+        && !driver.mayBeBalancer(url)
+        && stream.reserve(url, keepAlive)) {
+      long waitEndNanos = System.nanoTime() + waitNanos;
+      NamedResponse response = stream.exchange(url, access, keepAlive, waitEndNanos, patience);
+      if (response != null) {
+        return outcome(response, null);
+      }
+      waitNanos = KeepAliveStream.nanosUntil(waitEndNanos);
+    }
+    return sendAsRequest(url, access, waitNanos);
+  }
+
+  private Outcome<Reply> sendAsRequest(URI url, NodeAccess access, long waitNanos)
+      throws NodeException {
     String path = SessionJson.path(request);
     NodeClient.Answer answer =
         new NodeClient(url, access, patience, driver.mayBeBalancer(url))
             .exchange(
                 method(),
                 path,
-                SessionJson.write(Polls.copy(request, attempt.waitNanos())),
-                patience.plusNanos(attempt.waitNanos()));
+                SessionJson.write(Polls.copy(request, waitNanos)),
+                patience.plusNanos(waitNanos));
     if (answer.isDone()) {
-      return outcome(read(url, answer), null);
+      NamedResponse response = read(url, answer);
+      if (request instanceof KeepAlive keepAlive) {
+        stream.requestAnswered(url, keepAlive);
+      }
+      return outcome(response, null);
     }
     HttpRefusal refusal =
         new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()));

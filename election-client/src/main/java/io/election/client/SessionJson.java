@@ -36,6 +36,11 @@ final class SessionJson {
         : path(((NamedRequest.Detach) request).session());
   }
 
+  /** Where the WebSocket of a session is opened. */
+  static String streamPath(KeepAlive keepAlive) {
+    return path(keepAlive.session()) + "/stream";
+  }
+
   private static String path(UUID session) {
     return "/named/v1/sessions/" + session;
   }

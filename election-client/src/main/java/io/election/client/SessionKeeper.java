@@ -52,7 +52,7 @@ final class SessionKeeper extends LeaseKeeper {
     /** Who leads this name, if that can be found out. Blocks, too. */
     Optional<Leader> leaderOf(String name);
 
-    /** Releases idle threads, after the last request. */
+    /** Releases idle threads and connections, after the last request. */
     default void close() {}
   }
 

@@ -1,6 +1,7 @@
 package io.election.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -23,6 +24,7 @@ import java.security.cert.Certificate;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -155,6 +157,21 @@ class CertificateTest {
     try (NodeEvents events = node.events()) {
       assertThat(events.next()).hasFieldOrPropertyWithValue("term", 7L);
     }
+  }
+
+  /** This node has no WebSocket, so a handshake that gets past TLS is refused in HTTP. */
+  @Test
+  void sessionStreamTrustsTheNodesThatRequestsTrust() throws Exception {
+    URI member = start("node-2");
+    NodeAccess ofMember = NodeAccess.ANONYMOUS.withCertificates(read("node-2.crt"), null, null);
+    assertThatThrownBy(() -> TextSocket.open(member, "/", ofMember, 60_000))
+        .hasMessage("the upgrade was refused");
+    server.stop(0);
+
+    URI misnamed = start("stranger");
+    NodeAccess ofStranger = NodeAccess.ANONYMOUS.withCertificates(read("stranger.crt"), null, null);
+    assertThatThrownBy(() -> TextSocket.open(misnamed, "/", ofStranger, 60_000))
+        .isInstanceOf(SSLHandshakeException.class);
   }
 
   @Test

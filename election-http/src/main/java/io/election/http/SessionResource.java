@@ -16,6 +16,7 @@ import io.election.http.json.UnreadableMessageException;
 import io.election.http.named.AnswerWriter;
 import io.election.http.named.Inquiry;
 import io.election.http.named.RequestReader;
+import io.election.http.named.SessionStream;
 import io.election.http.named.Target;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
@@ -23,6 +24,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -107,6 +109,14 @@ public class SessionResource {
             () ->
                 inquiry.answer(
                     applicant.principal(), keepAlive, KeptAlive.class, AnswerWriter::keptAlive));
+  }
+
+  /** Opens a WebSocket for the session's keep-alives, which costs the node less than requests. */
+  @GET
+  @Path("/stream")
+  public Uni<Response> stream(@PathParam("id") String id, @Context RoutingContext request) {
+    return SessionStream.open(
+        request, inquiry.handler(), Applicant.of(request).principal(), session(id));
   }
 
   /** The session is over, and leads nothing any more since before it said so. */

@@ -45,6 +45,14 @@ public class Inquiry {
     this.monitor = monitor;
   }
 
+  /** Returns the node, for a caller that asks it many times. */
+  public NamedRequestHandler handler() {
+    if (!handler.isResolvable()) {
+      throw new WebApplicationException(NOT_HERE.toResponse());
+    }
+    return handler.get();
+  }
+
   /**
    * Asks, on an event loop, and answers there: the thread that decides elections writes no JSON.
    *

@@ -1,0 +1,39 @@
+package io.election.http.connections;
+
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.impl.Http1xServerConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the messages of an upgraded connection the deadline and the memory budget of requests. It
+ * does nothing in an application, which bounds its HTTP server itself. For the connection's event
+ * loop only.
+ */
+public final class MessageWatch {
+
+  private @Nullable RequestDeadline deadline;
+  private @Nullable BufferMeter meter;
+
+  /** Watches the connection of this request. */
+  public MessageWatch(HttpServerRequest upgrade) {
+    if (upgrade.connection() instanceof Http1xServerConnection connection) {
+      deadline = RequestDeadline.of(connection.channel());
+      meter = connection.channel().pipeline().get(BufferMeter.class);
+    }
+  }
+
+  /** A whole message has arrived, and the client waits for the answer. */
+  public void received() {
+    if (deadline != null) {
+      deadline.requestBegins(false);
+    }
+  }
+
+  /** The node waits for the client again. */
+  public void answered() {
+    if (deadline != null && meter != null) {
+      deadline.answerEnds();
+      meter.answerEnds();
+    }
+  }
+}

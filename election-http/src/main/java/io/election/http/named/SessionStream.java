@@ -1,0 +1,156 @@
+package io.election.http.named;
+
+import io.election.api.named.NamedRequest.KeepAlive;
+import io.election.api.named.NamedRequestHandler;
+import io.election.api.named.NamedResponse;
+import io.election.http.connections.MessageWatch;
+import io.election.http.json.Json;
+import io.election.http.json.Problem;
+import io.election.http.json.UnreadableMessageException;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.http.WebSocketFrame;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The WebSocket of one session (rule K12). It takes keep-alives without operations, one at a time,
+ * and ends at anything else and at any refusal. The client then sends a request, so names and
+ * errors are handled in one place. All of it runs on the connection's event loop.
+ */
+public final class SessionStream {
+
+  /** Only the handshake checks the login, so a revoked one goes on renewing for at most so long. */
+  private static final Duration LIFETIME = Duration.ofMinutes(1);
+
+  private static final int LONGEST_MESSAGE_BYTES = 1024;
+  private static final short NORMAL_CLOSURE = 1000;
+  private static final short POLICY_VIOLATION = 1008;
+
+  /** An extension could inflate a short frame beyond every budget. */
+  private static final Problem NO_WEB_SOCKET =
+      new Problem(400, "this path takes only the handshake of a WebSocket without extensions");
+
+  private final ServerWebSocket socket;
+  private final MessageWatch watch;
+  private final NamedRequestHandler handler;
+  private final String principal;
+  private final UUID session;
+  private boolean isAnswering;
+  private boolean hasEnded;
+
+  private SessionStream(
+      ServerWebSocket socket,
+      MessageWatch watch,
+      NamedRequestHandler handler,
+      String principal,
+      UUID session) {
+    this.socket = socket;
+    this.watch = watch;
+    this.handler = handler;
+    this.principal = principal;
+    this.session = session;
+  }
+
+  /**
+   * Upgrades a request that has passed the guard.
+   *
+   * @return completes with a refusal, or with null after the handshake
+   */
+  public static Uni<Response> open(
+      RoutingContext context, NamedRequestHandler handler, String principal, UUID session) {
+    HttpServerRequest request = context.request();
+    if (request.version() != HttpVersion.HTTP_1_1
+        || !"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))
+        || !request.headers().contains("Sec-WebSocket-Key")
+        || request.headers().contains("Sec-WebSocket-Extensions")) {
+      return Uni.createFrom().item(NO_WEB_SOCKET.toResponse());
+    }
+    MessageWatch watch = new MessageWatch(request);
+    return Uni.createFrom()
+        .emitter(
+            done ->
+                request
+                    .toWebSocket()
+                    .onComplete(
+                        socket -> {
+                          new SessionStream(socket, watch, handler, principal, session)
+                              .start(context.vertx());
+                          done.complete(null);
+                        },
+                        failure -> done.complete(NO_WEB_SOCKET.toResponse())));
+  }
+
+  private void start(Vertx vertx) {
+    long timer =
+        vertx.setTimer(LIFETIME.toMillis(), fired -> end(NORMAL_CLOSURE, "open another stream"));
+    socket.closeHandler(
+        closed -> {
+          hasEnded = true;
+          vertx.cancelTimer(timer);
+        });
+    socket.exceptionHandler(failure -> end(POLICY_VIOLATION, "the frame is unreadable"));
+    socket.frameHandler(this::receive);
+    watch.answered();
+  }
+
+  private void receive(WebSocketFrame frame) {
+    if (hasEnded || frame.isClose()) {
+      return;
+    }
+    KeepAlive keepAlive = isAnswering || socket.writeQueueFull() ? null : read(frame);
+    if (keepAlive == null) {
+      end(POLICY_VIOLATION, "send one keep-alive without operations, and read its answer");
+      return;
+    }
+    isAnswering = true;
+    watch.received();
+    Context loop = Vertx.currentContext();
+    // The thread that decides elections writes no JSON.
+    handler
+        .handle(principal, keepAlive)
+        .whenComplete((response, failure) -> loop.runOnContext(now -> answer(response)));
+  }
+
+  private @Nullable KeepAlive read(WebSocketFrame frame) {
+    if (!frame.isText() || !frame.isFinal()) {
+      return null;
+    }
+    try {
+      KeepAlive keepAlive =
+          RequestReader.keepAlive(
+              session, Json.read(frame.binaryData().getBytes(), LONGEST_MESSAGE_BYTES));
+      return keepAlive.operations().isEmpty() ? keepAlive : null;
+    } catch (UnreadableMessageException unreadable) {
+      return null;
+    }
+  }
+
+  private void answer(@Nullable NamedResponse response) {
+    isAnswering = false;
+    if (!(response instanceof NamedResponse.KeptAlive keptAlive)) {
+      end(NORMAL_CLOSURE, "refused; send it as a request to learn why");
+    } else if (!hasEnded) {
+      socket.writeTextMessage(
+          new String(Json.write(AnswerWriter.keptAlive(keptAlive)), StandardCharsets.UTF_8));
+      watch.answered();
+    }
+  }
+
+  private void end(short status, String reason) {
+    if (!hasEnded) {
+      hasEnded = true;
+      socket.close(status, reason);
+      watch.answered();
+    }
+  }
+}
