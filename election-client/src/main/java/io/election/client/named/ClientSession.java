@@ -277,6 +277,7 @@ public final class ClientSession implements Leases {
               ? new Operation.Want(desire.asWish(nowNanos))
               : new Operation.Reassert(desire.hold));
     }
+    mail.putReassertionsFirst();
   }
 
   /** This life is over. What it leads it goes on leading as long as its lease was worth. */

@@ -7,6 +7,7 @@ import io.election.api.named.Operation;
 import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -38,6 +39,17 @@ final class Mail {
 
   void add(Operation operation) {
     operations.add(operation);
+  }
+
+  /**
+   * A held name is lost if its request comes late, so wishes must not push it into a later one. For
+   * operations that were not written yet.
+   */
+  void putReassertionsFirst() {
+    if (pageSize() < operations.size()) {
+      operations.sort(
+          Comparator.comparing(operation -> !(operation instanceof Operation.Reassert)));
+    }
   }
 
   /** Whether the leader should hear something soon. */

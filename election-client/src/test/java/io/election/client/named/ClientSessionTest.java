@@ -52,6 +52,21 @@ class ClientSessionTest {
   }
 
   @Test
+  void heldNameIsReassertedInTheFirstRequestHoweverManyWishesThereAre() {
+    leads();
+    for (int wish = 0; wish < NamedRequest.MOST_OPERATIONS; wish++) {
+      client.want("a" + wish, 500 * MILLI);
+    }
+    client.answered(
+        next(600),
+        new NamedResponse.Refused(NamedResponse.Reason.SESSION_ENDED, "over", 0, 0),
+        600 * MILLI);
+    attach(8, 700);
+
+    assertThat(operations(next(800))).startsWith(new Operation.Reassert(HOLD));
+  }
+
+  @Test
   void n2LeaseRunsFromBeforeTheRequestWasSent() {
     leads();
 
