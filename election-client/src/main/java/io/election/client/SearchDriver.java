@@ -1,5 +1,6 @@
 package io.election.client;
 
+import io.election.api.thread.DaemonThreads;
 import io.election.api.transport.Loopback;
 import io.election.client.NodeException.Problem;
 import io.election.client.finder.LeaderFinder;
@@ -43,11 +44,7 @@ final class SearchDriver {
           IDLE_SECONDS,
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
-          task -> {
-            Thread thread = new Thread(task, "election-client-attempt");
-            thread.setDaemon(true);
-            return thread;
-          });
+          DaemonThreads.factory("election-client-attempt"));
 
   /** Sends one copy of a request, and blocks until it is answered or has timed out. */
   interface Call<T> {

@@ -1,6 +1,7 @@
 package io.election.transport.stream;
 
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -58,8 +59,7 @@ final class Reactor implements AutoCloseable {
     } catch (IOException exhausted) {
       throw new UncheckedIOException(exhausted);
     }
-    thread = new Thread(this::run, name);
-    thread.setDaemon(true);
+    thread = DaemonThreads.named(name, this::run);
     lookUps = pool(0, Integer.MAX_VALUE, new SynchronousQueue<>(), "-dns");
     handshakes = pool(1, 1, new LinkedBlockingQueue<>(), "-tls");
   }
@@ -73,8 +73,7 @@ final class Reactor implements AutoCloseable {
             TimeUnit.SECONDS,
             queue,
             work -> {
-              Thread helper = new Thread(work, name + use);
-              helper.setDaemon(true);
+              Thread helper = DaemonThreads.named(name + use, work);
               helpers.removeIf(earlier -> earlier.getState() == Thread.State.TERMINATED);
               helpers.add(helper);
               return helper;
