@@ -499,3 +499,23 @@ tests:
               summary: A write of node 1 of election took 400ms
               description: A vote is on disk before it is given, so a slow disk makes elections slow.
               runbook: docs/howto/monitor.md#electionstoreslow
+
+  - name: Partitions that move, and partitions that stay without an owner
+    interval: 15s
+    input_series:
+      - series: 'election_partitions_unowned{job="shop", instance="a", group="orders"}'
+        values: "0 8 0x10 8x20"
+      - series: 'election_partitions_unowned{job="shop", instance="a", group="prices"}'
+        values: "0x33"
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: ElectionPartitionsUnowned
+        exp_alerts: []
+      - eval_time: 7m
+        alertname: ElectionPartitionsUnowned
+        exp_alerts:
+          - exp_labels: {job: shop, group: orders, severity: critical}
+            exp_annotations:
+              summary: 8 partitions of orders in shop have no known owner
+              description: Nobody works on them, or a worker cannot read the owners. The workers' logs say why.
+              runbook: docs/howto/monitor.md#electionpartitionsunowned

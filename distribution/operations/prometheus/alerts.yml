@@ -199,3 +199,14 @@ groups:
           summary: "A write of node {{ $labels.node }} of {{ $labels.job }} took {{ $value | humanizeDuration }}"
           description: "A vote is on disk before it is given, so a slow disk makes elections slow."
           runbook: docs/howto/monitor.md#electionstoreslow
+
+      - alert: ElectionPartitionsUnowned
+        # The workers report this, so it needs the job of the application.
+        expr: max by (job, group) (election_partitions_unowned) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} partitions of {{ $labels.group }} in {{ $labels.job }} have no known owner"
+          description: "Nobody works on them, or a worker cannot read the owners. The workers' logs say why."
+          runbook: docs/howto/monitor.md#electionpartitionsunowned

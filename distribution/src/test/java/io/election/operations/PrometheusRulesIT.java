@@ -46,6 +46,9 @@ class PrometheusRulesIT {
           "election_named_keepalives_total",
           "election_named_conflicts_total",
           "election_named_inheriting_seconds",
+          "election_partitions_owned",
+          "election_partitions_unowned",
+          "election_partitions_moved_total",
           "up");
 
   private static final Pattern METRIC_IN_EXPRESSION = Pattern.compile("\\b(election_\\w+|up)\\b");

@@ -2,6 +2,7 @@ package io.election.member.metrics;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
+import io.election.api.Partitions;
 import io.election.api.store.ElectionStore;
 import io.election.api.transport.PeerTransport;
 import io.election.engine.driver.ElectionMeter;
@@ -70,5 +71,8 @@ public interface Instruments extends AutoCloseable {
      * @param job the value of the tag {@code method}
      */
     default void showMissedFirings(String job, LongSupplier missed) {}
+
+    /** Shows a group of partitions, in place of an earlier one of the same name. */
+    default void showPartitions(Partitions group) {}
   }
 }

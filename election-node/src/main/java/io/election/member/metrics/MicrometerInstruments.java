@@ -2,6 +2,7 @@ package io.election.member.metrics;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
+import io.election.api.Partitions;
 import io.election.api.store.ElectionStore;
 import io.election.api.transport.PeerTransport;
 import io.election.engine.driver.ElectionMeter;
@@ -69,6 +70,11 @@ public class MicrometerInstruments implements Instruments {
             .description("Cron firings that this replica skipped while it knew no other leader")
             .tag("method", job)
             .register(registry);
+      }
+
+      @Override
+      public void showPartitions(Partitions group) {
+        PartitionMeters.register(registry, group);
       }
 
       @Override

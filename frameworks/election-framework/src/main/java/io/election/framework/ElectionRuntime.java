@@ -64,7 +64,12 @@ public final class ElectionRuntime {
     this.monitor = new RuntimeMonitor(() -> latestMonitor);
     Supplier<Instruments.Factory> metrics = builder.metrics;
     // A member registers its meters itself.
-    this.firstStart = isMember ? () -> {} : () -> metrics.get().showReplica(monitor);
+    this.firstStart = isMember ? () -> {} : () -> show(metrics.get());
+  }
+
+  private void show(Instruments.Factory metrics) {
+    metrics.showReplica(monitor);
+    elections.observePartitions(metrics::showPartitions);
   }
 
   /**

@@ -25,6 +25,11 @@ final class InProcessRecords implements LeaseRecords {
   }
 
   @Override
+  public synchronized Map<String, Stored> list(String prefix) {
+    return read(records.keySet().stream().filter(name -> name.startsWith(prefix)).toList());
+  }
+
+  @Override
   public synchronized boolean write(LeaseRecord record, String version) {
     Stored stored = records.get(record.name());
     if (!version.equals(stored == null ? NO_VERSION : stored.version())) {

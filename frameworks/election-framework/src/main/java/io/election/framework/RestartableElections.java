@@ -2,11 +2,16 @@ package io.election.framework;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.Partitions;
+import io.election.api.Registration;
 import io.election.api.named.ElectionName;
+import io.election.api.named.PartitionGroup;
 import io.election.engine.loop.Container;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +22,8 @@ final class RestartableElections implements Elections {
 
   // Guarded by this.
   private final Map<String, RestartableElection> entered = new LinkedHashMap<>();
+  private final Map<String, RestartablePartitions> groups = new LinkedHashMap<>();
+  private final List<Consumer<? super Partitions>> observers = new ArrayList<>();
   private @Nullable Supplier<Elections> real;
   private boolean hasStopped;
 
@@ -33,6 +40,7 @@ final class RestartableElections implements Elections {
     real = started;
     hasStopped = false;
     Map.copyOf(entered).forEach((name, election) -> election.attach(started.get().election(name)));
+    groups.values().forEach(group -> group.attach(started.get()));
   }
 
   /** Enters no further election before the next start, and returns those that are entered. */
@@ -66,5 +74,45 @@ final class RestartableElections implements Elections {
         real.get().leave(name);
       }
     }
+  }
+
+  @Override
+  public Partitions partitions(String name, int count) {
+    RestartablePartitions opened =
+        new RestartablePartitions(new PartitionGroup(name, count), this::forget);
+    List<Consumer<? super Partitions>> told;
+    synchronized (this) {
+      RestartablePartitions present = groups.get(name);
+      if (present != null) {
+        present.group.requireCount(count);
+        return present;
+      }
+      if (real != null) {
+        opened.attach(real.get());
+      }
+      groups.put(name, opened);
+      told = List.copyOf(observers);
+    }
+    told.forEach(observer -> observer.accept(opened));
+    return opened;
+  }
+
+  private synchronized void forget(RestartablePartitions closed) {
+    groups.remove(closed.name(), closed);
+  }
+
+  @Override
+  public Registration observePartitions(Consumer<? super Partitions> observer) {
+    List<Partitions> open;
+    synchronized (this) {
+      observers.add(observer);
+      open = List.copyOf(groups.values());
+    }
+    open.forEach(observer);
+    return () -> {
+      synchronized (this) {
+        observers.remove(observer);
+      }
+    };
   }
 }

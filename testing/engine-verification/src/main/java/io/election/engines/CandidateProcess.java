@@ -47,8 +47,7 @@ public final class CandidateProcess {
     }
   }
 
-  private static Elections open(String engine, Duration ttl, List<Integer> ports)
-      throws SQLException {
+  static Elections open(String engine, Duration ttl, List<Integer> ports) throws SQLException {
     String urls = EtcdServers.addresses(ports);
     if (engine.equals("raft")) {
       ElectionClient client = ElectionClient.connect(urls).ttl(ttl).open();

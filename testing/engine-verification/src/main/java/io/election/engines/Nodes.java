@@ -48,6 +48,17 @@ final class Nodes implements Server {
     processes.forEach(process -> process.destroyForcibly().onExit().join());
   }
 
+  /** Ends the leader's process as in a crash. */
+  void killLeader() {
+    for (int node = 0; node < ports.size(); node++) {
+      if (LocalHost.sum(LocalHost.page(ports.get(node), "/q/metrics"), "election_leader\\{") == 1) {
+        processes.get(node).destroyForcibly().onExit().join();
+        return;
+      }
+    }
+    throw new IllegalStateException("no node leads");
+  }
+
   @Override
   public long requests() {
     return sum("election_named_keepalives_total");

@@ -2,6 +2,7 @@ package io.election.quarkus.metrics;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
+import io.election.api.Partitions;
 import io.election.member.metrics.Instruments;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -24,5 +25,8 @@ public interface Measures extends Instruments {
 
     /** See {@link Instruments.Factory#showMissedFirings}. */
     default void showMissedFirings(String job, LongSupplier missed) {}
+
+    /** See {@link Instruments.Factory#showPartitions}. */
+    default void showPartitions(Partitions group) {}
   }
 }

@@ -2,6 +2,7 @@ package io.election.quarkus.metrics;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
+import io.election.api.Partitions;
 import io.election.api.transport.RouteTemplates;
 import io.election.member.metrics.MicrometerInstruments;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -46,6 +47,13 @@ class MicrometerMeasures implements Measures.Factory {
   public void showMissedFirings(String job, LongSupplier missed) {
     if (registries.isResolvable()) {
       MicrometerInstruments.factory(registries.get()).showMissedFirings(job, missed);
+    }
+  }
+
+  @Override
+  public void showPartitions(Partitions group) {
+    if (registries.isResolvable()) {
+      MicrometerInstruments.factory(registries.get()).showPartitions(group);
     }
   }
 

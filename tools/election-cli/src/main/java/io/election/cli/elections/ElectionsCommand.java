@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
       ElectionsCommand.Browse.class,
       ElectionsCommand.Show.class,
       ElectionsWatchCommand.class,
-      ElectionsCommand.Release.class
+      ElectionsCommand.Release.class,
+      PartitionsCommand.class
     })
 public final class ElectionsCommand implements Runnable {
 
@@ -50,7 +51,7 @@ public final class ElectionsCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "say what to do: list, show, watch or release");
+        spec.commandLine(), "say what to do: list, show, watch, release or partitions");
   }
 
   /** What they have in common: the leader is asked, wherever it is. */
@@ -139,7 +140,7 @@ public final class ElectionsCommand implements Runnable {
       return print(TerminalText.printable(line));
     }
 
-    private boolean print(String line) {
+    boolean print(String line) {
       PrintWriter out = spec.commandLine().getOut();
       out.println(line);
       // It flushes.

@@ -7,6 +7,8 @@ import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,31 @@ class ElectionsCommandTest {
             "ELECTION STATE LEADER TOKEN WAITING",
             "billing held web-1 30064771073 2",
             "reports free - - 0");
+  }
+
+  @Test
+  void groupIsListedByWorker() {
+    String held =
+        Stream.of("0=a", "1=a", "2=c", "4=a", "workers/6/0=a", "workers/6/1=b", "archive=x")
+            .map(each -> each.split("=", -1))
+            .map(each -> BILLING.replace("billing", "orders/" + each[0]).replace("web-1", each[1]))
+            .collect(Collectors.joining(","));
+    leader.answers("/elections", 200, "{\"elections\":[" + held + "],\"next\":null}");
+
+    Ran ran = Ran.election("elections", "partitions", "orders", "--url", leader.url());
+    Ran json = Ran.election("elections", "partitions", "orders", "--json", "--url", leader.url());
+    Ran unknown = Ran.election("elections", "partitions", "prices", "--url", leader.url());
+
+    assertThat(ran.out().lines().map(line -> line.replaceAll(" +", " ").strip()))
+        .containsExactly(
+            "WORKER STATE COUNT PARTITIONS",
+            "a working 3 0-1,4",
+            "b working 0 -",
+            "c leaving 1 2",
+            "- unowned 2 3,5");
+    assertThat(json.out()).contains("{\"worker\":null,\"state\":\"unowned\",\"partitions\":[3,5]}");
+    assertThat(unknown.exitCode()).isOne();
+    assertThat(unknown.err()).contains("the leader knows no worker of the group prices");
   }
 
   @Test
@@ -115,7 +142,7 @@ class ElectionsCommandTest {
       delimiter = '|',
       textBlock =
           """
-          elections                          | say what to do: list, show, watch or release
+          elections                          | say what to do: list, show, watch, release or partitions
           elections show a/release           | the name of an election must not end with 'release'
           run --ttl 5s true                  | --ttl belongs to --election NAME
           run --election a/events true       | the name of an election must not end with 'events'

@@ -22,6 +22,7 @@ import io.election.quarkus.KeyNames;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
+import io.election.quarkus.metrics.Measures;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.arc.InjectableBean;
@@ -55,6 +56,7 @@ public class ClientLifecycle {
   private final Instance<NamedRequestHandler> node;
   private final Instance<TransportSettings> transport;
   private final Instance<LeaseBackendFactory> engines;
+  private final Instance<Measures.Factory> measures;
   private final Container application;
   private Runnable leaving = () -> {};
 
@@ -66,6 +68,7 @@ public class ClientLifecycle {
       Instance<NamedRequestHandler> node,
       Instance<TransportSettings> transport,
       @Any Instance<LeaseBackendFactory> engines,
+      Instance<Measures.Factory> measures,
       Container application) {
     this.config = config;
     this.uses = uses;
@@ -74,6 +77,7 @@ public class ClientLifecycle {
     this.node = node;
     this.transport = transport;
     this.engines = engines;
+    this.measures = measures;
     this.application = application;
   }
 
@@ -138,7 +142,14 @@ public class ClientLifecycle {
   @DefaultBean
   @Singleton
   synchronized Elections elections() {
-    return StartRefused.translate(this::open);
+    Elections opened = StartRefused.translate(this::open);
+    opened.observePartitions(
+        group -> {
+          if (measures.isResolvable()) {
+            measures.get().showPartitions(group);
+          }
+        });
+    return opened;
   }
 
   private Elections open() {
