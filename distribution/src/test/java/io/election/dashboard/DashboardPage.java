@@ -163,6 +163,11 @@ final class DashboardPage {
     return text("#elections");
   }
 
+  /** The groups of partitions: headings, the numbers in the cells, and the workers. */
+  String partitions() {
+    return text("#partitions");
+  }
+
   String notices() {
     return text("#notices");
   }

@@ -403,6 +403,30 @@ class ScriptedDashboardIT {
   }
 
   @Test
+  void drawsAGroupOfPartitionsByWorker() {
+    cluster.lead("billing", "builder-2");
+    open();
+    page.await("a name", page::elections, text -> text.contains("billing"));
+    assertThat(browser.findElement(By.id("partitions")).isDisplayed()).isFalse();
+
+    cluster.lead("orders/0", "ada");
+    cluster.lead("orders/workers/3/0", "ada");
+    cluster.lead("orders/1", "bob");
+    cluster.lead("orders/workers/3/1", "bob");
+
+    page.await(
+        "the group",
+        page::partitions,
+        text -> text.contains("orders 3 partitions, 2 workers, 1 without an owner"));
+    List<WebElement> cells = browser.findElements(By.cssSelector("#partitions .cells .cell"));
+    assertThat(cells)
+        .map(cell -> cell.getDomAttribute("title"))
+        .containsExactly("0: ada", "1: bob", "2: no owner");
+    assertThat(cells).map(cell -> cell.getCssValue("background-color")).doesNotHaveDuplicates();
+    assertThat(Axe.violations(page)).isEmpty();
+  }
+
+  @Test
   void findsOneOfThousandsOfNamedElections() {
     open();
     page.await("none", page::elections, text -> text.contains("No name is in use."));

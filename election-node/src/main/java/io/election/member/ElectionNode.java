@@ -290,7 +290,7 @@ public final class ElectionNode implements AutoCloseable {
               "election.resign-when-unhealthy=true needs a health check; give the builder one with healthCheck(...)");
         }
         settings.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
-        MemberElections named = new MemberElections(settings, container);
+        MemberElections named = new MemberElections(settings, container, metrics);
         List<ElectionStoreFactory> allStores = Providers.stores(stores, loader);
         List<PeerTransportFactory> allTransports = Providers.transports(transports, loader);
         NodeConfiguration configuration = NodeConfiguration.read(settings, new PlainHosting(mode));

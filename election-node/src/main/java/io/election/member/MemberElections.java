@@ -9,6 +9,7 @@ import io.election.client.ElectionClient;
 import io.election.engine.loop.Container;
 import io.election.member.keys.KeyFormat;
 import io.election.member.keys.Settings;
+import io.election.member.metrics.Instruments;
 import io.election.member.runtime.MemberRuntime;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,14 +27,16 @@ final class MemberElections {
   private final Duration drainTimeout;
   private final Optional<String> name;
   private final Container container;
+  private final Instruments.Factory metrics;
   private @Nullable ElectionClient client;
   private boolean isClosed;
 
-  MemberElections(Settings keys, Container container) {
+  MemberElections(Settings keys, Container container, Instruments.Factory metrics) {
     this.ttl = keys.value("election.client.ttl", KeyFormat::clientTtl);
     this.drainTimeout = keys.drainTimeout();
     this.name = keys.optional("election.client.name", text -> new Client(text, "").name());
     this.container = container;
+    this.metrics = metrics;
   }
 
   synchronized Elections of(MemberRuntime node) {
@@ -55,6 +58,7 @@ final class MemberElections {
               .drainTimeout(drainTimeout)
               .container(container)
               .open();
+      client.observePartitions(metrics::showPartitions);
     }
     return client;
   }

@@ -2,7 +2,7 @@ import { getJson } from './http.js';
 import { shown, verb, write } from './words.js';
 
 /**
- * @typedef {{ name: string, address?: string }} Holder
+ * @typedef {{ name: string }} Holder
  * @typedef {{ name: string, holder: Holder | null }} Election
  * @typedef {{ name: string, slot: number | null, partitions: number[] }} Worker A slot of null: it is leaving.
  * @typedef {{ name: string, workers: Worker[], owners: (Worker | null)[] }} Group
@@ -107,7 +107,7 @@ async function read(base, prefix) {
   let after = '';
   for (let pages = 0; pages < MOST_PAGES; pages++) {
     const url = new URL('elections', base);
-    url.search = new URLSearchParams({ prefix, after }).toString();
+    url.search = new URLSearchParams({ prefix, after, limit: '1000' }).toString();
     const page = await getJson(url, TIMEOUT_MS);
     elections.push(...page.elections);
     if (page.next === null) {
@@ -139,9 +139,8 @@ function groupsOf(elections) {
     /** @type {Map<string, Worker>} */
     const workers = new Map();
     const workerOf = (/** @type {Holder} */ holder, /** @type {number | null} */ slot) => {
-      const key = JSON.stringify([holder.name, holder.address]);
-      const worker = workers.get(key) ?? { name: holder.name, slot, partitions: [] };
-      workers.set(key, worker);
+      const worker = workers.get(holder.name) ?? { name: holder.name, slot, partitions: [] };
+      workers.set(holder.name, worker);
       return worker;
     };
     slots.sort((one, other) => one.slot - other.slot).forEach(({ holder, slot }) => workerOf(holder, slot));
