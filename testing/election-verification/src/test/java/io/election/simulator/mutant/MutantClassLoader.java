@@ -22,6 +22,7 @@ public final class MutantClassLoader extends ClassLoader {
           "io.election.client.finder.",
           "io.election.client.named.",
           "io.election.client.participation.",
+          "io.election.client.partition.",
           "io.election.client.lease.",
           "io.election.contracts.lease.");
 
