@@ -26,9 +26,16 @@
       <groupId>io.election</groupId>
       <artifactId>election-tasks</artifactId>
     </dependency>
+    <!-- The client works without Jackson. -->
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-databind</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.election</groupId>

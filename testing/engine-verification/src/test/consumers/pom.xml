@@ -22,26 +22,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
-  <!-- The test builds with an empty local repository. Maven copies from the usual one what it finds there. -->
-  <repositories>
-    <repository>
-      <id>downloaded</id>
-      <url>${downloaded.url}</url>
-      <releases>
-        <checksumPolicy>ignore</checksumPolicy>
-      </releases>
-    </repository>
-  </repositories>
-  <pluginRepositories>
-    <pluginRepository>
-      <id>downloaded</id>
-      <url>${downloaded.url}</url>
-      <releases>
-        <checksumPolicy>ignore</checksumPolicy>
-      </releases>
-    </pluginRepository>
-  </pluginRepositories>
-
   <build>
     <plugins>
       <plugin>

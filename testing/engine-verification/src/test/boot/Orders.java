@@ -1,0 +1,16 @@
+package org.acme;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.scheduling.annotation.EnableScheduling;
+
+@SpringBootApplication
+@EnableScheduling
+public class Orders {
+
+  public static void main(String[] arguments) {
+    SpringApplication.run(Orders.class, arguments);
+    long millis = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
+    System.out.println("READY after " + millis + " ms of processor time");
+  }
+}

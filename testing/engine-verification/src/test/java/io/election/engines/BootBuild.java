@@ -1,0 +1,174 @@
+package io.election.engines;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Packages variants of the application in {@code src/test/boot} as Boot jars, outside the reactor.
+ */
+final class BootBuild {
+
+  static final String BOOT_3 = "3.5.16";
+  static final String BOOT_4 = "4.2.0";
+  static final List<String> VERSIONS = List.of(BOOT_3, BOOT_4);
+
+  private static final Path SOURCES = Path.of("src", "test", "boot");
+  private static final Path TESTS_OF_STARTER =
+      Path.of("../../frameworks/election-spring-boot-starter/src/test/java/org/acme");
+
+  /** What an application has. All but the first have our starter. */
+  enum Kind {
+    /** Like {@link #WEB}, without Election. */
+    BASELINE,
+    /** A web server, Actuator, a database and {@code schema.sql}. */
+    WEB,
+    /** The same, processed ahead of time. */
+    AOT,
+    /** A database and {@code schema.sql}. */
+    PLAIN,
+    FLYWAY,
+    LIQUIBASE,
+    /** No database: it is a member or a client. */
+    BARE,
+    /** No database, but the backends for etcd and Kubernetes. */
+    BACKENDS,
+    /** Its build runs the starter's own tests. */
+    TESTS
+  }
+
+  record Variant(String boot, Kind kind) {
+    String name() {
+      return kind.name().toLowerCase(Locale.ROOT) + "-" + boot;
+    }
+  }
+
+  private final Path projects;
+
+  /** Builds all variants in one run of Maven. */
+  BootBuild(Path directory, List<Variant> variants) throws IOException, InterruptedException {
+    this.projects = directory.resolve("projects");
+    OutsideBuild build = new OutsideBuild(directory);
+    for (Variant variant : variants) {
+      write(variant, build.version());
+    }
+    Files.writeString(
+        projects.resolve("pom.xml"),
+        """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>org.acme</groupId>
+          <artifactId>variants</artifactId>
+          <version>1</version>
+          <packaging>pom</packaging>
+          <modules>%s</modules>
+        </project>
+        """
+            .formatted(
+                variants.stream()
+                    .map(variant -> "<module>" + variant.name() + "</module>")
+                    .collect(Collectors.joining())));
+    build.run(projects, "package");
+  }
+
+  private void write(Variant variant, String ourVersion) throws IOException {
+    Path project = projects.resolve(variant.name());
+    String job = variant.kind() == Kind.BASELINE ? "UnguardedJob.java" : "Job.java";
+    copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
+    if (variant.kind() == Kind.TESTS) {
+      try (Stream<Path> tests = Files.list(TESTS_OF_STARTER)) {
+        for (Path test : tests.filter(file -> !file.endsWith("package-info.java")).toList()) {
+          copy(test, project.resolve("src/test/java/org/acme"));
+        }
+      }
+    } else {
+      copy(SOURCES.resolve(job), project.resolve("src/main/java/org/acme"));
+      copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources"));
+      copy(SOURCES.resolve("V1__fence.sql"), project.resolve("src/main/resources/db/migration"));
+    }
+    Files.writeString(
+        project.resolve("pom.xml"),
+        Files.readString(SOURCES.resolve("pom.xml"))
+            .replace("BOOT_VERSION", variant.boot())
+            .replace("VARIANT", variant.name())
+            .replace("AOT_PHASE", variant.kind() == Kind.AOT ? "prepare-package" : "none")
+            .replace(
+                "DEPENDENCIES",
+                dependencies(variant).stream()
+                    .map(artifact -> element(artifact, ourVersion))
+                    .collect(Collectors.joining("\n"))));
+  }
+
+  private static void copy(Path file, Path folder) throws IOException {
+    Files.copy(file, Files.createDirectories(folder).resolve(file.getFileName()));
+  }
+
+  private static List<String> dependencies(Variant variant) {
+    boolean isBoot3 = variant.boot().equals(BOOT_3);
+    String starter = "org.springframework.boot:spring-boot-starter";
+    List<String> artifacts = new ArrayList<>(List.of(starter));
+    if (variant.kind() != Kind.BASELINE) {
+      artifacts.add("io.election:election-spring-boot-starter");
+    }
+    if (variant.kind() != Kind.BARE && variant.kind() != Kind.BACKENDS) {
+      artifacts.addAll(
+          List.of(
+              starter + "-jdbc",
+              "org.postgresql:postgresql",
+              "org.mariadb.jdbc:mariadb-java-client"));
+    }
+    artifacts.addAll(
+        switch (variant.kind()) {
+          case BASELINE, WEB, AOT ->
+              List.of(starter + (isBoot3 ? "-web" : "-webmvc"), starter + "-actuator");
+          case PLAIN, BARE -> List.of();
+          case FLYWAY ->
+              List.of(
+                  isBoot3 ? "org.flywaydb:flyway-core" : starter + "-flyway",
+                  "org.flywaydb:flyway-database-postgresql",
+                  "org.flywaydb:flyway-mysql");
+          case LIQUIBASE ->
+              List.of(isBoot3 ? "org.liquibase:liquibase-core" : starter + "-liquibase");
+          case BACKENDS -> List.of("io.election:engine-etcd", "io.election:engine-kubernetes");
+          case TESTS ->
+              List.of(
+                  starter + "-test",
+                  starter + "-actuator",
+                  "io.election:election-test",
+                  "io.projectreactor:reactor-core",
+                  "com.h2database:h2");
+        });
+    return artifacts;
+  }
+
+  private static String element(String artifact, String ourVersion) {
+    String[] parts = artifact.split(":", -1);
+    return "<dependency><groupId>%s</groupId><artifactId>%s</artifactId>%s</dependency>"
+        .formatted(
+            parts[0],
+            parts[1],
+            parts[0].equals("io.election") ? "<version>" + ourVersion + "</version>" : "");
+  }
+
+  Path jar(Variant variant) {
+    return projects.resolve(Path.of(variant.name(), "target", "orders.jar"));
+  }
+
+  /** The file names of the jars inside it, with their versions. */
+  List<String> libraries(Variant variant) throws IOException {
+    try (ZipFile jar = new ZipFile(jar(variant).toFile())) {
+      return jar.stream()
+          .map(ZipEntry::getName)
+          .filter(name -> name.endsWith(".jar"))
+          .map(name -> name.substring(name.lastIndexOf('/') + 1))
+          .toList();
+    }
+  }
+}

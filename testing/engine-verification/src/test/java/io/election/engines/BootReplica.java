@@ -1,0 +1,138 @@
+package io.election.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.fixtures.servers.LocalHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** One process of a {@link BootBuild}'s jar, and the runs of its job as it has printed them. */
+final class BootReplica implements AutoCloseable {
+
+  private static final Pattern STEP = Pattern.compile("JOB (\\w+) (\\d+) (\\d+)\n");
+  private static final Pattern READY = Pattern.compile("READY after (\\d+) ms");
+
+  /**
+   * One run of the job, in milliseconds of this machine's wall clock.
+   *
+   * @param until when it ended, or when its process was killed or frozen; else the largest value
+   * @param outcome {@code written}, {@code refused} by the fence, or empty while it has not ended
+   */
+  record Run(long began, long until, long token, String outcome) {}
+
+  private final Path log;
+  private final Process process;
+  private final List<Long> halts = new ArrayList<>();
+
+  /** Starts it with keys like {@code a=b}, and returns at once. */
+  BootReplica(Path jar, Path directory, List<String> keys) throws IOException {
+    this.log = Files.createTempFile(directory, "replica-", ".txt");
+    List<String> command = LocalHost.java("-Xmx160m");
+    keys.forEach(key -> command.add("-D" + key));
+    command.addAll(List.of("-jar", jar.toString()));
+    this.process = LocalHost.start(command, log);
+  }
+
+  String output() {
+    try {
+      return Files.readString(log);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Waits until it is so, and fails with the output if the process or the test ends first. */
+  void await(BooleanSupplier condition) {
+    try {
+      LocalHost.await(() -> condition.getAsBoolean() || !process.isAlive());
+    } catch (AssertionError timeIsOver) {
+      throw new AssertionError(output(), timeIsOver);
+    }
+    assertThat(process.isAlive()).as(this::output).isTrue();
+  }
+
+  /** Waits for the end of the start, and returns the processor time that it took. */
+  long awaitReadyMillis() {
+    await(() -> READY.matcher(output()).find());
+    Matcher ready = READY.matcher(output());
+    return Long.parseLong(ready.results().findFirst().orElseThrow().group(1));
+  }
+
+  /** Waits until a run begins that has not begun yet, and returns its token. */
+  long awaitNextRun() {
+    int before = runs().size();
+    await(() -> runs().size() > before);
+    return runs().get(before).token();
+  }
+
+  List<Run> runs() {
+    List<MatchResult> steps = STEP.matcher(output()).results().toList();
+    List<Run> runs = new ArrayList<>();
+    for (int index = 0; index < steps.size(); index += 2) {
+      long began = Long.parseLong(steps.get(index).group(2));
+      MatchResult end = index + 1 < steps.size() ? steps.get(index + 1) : null;
+      long until =
+          halts.stream()
+              .filter(halt -> halt >= began)
+              .reduce(end == null ? Long.MAX_VALUE : Long.parseLong(end.group(2)), Math::min);
+      runs.add(
+          new Run(
+              began,
+              until,
+              Long.parseLong(steps.get(index).group(3)),
+              end == null ? "" : end.group(1)));
+    }
+    return runs;
+  }
+
+  Run lastRun() {
+    List<Run> runs = runs();
+    return runs.get(runs.size() - 1);
+  }
+
+  /** Asserts that each run began after the one before had stopped, and that no token fell. */
+  static void assertNoOverlap(List<BootReplica> replicas) {
+    List<Run> runs =
+        replicas.stream()
+            .flatMap(replica -> replica.runs().stream())
+            .sorted(Comparator.comparingLong(Run::began))
+            .toList();
+    assertThat(runs).isNotEmpty().extracting(Run::token).isSorted();
+    for (int index = 1; index < runs.size(); index++) {
+      assertThat(runs.get(index).began())
+          .as("the beginning of run %d among %s", index, runs)
+          .isGreaterThanOrEqualTo(runs.get(index - 1).until());
+    }
+  }
+
+  /** Sends SIGTERM, and waits for the end. */
+  void stop() throws InterruptedException {
+    process.destroy();
+    process.waitFor();
+  }
+
+  void freeze() throws IOException, InterruptedException {
+    LocalHost.signal("STOP", process.pid());
+    halts.add(System.currentTimeMillis());
+  }
+
+  void thaw() throws IOException, InterruptedException {
+    LocalHost.signal("CONT", process.pid());
+  }
+
+  /** Kills it. */
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+    halts.add(System.currentTimeMillis());
+  }
+}

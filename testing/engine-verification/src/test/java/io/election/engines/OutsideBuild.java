@@ -1,0 +1,113 @@
+package io.election.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.fixtures.servers.LocalHost;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+
+/**
+ * Runs Maven outside the reactor, as a user does. Our POMs and jars are put into a local repository
+ * of its own, as if they had been downloaded. All other groups are links into the usual repository.
+ */
+final class OutsideBuild {
+
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+  private final Path repository;
+  private final Path log;
+  private final String version;
+
+  /** Makes the repository in this directory. */
+  OutsideBuild(Path directory) throws IOException {
+    this.repository = directory.resolve("repository");
+    this.log = directory.resolve("maven.txt");
+    String parent = Files.readString(ROOT.resolve("pom.xml"));
+    this.version = values(parent, "version").get(0);
+    publish(ROOT);
+    for (String module : values(parent, "module")) {
+      publish(ROOT.resolve(module));
+    }
+    Path downloaded =
+        Path.of(
+            System.getProperty(
+                "localRepository", System.getProperty("user.home") + "/.m2/repository"));
+    link(downloaded, repository);
+    link(downloaded.resolve("io"), repository.resolve("io"));
+  }
+
+  private static void link(Path from, Path into) throws IOException {
+    try (Stream<Path> groups = Files.list(from)) {
+      for (Path group : groups.filter(Files::isDirectory).toList()) {
+        Path link = into.resolve(group.getFileName());
+        if (!Files.exists(link)) {
+          Files.createSymbolicLink(link, group);
+        }
+      }
+    }
+  }
+
+  private static List<String> values(String pom, String element) {
+    Matcher found = Pattern.compile("<" + element + ">([^<]*)<").matcher(pom);
+    return found.results().map(match -> match.group(1)).toList();
+  }
+
+  /** Only the modules that this one depends on are sure to be built, and get a jar. */
+  private void publish(Path module) throws IOException {
+    String pom = Files.readString(module.resolve("pom.xml"));
+    String artifact = values(pom.replaceFirst("(?s)<parent>.*</parent>", ""), "artifactId").get(0);
+    Path folder = repository.resolve(Path.of("io", "election", artifact, version));
+    Files.createDirectories(folder);
+    Files.writeString(folder.resolve(artifact + "-" + version + ".pom"), pom);
+    Path target = module.resolve("target");
+    if (System.getProperty("java.class.path").contains(target + File.separator)) {
+      String jar = folder.resolve(artifact + "-" + version + ".jar").toString();
+      String classes = target.resolve("classes").toString();
+      ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+      if (Files.isDirectory(Path.of(classes))) {
+        assertThat(tool.run(System.out, System.err, "c0f", jar, "-C", classes, ".")).isZero();
+      }
+    }
+  }
+
+  /** The version of our modules. */
+  String version() {
+    return version;
+  }
+
+  Path repository() {
+    return repository;
+  }
+
+  /** Builds the project in this folder, and fails with Maven's output if that does. */
+  void run(Path project, String... arguments) throws IOException, InterruptedException {
+    String home = System.getProperty("maven.home", "");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC "
+                    + System.getenv().getOrDefault("MAVEN_OPTS", ""),
+                home.isEmpty() ? "mvn" : Path.of(home, "bin", "mvn").toString(),
+                "--batch-mode",
+                "--quiet",
+                "--file=" + project.resolve("pom.xml"),
+                "-Dmaven.repo.local=" + repository));
+    command.addAll(List.of(arguments));
+    Process maven = LocalHost.start(command, log);
+    try {
+      int status = maven.waitFor();
+      assertThat(status).as("Maven says:%n%s", Files.readString(log)).isZero();
+    } finally {
+      maven.destroyForcibly();
+    }
+  }
+}

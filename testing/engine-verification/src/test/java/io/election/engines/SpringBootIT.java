@@ -1,0 +1,87 @@
+package io.election.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.engines.BootBuild.Kind;
+import io.election.engines.BootBuild.Variant;
+import io.election.fixtures.servers.LocalHost;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One jar of the starter works in both lines of Spring Boot, with no key but the data source's. */
+@Timeout(300)
+class SpringBootIT {
+
+  private static final Variant OLD = new Variant(BootBuild.BOOT_3, Kind.WEB);
+  private static final Variant NEW = new Variant(BootBuild.BOOT_4, Kind.WEB);
+
+  /** Boot 3.5 itself has no JSpecify, so this version shows every jar that we could add. */
+  private static final Variant WITHOUT_US = new Variant(BootBuild.BOOT_3, Kind.BASELINE);
+
+  @TempDir private static Path directory;
+  private static BootBuild build;
+
+  @BeforeAll
+  @Timeout(900)
+  static void buildJars() throws Exception {
+    build = new BootBuild(directory, List.of(OLD, NEW, WITHOUT_US));
+  }
+
+  @Test
+  void starterAddsOnlyOurJarsAndChangesNoVersion() throws Exception {
+    List<String> others = new ArrayList<>(build.libraries(OLD));
+    others.removeIf(
+        jar -> jar.matches("(election-.*|engine-jdbc|storage-file|transport-stream)-.*"));
+
+    assertThat(others).containsExactlyInAnyOrderElementsOf(build.libraries(WITHOUT_US));
+  }
+
+  @Test
+  void replicaOnBoot4TakesOverFromOneOnBoot3() throws Exception {
+    List<Integer> ports = LocalHost.freePorts(2);
+    try (Server.Database database = new Server.Database();
+        BootReplica old = start(OLD, database, ports.get(0))) {
+      long token = old.awaitNextRun();
+      try (BootReplica next = start(NEW, database, ports.get(1))) {
+        next.awaitReadyMillis();
+        awaitActuator(old, ports.get(0), true);
+        awaitActuator(next, ports.get(1), false);
+
+        old.stop();
+
+        assertThat(next.awaitNextRun()).isGreaterThan(token);
+        BootReplica.assertNoOverlap(List.of(old, next));
+        assertThat(old.output() + next.output()).doesNotContain("\tat ", "not eligible");
+      }
+    }
+  }
+
+  private static BootReplica start(Variant variant, Server.Database database, int port)
+      throws Exception {
+    return new BootReplica(
+        build.jar(variant),
+        directory,
+        List.of(
+            "spring.datasource.url=" + database.primary().url("postgres"),
+            "spring.sql.init.mode=always",
+            "server.port=" + port));
+  }
+
+  private static void awaitActuator(BootReplica replica, int port, boolean leads) {
+    String role = "\"isLeader\":" + leads;
+    awaitPage(replica, port, "health", "\"election\":{", role, "\"status\":\"UP\"");
+    awaitPage(replica, port, "election", "\"election\":\"orders\"", "\"engine\":\"jdbc\"", role);
+    awaitPage(replica, port, "metrics/election.leader", "\"value\":" + (leads ? "1.0" : "0.0"));
+  }
+
+  private static void awaitPage(BootReplica replica, int port, String page, String... parts) {
+    replica.await(
+        () ->
+            List.of(parts).stream().allMatch(LocalHost.page(port, "/actuator/" + page)::contains));
+  }
+}

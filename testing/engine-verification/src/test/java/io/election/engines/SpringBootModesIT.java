@@ -1,0 +1,175 @@
+package io.election.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.engines.BootBuild.Kind;
+import io.election.engines.BootBuild.Variant;
+import io.election.fixtures.servers.EtcdServers;
+import io.election.fixtures.servers.LocalHost;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Boot jars in the other modes. The replicas of each test alternate between Boot 3.5 and Boot 4.
+ */
+@Tag("long")
+@Timeout(600)
+class SpringBootModesIT {
+
+  @TempDir private static Path directory;
+  private static BootBuild build;
+
+  private final List<BootReplica> replicas = new ArrayList<>();
+
+  @BeforeAll
+  @Timeout(1800)
+  static void buildJars() throws Exception {
+    build =
+        new BootBuild(
+            directory,
+            Stream.of(Kind.BARE, Kind.BACKENDS, Kind.AOT)
+                .flatMap(kind -> BootBuild.VERSIONS.stream().map(boot -> new Variant(boot, kind)))
+                .toList());
+  }
+
+  @AfterEach
+  void killReplicas() {
+    replicas.forEach(BootReplica::close);
+  }
+
+  private BootReplica start(Kind kind, int number, List<String> keys) throws Exception {
+    Variant variant = new Variant(BootBuild.VERSIONS.get(number % 2), kind);
+    BootReplica replica = new BootReplica(build.jar(variant), directory, keys);
+    replicas.add(replica);
+    replica.awaitReadyMillis();
+    return replica;
+  }
+
+  /** Waits until a replica begins a run with a higher token, and returns that replica. */
+  private BootReplica awaitLeaderAfter(long token) {
+    Predicate<BootReplica> leads =
+        replica -> replica.runs().stream().anyMatch(run -> run.token() > token);
+    LocalHost.await(() -> replicas.stream().anyMatch(leads));
+    return replicas.stream().filter(leads).findFirst().orElseThrow();
+  }
+
+  /** The first replica leads, and hands over to the second when it stops. */
+  private void handsOver(Kind kind, List<String> keys) throws Exception {
+    BootReplica first = start(kind, 0, keys);
+    first.awaitNextRun();
+    BootReplica second = start(kind, 1, keys);
+    long token = first.awaitNextRun();
+
+    first.stop();
+
+    assertThat(second.awaitNextRun()).isGreaterThan(token);
+    BootReplica.assertNoOverlap(replicas);
+  }
+
+  @Test
+  void threeReplicasAreTheMembersWithoutADatabase() throws Exception {
+    List<Integer> ports = LocalHost.freePorts(3);
+    IntFunction<List<String>> keys =
+        id ->
+            List.of(
+                "node.id=" + id,
+                "job.millis=3000",
+                "election.timeout.min=2s",
+                "election.timeout.max=4s",
+                "election.data-dir=" + directory.resolve("members"),
+                "election.members.1=127.0.0.1:" + ports.get(0),
+                "election.members.2=127.0.0.1:" + ports.get(1),
+                "election.members.3=127.0.0.1:" + ports.get(2));
+    for (int id = 1; id <= 3; id++) {
+      start(Kind.BARE, id, keys.apply(id));
+    }
+    BootReplica stopped = awaitLeaderAfter(0);
+    long token = stopped.awaitNextRun();
+    stopped.stop();
+    assertThat(stopped.lastRun().outcome()).as(stopped::output).isEqualTo("written");
+    int id = replicas.indexOf(stopped) + 1;
+    start(Kind.BARE, id, keys.apply(id));
+
+    BootReplica killed = awaitLeaderAfter(token);
+    token = killed.awaitNextRun();
+    killed.close();
+
+    assertThat(awaitLeaderAfter(token)).isNotSameAs(killed);
+    BootReplica.assertNoOverlap(replicas);
+  }
+
+  @Test
+  void asClientsOfACluster() throws Exception {
+    int port = LocalHost.freePorts(1).get(0);
+    Process node =
+        LocalHost.start(
+            LocalHost.java(
+                "-Dnode.id=1",
+                "-Delection.members.1=127.0.0.1:" + port,
+                "-Delection.data-dir=" + directory.resolve("node"),
+                "-jar",
+                "../../distribution/node.jar"),
+            directory.resolve("node.txt"));
+    try {
+      handsOver(Kind.BARE, List.of("election.client.urls=http://127.0.0.1:" + port));
+    } finally {
+      node.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void onEtcd() throws Exception {
+    try (EtcdServers etcd = Server.Etcd.started(1)) {
+      handsOver(
+          Kind.BACKENDS,
+          List.of("election.engine=etcd", "election.etcd.endpoints=" + etcd.addresses()));
+    }
+  }
+
+  @Test
+  void onKubernetes() throws Exception {
+    try (LeaseApi api = new LeaseApi()) {
+      handsOver(
+          Kind.BACKENDS,
+          List.of(
+              "election.engine=kubernetes",
+              "kubernetes.master=" + api.address(),
+              "kubernetes.namespace=shop",
+              "kubernetes.auth.tryKubeConfig=false",
+              "kubernetes.auth.tryServiceAccount=false"));
+    }
+  }
+
+  @Test
+  void processedAheadOfTime() throws Exception {
+    try (Server.Database database = new Server.Database()) {
+      handsOver(
+          Kind.AOT,
+          List.of(
+              "spring.aot.enabled=true",
+              "server.port=0",
+              "spring.sql.init.mode=always",
+              "spring.datasource.url=" + database.primary().url("postgres")));
+    }
+  }
+
+  @Test
+  void testsOfTheStarterPassOnBoot4(@TempDir Path other) throws Exception {
+    Variant tests = new Variant(BootBuild.BOOT_4, Kind.TESTS);
+
+    Path jar = new BootBuild(other, List.of(tests)).jar(tests);
+
+    assertThat(jar.resolveSibling("surefire-reports"))
+        .isDirectoryContaining("glob:**AdviceTest.txt");
+  }
+}
