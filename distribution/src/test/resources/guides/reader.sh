@@ -78,6 +78,27 @@ cluster() {
   eventually leads
 }
 
+# A Spring Boot application with a scheduler and H2, in a new directory, before it has Election.
+springApplication() {
+  cd "$(mktemp -d -p /run)"
+  sed -z 's#<dependency>\s*<groupId>io.election<.*</dependency>##' "$CHECKOUT/examples/spring-boot/pom.xml" >pom.xml
+  put src/main/java/org/acme/Orders.java <"$CHECKOUT/examples/spring-boot/src/main/java/org/acme/Orders.java"
+  export JDK_JAVA_OPTIONS="$JDK_JAVA_OPTIONS -Dh2.bindAddress=127.0.0.1"
+}
+
+# Of two replicas of that application only the first prints this line, and the second after the first has stopped.
+handsOver() {
+  java -jar target/*.jar --server.port=0 >first.txt 2>&1 &
+  local first=$!
+  eventually grep "$1" first.txt
+  java -jar target/*.jar --server.port=0 >second.txt 2>&1 &
+  eventually grep 'the leases are in' second.txt
+  (($(grep -c "$1" second.txt) == 0))
+  kill "$first"
+  eventually grep "$1" second.txt
+  close
+}
+
 # One of the nodes on these ports leads.
 leads() {
   for port in ${*:-7101 7102 7103 7104 7105}; do

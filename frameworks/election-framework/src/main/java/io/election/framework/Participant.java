@@ -31,10 +31,7 @@ record Participant(
   static Participant of(ElectionNode node) {
     return new Participant(
         node.election(),
-        () -> {
-          throw new io.election.member.keys.StartRefusedException(
-              "a member outside Quarkus has no named elections");
-        },
+        node::elections,
         node.monitor(),
         target -> transfer(node, target),
         node::close);

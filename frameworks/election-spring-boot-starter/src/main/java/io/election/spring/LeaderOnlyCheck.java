@@ -9,6 +9,7 @@ import java.util.Map;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.CannotLoadBeanClassException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -57,13 +58,22 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     }
     // Lazy beans, prototypes and scoped beans are checked by their declared types.
     for (String name : beans.getBeanDefinitionNames()) {
-      Class<?> type = beans.containsSingleton(name) ? null : beans.getType(name, false);
-      if (type != null && !beans.getBeanDefinition(name).isAbstract()) {
-        uses.addAll(methods.of(type).values());
+      if (!beans.containsSingleton(name) && !beans.getBeanDefinition(name).isAbstract()) {
+        uses.addAll(usesOfDeclaredType(name));
       }
     }
     LeaderOnlyAdvisor advisor = beans.getBean(LeaderOnlyAdvisor.class);
     uses.forEach(advisor::election);
+  }
+
+  private List<Use> usesOfDeclaredType(String name) {
+    try {
+      Class<?> type = beans.getType(name, false);
+      return type == null ? List.of() : List.copyOf(methods.of(type).values());
+    } catch (CannotLoadBeanClassException | IllegalStateException unloadable) {
+      // Its class needs a missing library, so Spring cannot make this bean either.
+      return List.of();
+    }
   }
 
   private List<Use> check(String name, Object bean) {

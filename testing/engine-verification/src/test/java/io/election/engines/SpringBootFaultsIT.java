@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two replicas with a job of 15 seconds are frozen, restarted in turn and killed: on both Boots,
- * both databases, and with each way to make the schema.
+ * both databases, and with each way to make the schema. The applications on MariaDB initialize
+ * lazily.
  */
 @Tag("long")
 @Timeout(3600)
@@ -91,6 +92,7 @@ class SpringBootFaultsIT {
           List.of(
               "job.millis=15000",
               "spring.datasource.url=" + url,
+              "spring.main.lazy-initialization=" + url.startsWith("jdbc:mariadb"),
               "spring.datasource.hikari.maximum-pool-size=4",
               "spring.sql.init.mode=" + (kind == Kind.PLAIN ? "always" : "never"));
     }

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.engines.BootBuild.Kind;
 import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.servers.LocalHost;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One jar of the starter works in both lines of Spring Boot, with no key but the data source's. */
+/** One jar of the starter works in both lines of Spring Boot. */
 @Timeout(300)
 class SpringBootIT {
 
@@ -42,7 +46,7 @@ class SpringBootIT {
   }
 
   @Test
-  void replicaOnBoot4TakesOverFromOneOnBoot3() throws Exception {
+  void replicasOnBoot3AndBoot4HandOverToEachOther() throws Exception {
     List<Integer> ports = LocalHost.freePorts(2);
     try (Server.Database database = new Server.Database();
         BootReplica old = start(OLD, database, ports.get(0))) {
@@ -52,9 +56,12 @@ class SpringBootIT {
         awaitActuator(old, ports.get(0), true);
         awaitActuator(next, ports.get(1), false);
 
-        old.stop();
-
+        assertThat(transfer(ports.get(0), NEW)).as("read-only by default").isEqualTo(405);
+        assertThat(transfer(ports.get(1), NEW)).isEqualTo(204);
         assertThat(next.awaitNextRun()).isGreaterThan(token);
+        next.stop();
+        old.await(() -> old.lastRun().token() > next.lastRun().token());
+
         BootReplica.assertNoOverlap(List.of(old, next));
         assertThat(old.output() + next.output()).doesNotContain("\tat ", "not eligible");
       }
@@ -69,7 +76,20 @@ class SpringBootIT {
         List.of(
             "spring.datasource.url=" + database.primary().url("postgres"),
             "spring.sql.init.mode=always",
+            "election.client.name=" + variant.name(),
+            variant.equals(NEW) ? "management.endpoint.election.access=unrestricted" : "unused=",
             "server.port=" + port));
+  }
+
+  private static int transfer(int port, Variant to) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/election"))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString("{\"to\":\"" + to.name() + "\"}"))
+            .build();
+    return HttpClient.newHttpClient()
+        .send(request, HttpResponse.BodyHandlers.discarding())
+        .statusCode();
   }
 
   private static void awaitActuator(BootReplica replica, int port, boolean leads) {
