@@ -1,2 +1,1 @@
-create table if not exists fence (token bigint not null);
-insert into fence select 0 from (select 1 as one) seed where not exists (select 1 from fence);
+create table if not exists fence as select 0 as token;
