@@ -8,6 +8,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.Partitions;
 import io.election.spring.test.AutoConfigureFakeElection;
 import io.election.test.FakeElection;
 import org.junit.jupiter.api.Nested;
@@ -41,6 +42,8 @@ class TestSupportTest {
         throws Exception {
       assertThat(election.awaitLeadership(PATIENCE)).isPresent();
       assertThat(named.election("billing").awaitLeadership(PATIENCE)).isPresent();
+      Partitions orders = named.partitions("orders", 4);
+      Contexts.await("it owns all partitions", () -> orders.mine().size() == 4);
     }
   }
 
