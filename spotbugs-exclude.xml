@@ -74,7 +74,7 @@
   </Match>
   <!-- HTTP and JSON have the same line ends on every platform. -->
   <Match>
-    <Class name="~io\.election\.(fixtures\.nodes\.ScriptedNodes|transport\.stream\.HttpReply)"/>
+    <Class name="io.election.fixtures.nodes.ScriptedNodes"/>
     <Bug pattern="VA_FORMAT_STRING_USES_NEWLINE"/>
   </Match>
   <!-- No part of the pattern of a request line can match the character that begins the next part. -->

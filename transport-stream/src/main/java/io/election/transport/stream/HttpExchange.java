@@ -163,7 +163,7 @@ final class HttpExchange implements Wire.Receiver {
     if (json.hasRemaining()) {
       return;
     }
-    TransferToken token = lastWords(new String(json.array(), StandardCharsets.UTF_8));
+    TransferToken token = lastWords(StandardCharsets.UTF_8.decode(json.flip()).toString());
     isRead = true;
     node.peerRequests()
         .hearLastWords(token)

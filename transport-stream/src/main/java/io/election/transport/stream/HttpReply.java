@@ -2,7 +2,6 @@ package io.election.transport.stream;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /**
  * A response of a member's own listener. The connection ends after it.
@@ -30,14 +29,13 @@ record HttpReply(int status, String headers, String json) {
   ByteBuffer toBytes(boolean withBody) {
     // JsonText writes only ASCII, so a character is a byte.
     String head =
-        String.format(
-            Locale.ROOT,
-            "HTTP/1.1 %d %s\r\n%sCache-Control: no-store\r\nContent-Length: %d\r\n"
-                + "Connection: close\r\n\r\n",
-            status,
-            title(status),
-            headers,
-            json.length());
+        String.join(
+            "\r\n",
+            "HTTP/1.1 " + status + " " + title(status),
+            headers + "Cache-Control: no-store",
+            "Content-Length: " + json.length(),
+            "Connection: close",
+            "\r\n");
     return StandardCharsets.US_ASCII.encode(withBody ? head + json : head);
   }
 

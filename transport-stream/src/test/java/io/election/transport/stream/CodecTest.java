@@ -61,7 +61,7 @@ class CodecTest {
     writer.request(1, TestMember.heartbeat(1, 1));
     ByteBuffer frame = writer.request(2, TestMember.heartbeat(1, 3));
 
-    assertThat(HexFormat.of().formatHex(frame.array(), 0, frame.limit()))
+    assertThat(HexFormat.of().formatHex(frame.array(), frame.arrayOffset(), frame.limit()))
         .startsWith("000000")
         .contains(
             "0200000002" // type and call; the sender is not repeated

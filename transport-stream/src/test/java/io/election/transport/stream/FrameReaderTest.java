@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -54,7 +53,8 @@ class FrameReaderTest {
   void aChangeOfAnyByteIsRefused() {
     ByteBuffer frame = writer.frame(Frame.PING, 1, out -> out.text("content"));
     for (int index = Integer.BYTES; index < frame.limit(); index++) {
-      byte[] changed = Arrays.copyOf(frame.array(), frame.limit());
+      byte[] changed = new byte[frame.limit()];
+      frame.get(0, changed);
       changed[index] ^= 1;
 
       assertThatThrownBy(
