@@ -31,6 +31,7 @@ final class KeyTable {
                   entry("election.drain-timeout", "25s"),
                   entry("election.last-words", "off"),
                   entry("election.resign-when-unhealthy", "false"),
+                  entry("election.warm-up", "true"),
                   entry("election.dashboard", "false"),
                   entry("election.token-floor", "0"),
                   entry("election.timeout.min", "500ms"),

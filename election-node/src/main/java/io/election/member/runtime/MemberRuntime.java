@@ -19,6 +19,7 @@ import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.SharedSecret;
 import io.election.engine.Timings;
 import io.election.engine.driver.ElectionLoop;
+import io.election.engine.driver.EngineWarmUp;
 import io.election.engine.driver.LoopControl;
 import io.election.engine.driver.NodeDescription;
 import io.election.engine.loop.Container;
@@ -54,6 +55,7 @@ public final class MemberRuntime implements AutoCloseable {
   private final PeerTransport transport;
   private final Instruments metrics;
   private final ElectionLoop loop;
+  private final @Nullable EngineWarmUp warmUp;
   private final PeerWatch monitor;
   private final FoundingWatch founding;
   private final NodeConfiguration configuration;
@@ -141,6 +143,7 @@ public final class MemberRuntime implements AutoCloseable {
               metrics.electionMeter(),
               random,
               application);
+      warmUp = configuration.warmsUp() ? new EngineWarmUp(configuration.nodeId(), transport) : null;
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
       founding = new FoundingWatch(monitor, configuration);
       listensFirst = record.restored().listensAlone(configuration.nodeId());
@@ -220,6 +223,9 @@ public final class MemberRuntime implements AutoCloseable {
     transport.prepare();
     loop.start();
     monitor.start();
+    if (warmUp != null) {
+      warmUp.start();
+    }
   }
 
   /**
@@ -318,6 +324,9 @@ public final class MemberRuntime implements AutoCloseable {
   @Override
   public void close() {
     stopWatchingHealth();
+    if (warmUp != null) {
+      warmUp.close();
+    }
     monitor.close();
     try {
       loop.close();

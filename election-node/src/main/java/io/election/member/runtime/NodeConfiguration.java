@@ -52,7 +52,8 @@ public record NodeConfiguration(
     Duration longestTtl,
     TermFloor tokenFloor,
     Hosting.Mode mode,
-    MemberEndpoint endpoint) {
+    MemberEndpoint endpoint,
+    boolean warmsUp) {
 
   /** Set by the test kit, for a node of its own in an application that lists members. */
   private static final String ALONE = "io.election.alone";
@@ -136,7 +137,8 @@ public record NodeConfiguration(
           keys.value("election.named.max-ttl", KeyFormat::longestTtl),
           NodeTokenFloor.read(keys),
           mode,
-          endpoint);
+          endpoint,
+          keys.flag("election.warm-up") && mode == Hosting.Mode.NORMAL && !isAlone);
     } catch (StartRefusedException refused) {
       secret.ifPresent(SharedSecret::stopReloading);
       throw refused;

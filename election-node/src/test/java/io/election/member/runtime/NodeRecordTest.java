@@ -325,7 +325,8 @@ class NodeRecordTest {
             Duration.ofSeconds(15),
             floor.floor(),
             mode,
-            MemberEndpoint.NONE);
+            MemberEndpoint.NONE,
+            false);
     return new MemberRuntime(
         configuration,
         List.of(new Stores()),

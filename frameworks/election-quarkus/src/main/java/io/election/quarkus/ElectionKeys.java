@@ -132,6 +132,13 @@ public interface ElectionKeys {
   ConfigValue resignWhenUnhealthy();
 
   /**
+   * {@code true}: for half a minute after its start, the node practises hand-overs inside its
+   * process, so that real ones run compiled code. Tests and dev mode never do.
+   */
+  @WithDefault("true")
+  ConfigValue warmUp();
+
+  /**
    * {@code true}: an application with the Quarkus extension serves the dashboard, at {@code
    * election.html} beside the endpoints of its node. In dev mode it always does.
    */

@@ -84,7 +84,14 @@ class NodeConfigurationTest {
                 Duration.ofSeconds(15),
                 new TermFloor(0),
                 Hosting.Mode.NORMAL,
-                MemberEndpoint.NONE));
+                MemberEndpoint.NONE,
+                true));
+  }
+
+  @Test
+  void theWarmUpIsOffByItsKeyAndForTheNodeOfATest() {
+    assertThat(read(nodeOneAnd("election.warm-up", "false")).warmsUp()).isFalse();
+    assertThat(read(nodeOneAnd("io.election.alone", "true")).warmsUp()).isFalse();
   }
 
   @Test

@@ -3,13 +3,7 @@ package io.election.transport.rest.client;
 import io.election.api.Configuration;
 import io.election.api.transport.Incarnation;
 import io.election.api.transport.PeerResponse;
-import io.election.api.transport.Recipient;
 import io.election.api.transport.Sender;
-import io.election.api.transport.TimeoutNowRequest;
-import io.election.api.transport.TimeoutNowResponse;
-import io.election.api.transport.VoteRequest;
-import io.election.api.transport.VoteResponse;
-import io.election.transport.rest.wire.PeerMessages;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.smallrye.mutiny.subscription.Cancellable;
@@ -61,22 +55,7 @@ final class FirstContact implements AutoCloseable {
 
   /** One such call, whatever comes of it. */
   CompletionStage<PeerResponse> call() {
-    readAndWriteMessages();
     return options.get();
-  }
-
-  private static void readAndWriteMessages() {
-    TimeoutNowRequest handOver =
-        PeerMessages.readTimeoutNowRequest(
-            PeerMessages.write(new TimeoutNowRequest(NOBODY, 0, 0, "0")));
-    handOver.token().seal();
-    PeerMessages.readVoteRequest(
-        PeerMessages.write(
-            new VoteRequest(
-                NOBODY, 0, 0, false, handOver.token(), new Recipient(0, NOBODY.incarnation()))));
-    PeerMessages.readVoteResponse(PeerMessages.write(new VoteResponse(NOBODY, 0, false, 0)));
-    PeerMessages.readTimeoutNowResponse(
-        PeerMessages.write(new TimeoutNowResponse(NOBODY, 0, false)));
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,6 +118,12 @@ final class RestPeerTransport implements PeerTransport {
 
   private static WarmUp.CallForNothing callForNothing(CompletableFuture<Peer> peer) {
     return () -> peer.thenCompose(Peer::callForNothing);
+  }
+
+  @Override
+  public CompletionStage<PeerResponse> rehearse(
+      PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
+    return recipient.apply(CodecRoundTrip.of(request)).thenApply(CodecRoundTrip::of);
   }
 
   @Override
