@@ -20,7 +20,7 @@ final class PartitionWorker {
   /** Takes the engine, the ttl, and the ports of the server. */
   public static void main(String... arguments) throws SQLException, InterruptedException {
     List<Integer> ports = Stream.of(arguments).skip(2).map(Integer::valueOf).toList();
-    Candidate.open(arguments[0], Duration.parse(arguments[1]), ports)
+    CandidateProcess.open(arguments[0], Duration.parse(arguments[1]), ports)
         .partitions("orders", COUNT)
         .run(PartitionWorker::work);
     Thread.currentThread().join();
