@@ -101,6 +101,7 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
   }
 
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The result takes the outcome.
   public CompletionStage<Leadership> whenLeader() {
     Election election = real;
     if (election != null) {

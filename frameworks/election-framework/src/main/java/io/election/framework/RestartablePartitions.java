@@ -53,6 +53,7 @@ final class RestartablePartitions implements Partitions {
   }
 
   @Override
+  @SuppressWarnings("UnnecessaryMethodReference")
   public synchronized Registration run(PartitionTask task) {
     // A new object, so that one task can be registered twice.
     PartitionTask key = Objects.requireNonNull(task)::run;

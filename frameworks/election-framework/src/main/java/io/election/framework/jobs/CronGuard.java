@@ -83,6 +83,7 @@ public final class CronGuard {
   }
 
   /** Returns false if the application has stopped. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The task cannot fail.
   private boolean endLater(CompletableFuture<Void> hold, long nanos) {
     try {
       timer.schedule(() -> hold.complete(null), nanos, TimeUnit.NANOSECONDS);

@@ -73,6 +73,7 @@ public final class JobGuards implements AutoCloseable {
     return guard;
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // A look logs its own failure.
   private synchronized void watch(Supplier<Election> election, Runnable look) {
     if (!hasStarted) {
       waitingForStart.add(() -> watch(election, look));
