@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -67,7 +68,7 @@ final class PartitionElections implements Candidacies {
   }
 
   SortedSet<Integer> owned() {
-    SortedSet<Integer> owned = new TreeSet<>();
+    NavigableSet<Integer> owned = new TreeSet<>();
     entered.forEach(
         (name, election) -> {
           if (election.isLeader()) {

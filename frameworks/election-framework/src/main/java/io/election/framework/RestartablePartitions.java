@@ -55,8 +55,9 @@ final class RestartablePartitions implements Partitions {
   @Override
   @SuppressWarnings("UnnecessaryMethodReference")
   public synchronized Registration run(PartitionTask task) {
+    Objects.requireNonNull(task);
     // A new object, so that one task can be registered twice.
-    PartitionTask key = Objects.requireNonNull(task)::run;
+    PartitionTask key = (partition, ownership) -> task.run(partition, ownership);
     Partitions present = real;
     tasks.put(key, present == null ? () -> {} : present.run(key));
     return () -> withdraw(key);
