@@ -14,6 +14,7 @@
   <description>Checks the public classes of all jars against the baseline, and runs applications that were compiled against releases.</description>
 
   <properties>
+    <slow.tests>ReleasedApplicationTest</slow.tests>
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -118,7 +118,7 @@ final class EtcdSessions extends SessionLoad {
     private long renewedAtNanos = System.nanoTime();
 
     Lease(int number) {
-      this.id = number + 1;
+      this.id = number + 1L;
       this.connection = connection();
     }
 

@@ -52,7 +52,7 @@ class ReleasedJavaApiTest {
   }
 
   private static boolean isVisible(Class<?> type) {
-    return type == null || isVisible(type.getModifiers()) && isVisible(type.getEnclosingClass());
+    return type == null || (isVisible(type.getModifiers()) && isVisible(type.getEnclosingClass()));
   }
 
   private static boolean isVisible(int modifiers) {

@@ -1,5 +1,6 @@
 package io.election.contracts.lease;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -170,9 +171,10 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
     Map<String, Leader> holders = second.holders("o_é%/");
 
     assertThat(holders).containsOnlyKeys("o_é%/1", "o_é%/workers/2/0");
-    assertThat(holders.get("o_é%/1").id()).isEqualTo("ada");
-    assertThat(holders.get("o_é%/1").address()).isEqualTo("n1:8080");
-    assertThat(grants).contains(new Grant("o_é%/1", ada, ttl(), holders.get("o_é%/1").term()));
+    Leader holder = requireNonNull(holders.get("o_é%/1"));
+    assertThat(holder.id()).isEqualTo("ada");
+    assertThat(holder.address()).isEqualTo("n1:8080");
+    assertThat(grants).contains(new Grant("o_é%/1", ada, ttl(), holder.term()));
     world.pass(2 * ttl().toNanos());
     assertThat(second.holders("o_é%/")).isEmpty();
   }
