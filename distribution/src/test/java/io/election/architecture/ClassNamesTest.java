@@ -21,9 +21,18 @@ class ClassNamesTest {
   void noTwoClassesShareAName() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of(".."))) {
       List<String> names =
-          files.filter(MAIN_CLASS::matches).map(file -> file.getFileName().toString()).toList();
+          files
+              .filter(MAIN_CLASS::matches)
+              .filter(ClassNamesTest::isOfProduct)
+              .map(file -> file.getFileName().toString())
+              .toList();
 
       assertThat(names).contains("Election.java").doesNotHaveDuplicates();
     }
+  }
+
+  /** Examples and sample applications show the same job in each framework. */
+  private static boolean isOfProduct(Path file) {
+    return file.toString().contains("/src/main/java/io/election/");
   }
 }

@@ -47,7 +47,7 @@ public final class ElectionRuntime {
 
   // Guarded by this.
   private @Nullable Participant participant;
-  private @Nullable Drain drain;
+  private @Nullable ShutdownDrain drain;
 
   private ElectionRuntime(Builder builder, Supplier<Participant> opener, boolean isMember) {
     this.opener = opener;
@@ -107,7 +107,7 @@ public final class ElectionRuntime {
    * @throws StartRefusedException if a key, the data source or a member's port cannot be used
    */
   public void start() {
-    Drain earlier;
+    ShutdownDrain earlier;
     synchronized (this) {
       earlier = drain;
     }
@@ -140,7 +140,7 @@ public final class ElectionRuntime {
     all.add(election);
     all.forEach(RestartableElection::stopWaiting);
     if (participant != null) {
-      drain = new Drain(participant, all, running);
+      drain = new ShutdownDrain(participant, all, running);
       participant = null;
     }
   }
@@ -151,7 +151,7 @@ public final class ElectionRuntime {
    * method includes.
    */
   public void stop() {
-    Drain begun;
+    ShutdownDrain begun;
     synchronized (this) {
       beginStop();
       begun = drain;

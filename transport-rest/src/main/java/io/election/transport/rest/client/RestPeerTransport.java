@@ -13,6 +13,7 @@ import io.vertx.core.impl.VertxInternal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,7 +97,8 @@ final class RestPeerTransport implements PeerTransport {
       ((VertxInternal) vertx).resolveAddress(host, address);
       return new InetAddress[] {address.future().toCompletionStage().toCompletableFuture().get()};
     } catch (ExecutionException unknown) {
-      throw new UnknownHostException(host + ": " + unknown.getCause().getMessage());
+      throw new UnknownHostException(
+          host + ": " + Objects.requireNonNullElse(unknown.getCause(), unknown).getMessage());
     } catch (InterruptedException | RejectedExecutionException closed) {
       throw new UnknownHostException(host + ": the transport is closed");
     }

@@ -11,13 +11,14 @@ import java.util.concurrent.CompletableFuture;
  * One stop in two phases (rules R2, R3). The first ends all leaderships and keeps their leases. The
  * second lets the leases go, as soon as the running calls and tasks have ended.
  */
-final class Drain {
+final class ShutdownDrain {
 
   private final List<CompletableFuture<Void>> holds;
   private final Thread closing;
 
   /** Begins the first phase. */
-  Drain(Participant participant, List<RestartableElection> elections, RunningCalls running) {
+  ShutdownDrain(
+      Participant participant, List<RestartableElection> elections, RunningCalls running) {
     // Work that only asked isLeader() is unknown here, but the framework waits for it.
     holds =
         elections.stream()
