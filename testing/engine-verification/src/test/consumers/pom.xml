@@ -11,6 +11,7 @@
   <modules>
     <module>client</module>
     <module>client-with-jackson</module>
+    <module>member</module>
     <module>backend</module>
     <module>etcd</module>
     <module>jdbc</module>

@@ -67,6 +67,13 @@ class ConsumerTest {
   }
 
   @Test
+  void memberNeedsNoJarButOurs() throws Exception {
+    electsAndExits("member", "AsMember", String.valueOf(LocalHost.freePorts(1).get(0)));
+
+    assertThat(build.thirdParties("member")).isEmpty();
+  }
+
+  @Test
   void clientAloneStillBringsTheTypesInItsSignatures() throws Exception {
     try (CannedNode node = new CannedNode()) {
       electsAndExits("client-with-jackson", "WithJackson", node.url());
@@ -97,6 +104,7 @@ class ConsumerTest {
         LocalHost.start(
             LocalHost.java(
                 "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
+                "-Djava.io.tmpdir=" + directory,
                 "-cp",
                 build.classPath(engine),
                 "org.acme." + main,
