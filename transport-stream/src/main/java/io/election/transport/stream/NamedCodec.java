@@ -8,6 +8,7 @@ import io.election.api.named.Operation;
 import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Encodes the requests and responses of named elections, by the rules of {@link PeerCodec}. */
 final class NamedCodec {
@@ -107,21 +108,37 @@ final class NamedCodec {
               in.int64(),
               in.list(NamedCodec::readOperation));
       case DETACH -> new NamedRequest.Detach(readSession(in), in.int64());
-      case CANDIDACY ->
-          new NamedRequest.Candidacy(
-              in.text(),
-              in.text(),
-              in.text(),
-              in.int64(),
-              in.int64(),
-              in.text(),
-              in.optional(held -> new NamedRequest.Held(held.int64(), held.int64(), held.text())));
+      case CANDIDACY -> readCandidacy(in);
       case RESIGNATION -> new NamedRequest.Resignation(in.text(), in.text(), in.text(), in.int64());
       case SHOW -> new NamedRequest.Show(in.text());
       case BROWSE -> new NamedRequest.Browse(in.text(), in.text(), in.int32());
       case REVOKE -> new NamedRequest.Revoke(in.text());
       default -> throw new IllegalArgumentException("unknown kind of request " + kind);
     };
+  }
+
+  /** The record does not check these bounds, and the engine stops at a value beyond them. */
+  private static NamedRequest readCandidacy(FieldReader in) {
+    NamedRequest.Candidacy candidacy =
+        new NamedRequest.Candidacy(
+            in.text(),
+            in.text(),
+            in.text(),
+            in.int64(),
+            in.int64(),
+            in.text(),
+            in.optional(
+                group -> new NamedRequest.Held(group.int64(), group.int64(), group.text())));
+    if (Stream.of(candidacy.id(), candidacy.instance(), candidacy.address())
+        .anyMatch(text -> text.length() > Client.LONGEST)) {
+      throw new IllegalArgumentException(
+          "id, instance and address must have at most " + Client.LONGEST + " characters");
+    }
+    NamedRequest.Held held = candidacy.held();
+    if (held != null && held.token() < 1) {
+      throw new IllegalArgumentException("a token must be at least 1: " + held.token());
+    }
+    return candidacy;
   }
 
   static void writeResponse(FieldWriter out, NamedResponse response) {

@@ -3,6 +3,7 @@ package io.election.transport.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.transport.PeerRequest;
@@ -12,6 +13,7 @@ import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.VoteRequest;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CodecTest {
@@ -74,6 +76,25 @@ class CodecTest {
                 + "00000018000000000000000100000000000000020000000000000003" // promise
                 + "00"); // heir
     assertThat(frame.getInt(0)).isEqualTo(frame.limit() - Integer.BYTES);
+  }
+
+  /** The engine makes a {@code Client} and a {@code Hold} of it, and stops if they are invalid. */
+  @Test
+  void aCandidacyOutOfBoundsIsUnreadable() {
+    String tooLong = "x".repeat(Client.LONGEST + 1);
+    for (NamedRequest candidacy :
+        List.of(
+            new NamedRequest.Candidacy("a", tooLong, "i", 1, 1_000, "", null),
+            new NamedRequest.Candidacy("a", "id", tooLong, 1, 1_000, "", null),
+            new NamedRequest.Candidacy("a", "id", "i", 1, 1_000, tooLong, null),
+            new NamedRequest.Candidacy(
+                "a", "id", "i", 1, 1_000, "", new NamedRequest.Held(1, 0, "ticket")))) {
+      FieldWriter out = new FieldWriter();
+      NamedCodec.writeRequest(out, candidacy);
+
+      assertThatThrownBy(() -> NamedCodec.readRequest(new FieldReader(out.written())))
+          .isInstanceOf(IllegalArgumentException.class);
+    }
   }
 
   @Test

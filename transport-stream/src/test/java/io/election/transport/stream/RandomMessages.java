@@ -81,6 +81,7 @@ final class RandomMessages {
       case "protocolVersion" -> Sender.CURRENT_PROTOCOL_VERSION;
       case "clusterId", "host" -> "name" + random.nextInt(100);
       case "port", "priority" -> 1 + random.nextInt(100);
+      case "token" -> random.nextLong(1, Long.MAX_VALUE);
       default -> value(component.getGenericType());
     };
   }
