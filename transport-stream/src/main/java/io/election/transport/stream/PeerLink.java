@@ -151,8 +151,12 @@ final class PeerLink {
     OutboundConnection attempt = new OutboundConnection(this, dialer, peer, nowNanos);
     int turn = failedAttempts + attempts.size();
     attempts.add(attempt);
-    isResolving = true;
-    reactor.lookUp(() -> resolve(attempt, turn));
+    try {
+      reactor.lookUp(() -> resolve(attempt, turn));
+      isResolving = true;
+    } catch (OutOfMemoryError noThread) {
+      reactor.execute(() -> lost(attempt, new IOException(noThread)));
+    }
   }
 
   /** Each attempt resolves the name again. After a failure it takes the name's next address. */

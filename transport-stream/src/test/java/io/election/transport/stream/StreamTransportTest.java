@@ -142,6 +142,26 @@ class StreamTransportTest {
   }
 
   @Test
+  void aLookUpThatGetsNoThreadFailsOnlyItsOwnCall() {
+    InheritableThreadLocal<Boolean> noThreads =
+        new InheritableThreadLocal<>() {
+          @Override
+          protected Boolean childValue(Boolean parent) {
+            throw new OutOfMemoryError("unable to create native thread");
+          }
+        };
+    two.start();
+    one.start();
+
+    noThreads.set(true);
+    Throwable failure = catchThrowable(() -> one.call(two.member()).join());
+    noThreads.remove();
+
+    assertThat(failure).hasCauseInstanceOf(IOException.class);
+    assertThat(one.call(two.member())).succeedsWithin(PATIENCE);
+  }
+
+  @Test
   void aNamedRequestThatIsHeldBackDelaysNoOther() {
     CompletableFuture<NamedResponse> heldBack = new CompletableFuture<>();
     two.named =
