@@ -173,7 +173,7 @@ final class Reactor implements AutoCloseable {
   private static void guarded(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException | OutOfMemoryError failure) {
+    } catch (RuntimeException | Error failure) {
       LOG.log(Level.WARNING, "the stream transport has met an unexpected failure", failure);
     }
   }

@@ -184,6 +184,20 @@ class StreamTransportTest {
   }
 
   @Test
+  void anErrorOnOneConnectionDoesNotEndTheTransport() {
+    two.named =
+        (principal, request) -> {
+          throw new NoClassDefFoundError("thrown by a test");
+        };
+    two.start();
+    one.start();
+
+    assertThat(ask(new NamedRequest.Show("a"))).failsWithin(PATIENCE);
+
+    assertThat(one.call(two.member())).succeedsWithin(PATIENCE);
+  }
+
+  @Test
   void theLargestPageOfElectionsArrives() {
     String longest = "€".repeat(Client.LONGEST);
     NamedResponse.Election election =
