@@ -85,7 +85,7 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
               new SharedPortNode(node, context, !settings.security().isNone() || isOpenToElect()),
               Endpoints.prefix(),
               rest::resolve);
-      route.serve(stream);
+      route.serve(stream, Endpoints.prefix());
       return new FallbackTransport(rest, stream, settings, prefersStream);
     } catch (RuntimeException refused) {
       rest.close();

@@ -30,13 +30,19 @@ class StreamRoute {
   private static final int ORDER = Integer.MIN_VALUE + 1;
 
   private volatile @Nullable StreamTransport transport;
+  private volatile String prefix = "";
 
   void install(@Observes Router router) {
     router.route().order(ORDER).handler(this::route);
   }
 
-  /** Without a transport, the request for an upgrade gets the 404 that older nodes answer. */
-  void serve(@Nullable StreamTransport opened) {
+  /**
+   * Without a transport, the request for an upgrade gets the 404 that older nodes answer.
+   *
+   * @param prefix precedes the paths of the node's endpoints
+   */
+  void serve(@Nullable StreamTransport opened, String prefix) {
+    this.prefix = prefix;
     transport = opened;
   }
 
@@ -46,12 +52,20 @@ class StreamRoute {
     if (stream != null
         && StreamTransport.PROTOCOL.equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))
         && request.method().equals(HttpMethod.GET)
-        && request.path().endsWith(StreamTransport.PATH)
+        && isOwnPath(request.path())
         && request.connection() instanceof Http1xServerConnection connection) {
       upgrade(context, stream, connection.channel());
     } else {
       context.next();
     }
+  }
+
+  /**
+   * A proxy may publish the application's other paths, so none of them may lead here. A member in
+   * plain Java calls without the prefix.
+   */
+  private boolean isOwnPath(String path) {
+    return path.equals(prefix + StreamTransport.PATH) || path.equals(StreamTransport.PATH);
   }
 
   /**
