@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 import org.jspecify.annotations.Nullable;
 
@@ -52,9 +53,11 @@ import org.jspecify.annotations.Nullable;
 public class SessionResource {
 
   private final Inquiry inquiry;
+  private final Config config;
 
-  SessionResource(Inquiry inquiry) {
+  SessionResource(Inquiry inquiry, Config config) {
     this.inquiry = inquiry;
+    this.config = config;
   }
 
   /**
@@ -116,7 +119,7 @@ public class SessionResource {
   @Path("/stream")
   public Uni<Response> stream(@PathParam("id") String id, @Context RoutingContext request) {
     return SessionStream.open(
-        request, inquiry.handler(), Applicant.of(request).principal(), session(id));
+        request, inquiry.handler(), Applicant.of(request).principal(), session(id), config);
   }
 
   /** The session is over, and leads nothing any more since before it said so. */

@@ -20,6 +20,7 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.UUID;
+import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,12 @@ public final class SessionStream {
   /** An extension could inflate a short frame beyond every budget. */
   private static final Problem NO_WEB_SOCKET =
       new Problem(400, "this path takes only the handshake of a WebSocket without extensions");
+
+  private static final String SHUTDOWN_TIMEOUT = "quarkus.shutdown.timeout";
+
+  /** Quarkus counts a handshake as a request in progress, even after its connection is closed. */
+  private static final Problem DELAYS_SHUTDOWN =
+      new Problem(400, "this node sets " + SHUTDOWN_TIMEOUT + ", so send keep-alives as requests");
 
   private final ServerWebSocket socket;
   private final MessageWatch watch;
@@ -67,13 +74,20 @@ public final class SessionStream {
    * @return completes with a refusal, or with null after the handshake
    */
   public static Uni<Response> open(
-      RoutingContext context, NamedRequestHandler handler, String principal, UUID session) {
+      RoutingContext context,
+      NamedRequestHandler handler,
+      String principal,
+      UUID session,
+      Config config) {
     HttpServerRequest request = context.request();
     if (request.version() != HttpVersion.HTTP_1_1
         || !"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))
         || !request.headers().contains("Sec-WebSocket-Key")
         || request.headers().contains("Sec-WebSocket-Extensions")) {
       return Uni.createFrom().item(NO_WEB_SOCKET.toResponse());
+    }
+    if (config.getOptionalValue(SHUTDOWN_TIMEOUT, String.class).isPresent()) {
+      return Uni.createFrom().item(DELAYS_SHUTDOWN.toResponse());
     }
     MessageWatch watch = new MessageWatch(request);
     return Uni.createFrom()
