@@ -41,6 +41,7 @@
     <module>election-node</module>
     <module>frameworks/election-framework</module>
     <module>frameworks/election-spring-boot-starter</module>
+    <module>frameworks/election-cdi</module>
     <module>frameworks/election-quarkus</module>
     <module>frameworks/quarkus-election/runtime</module>
     <module>frameworks/quarkus-election/deployment</module>

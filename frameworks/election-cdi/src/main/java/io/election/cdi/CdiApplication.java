@@ -1,0 +1,289 @@
+package io.election.cdi;
+
+import io.election.api.DurationFormat;
+import io.election.api.Election;
+import io.election.api.ElectionMonitor;
+import io.election.api.Elections;
+import io.election.api.Registration;
+import io.election.api.log.LogQueue;
+import io.election.api.named.ElectionName;
+import io.election.framework.ElectionRuntime;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.NameTemplate;
+import io.election.framework.calls.RunningCalls;
+import io.election.framework.jobs.CronGuard;
+import io.election.framework.jobs.JobGuards;
+import io.election.member.keys.KeySource;
+import io.election.member.keys.Settings;
+import io.election.member.metrics.Instruments;
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The elections of one deployment. The runtime is made when it is first needed, so an application
+ * that brings its own election beans, as its tests may, needs neither keys nor a data source.
+ */
+final class CdiApplication {
+
+  private final Discovery found;
+  private final BeanManager beans;
+  private final ClassLoader loader;
+  private final KeySource keys;
+  private final ServerContainer container;
+  private final RunningCalls running = new RunningCalls();
+  private final Map<Class<?>, List<GuardedUse>> uses;
+  private final Map<Target, MethodGuard> guards = new ConcurrentHashMap<>();
+
+  // Guarded by this.
+  private final Map<String, MethodGuard> guardsByMethod = new HashMap<>();
+  private final Map<String, List<CronGuard>> cronGuards = new HashMap<>();
+  private final List<Registration> subscriptions = new ArrayList<>();
+  private @Nullable ElectionRuntime runtime;
+  private @Nullable JobGuards jobs;
+  private boolean hasStarted;
+  private boolean hasStopped;
+
+  private record Target(Class<?> type, Method method) {}
+
+  CdiApplication(Discovery found, BeanManager beans, ClassLoader loader) {
+    this.found = found;
+    this.beans = beans;
+    this.loader = loader;
+    this.uses = found.uses();
+    this.keys =
+        OptionalApis.CONFIG ? MicroProfileKeys.orPlain(loader) : PlainKeys.ofThisProcess(loader);
+    this.container = new ServerContainer(beans, loader);
+  }
+
+  /** Returns the beans of our API that the application does not have itself. */
+  List<Bean<?>> missingBeans() {
+    List<Bean<?>> missing = new ArrayList<>();
+    addDefault(missing, Election.class, () -> runtime().election());
+    addDefault(missing, Elections.class, () -> runtime().elections());
+    addDefault(missing, ElectionMonitor.class, () -> runtime().monitor());
+    for (String written : found.names().keySet()) {
+      if (!found.hasOwn(written)) {
+        missing.add(
+            new ApiBean<>(Election.class, NamedLiteral.of(written), () -> election(written)));
+      }
+    }
+    return missing;
+  }
+
+  private <T> void addDefault(List<Bean<?>> missing, Class<T> type, Supplier<T> instance) {
+    if (!found.hasOwn(type)) {
+      missing.add(new ApiBean<>(type, Default.Literal.INSTANCE, instance));
+    }
+  }
+
+  /** Returns one line for each use that is refused. */
+  List<String> problems() {
+    List<String> problems = new ArrayList<>(found.problems());
+    for (Map.Entry<String, String> name : found.names().entrySet()) {
+      try {
+        expanded(name.getKey());
+      } catch (IllegalArgumentException unusable) {
+        problems.add(
+            name.getValue() + " names the election '" + name.getKey() + "': " + unusable.getMessage());
+      }
+    }
+    return problems;
+  }
+
+  private String expanded(String written) {
+    return written.isEmpty() || found.hasOwn(written)
+        ? written
+        : ElectionName.check(
+            NameTemplate.expand(written, key -> Optional.ofNullable(keys.value(key))));
+  }
+
+  /** Returns our own elections without a proxy, which would hide that they wait for calls. */
+  private Election election(String written) {
+    if (written.isEmpty()) {
+      return found.hasOwn(Election.class) ? bean(Election.class) : runtime().election();
+    }
+    if (found.hasOwn(written)) {
+      return beans.createInstance().select(Election.class, NamedLiteral.of(written)).get();
+    }
+    Elections all = found.hasOwn(Elections.class) ? bean(Elections.class) : runtime().elections();
+    return all.election(expanded(written));
+  }
+
+  private <T> T bean(Class<T> type) {
+    return beans.createInstance().select(type).get();
+  }
+
+  private synchronized ElectionRuntime runtime() {
+    if (runtime == null) {
+      ServerResources resources = new ServerResources(beans, keys);
+      ElectionRuntime made =
+          ElectionRuntime.builder(keys, resources.applicationName())
+              .resources(resources)
+              .hasDataSource(resources.hasDataSource())
+              .container(container)
+              .classLoader(loader)
+              .runningCalls(running)
+              .metrics(this::metrics)
+              .build();
+      if (hasStarted && !hasStopped) {
+        made.start();
+      }
+      runtime = made;
+    }
+    return runtime;
+  }
+
+  private Instruments.Factory metrics() {
+    return OptionalApis.MICROMETER ? RegistryBean.metrics(beans) : Instruments.Factory.NONE;
+  }
+
+  /**
+   * Returns the guard of an intercepted method.
+   *
+   * @throws IllegalStateException if the annotation is not found; the method must not run then
+   */
+  MethodGuard guard(Object target, Method method) {
+    Target key = new Target(target.getClass(), method);
+    MethodGuard guard = guards.get(key);
+    if (guard == null) {
+      guard = guard(use(key));
+      guards.put(key, guard);
+    }
+    return guard;
+  }
+
+  /** The target's class may be a subclass that the container made. */
+  private GuardedUse use(Target target) {
+    Class<?> type = target.type();
+    while (type.isSynthetic() || type.getName().contains("$$")) {
+      type = Objects.requireNonNull(type.getSuperclass());
+    }
+    // Servlets, message-driven beans and the objects of an InterceptionFactory are not discovered.
+    List<GuardedUse> ofClass =
+        uses.get(type);
+    if (ofClass == null) {
+      ofClass = GuardedUse.allOf(beans.createAnnotatedType(type), beans);
+    }
+    String name = LeaderOnlyRules.describe(type, target.method());
+    return ofClass.stream()
+        .filter(use -> use.matches(target.method()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    name + " is intercepted as @LeaderOnly, but its annotation is not found; annotate the method itself"));
+  }
+
+  private synchronized MethodGuard guard(GuardedUse use) {
+    String id = use.bean().getName() + " " + use.method();
+    MethodGuard guard = guardsByMethod.get(id);
+    if (guard == null) {
+      String written = use.annotation().value();
+      Election election = election(written);
+      LeaderOnlyMethod method =
+          new LeaderOnlyMethod(
+              use.method(),
+              use.annotation().onFollower(),
+              expanded(written),
+              election,
+              CdiRules.SHARED,
+              running);
+      guard = new MethodGuard(use, method, use.isTimer() || use.hasRunAt() ? cron(use, election) : null);
+      guardsByMethod.put(id, guard);
+    }
+    return guard;
+  }
+
+  private CronGuard cron(GuardedUse use, Election election) {
+    String job = use.bean().getName() + "#" + use.method().getName();
+    // No API tells the next firing before the first one, so it may come at any time.
+    CronGuard guard = jobs().cron(job, () -> election, Instant::now);
+    List<CronGuard> overloads =
+        cronGuards.computeIfAbsent(job, first -> new CopyOnWriteArrayList<>());
+    if (overloads.isEmpty()) {
+      metrics().showMissedFirings(job, () -> overloads.stream().mapToLong(CronGuard::missed).sum());
+    }
+    overloads.add(guard);
+    return guard;
+  }
+
+  private synchronized JobGuards jobs() {
+    if (jobs == null) {
+      jobs =
+          new JobGuards(
+              Settings.of(keys).value("election.schedule.max-clock-skew", DurationFormat::parse));
+    }
+    return jobs;
+  }
+
+  void startBegins() {
+    container.startBegins();
+  }
+
+  /**
+   * Enters all elections that the application names. Each module of an EAR may report a start.
+   *
+   * @throws StartRefusedException if a key cannot be used, or nothing can decide who leads
+   */
+  synchronized void start() {
+    container.startEnds();
+    if (hasStarted || hasStopped) {
+      return;
+    }
+    try {
+      publishEvents("");
+      found.names().keySet().forEach(this::publishEvents);
+      uses.values().forEach(ofClass -> ofClass.forEach(this::guard));
+      jobs().start();
+      if (runtime != null) {
+        runtime.start();
+      }
+      hasStarted = true;
+    } catch (RuntimeException refused) {
+      stop();
+      throw refused;
+    }
+  }
+
+  private void publishEvents(String written) {
+    subscriptions.add(election(written).subscribe(new ObserverEvents(beans, written, container)));
+  }
+
+  /** Waits for running calls, releases the leases, and ends all threads. */
+  void stop() {
+    ElectionRuntime stopping;
+    synchronized (this) {
+      if (hasStopped) {
+        return;
+      }
+      hasStopped = true;
+      stopping = runtime;
+    }
+    // Not under the lock: the calls that drain may need it.
+    if (stopping != null) {
+      stopping.stop();
+    }
+    synchronized (this) {
+      subscriptions.forEach(Registration::close);
+      if (jobs != null) {
+        jobs.close();
+      }
+    }
+    LogQueue.shared().flushAndEndThread();
+  }
+}

@@ -1,0 +1,167 @@
+package io.election.cdi;
+
+import io.election.api.LeaderOnly;
+import io.election.framework.calls.LeaderOnlyRules;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.context.Destroyed;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedParameter;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.InterceptionFactory;
+import jakarta.inject.Inject;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import io.election.api.LeaderOnly.OnFollower;
+
+/** Refuses the uses of {@link LeaderOnly} that a CDI container would silently get wrong. */
+final class CdiRules {
+
+  static final LeaderOnlyRules SHARED =
+      new LeaderOnlyRules(CompletionStage.class.getName(), CompletableFuture.class.getName());
+
+  /** The work of these types begins with a subscription, long after the lease was checked. */
+  private static final Set<String> LAZY_TYPES =
+      Set.of(
+          "java.util.concurrent.Flow$Publisher",
+          "org.reactivestreams.Publisher",
+          "io.smallrye.mutiny.Uni");
+
+  private CdiRules() {}
+
+  /** Returns one line for each refused method of a bean class. */
+  static List<String> problems(AnnotatedType<?> type, List<GuardedUse> uses) {
+    List<String> problems = new ArrayList<>();
+    for (GuardedUse use : uses) {
+      reason(use)
+          .map(reason -> LeaderOnlyRules.refusal(use.description(), reason))
+          .or(() -> SHARED.problem(use.bean(), use.method(), use.annotation()))
+          .ifPresent(problems::add);
+    }
+    Class<?> bean = type.getJavaClass();
+    supertypes(bean)
+        .flatMap(CdiRules::annotatedMethods)
+        .filter(method -> Modifier.isAbstract(method.getModifiers()) || method.isDefault())
+        // By name, since the parameters of a generic method differ from its implementation's.
+        .filter(method -> uses.stream().noneMatch(use -> hasSameName(use, method)))
+        .map(
+            method ->
+                LeaderOnlyRules.refusal(
+                    LeaderOnlyRules.describe(method.getDeclaringClass(), method),
+                    "an implementation does not inherit the annotation; annotate the method in "
+                        + bean.getName()))
+        .forEach(problems::add);
+    return problems;
+  }
+
+  private static boolean hasSameName(GuardedUse use, Method method) {
+    return use.method().getName().equals(method.getName())
+        && use.method().getParameterCount() == method.getParameterCount();
+  }
+
+  private static Optional<String> reason(GuardedUse use) {
+    if (use.isCallback()) {
+      return Optional.of(
+          "the container calls it past all interceptors, so it would run on every replica; observe LeadershipAcquired instead");
+    }
+    if (use.annotated().getParameters().stream().anyMatch(CdiRules::observesStartOrStop)) {
+      return Optional.of(
+          "it observes the application's start or stop, when no replica leads; observe LeadershipAcquired or LeadershipLost instead");
+    }
+    if (Modifier.isFinal(use.bean().getModifiers())) {
+      return Optional.of("its class is final, so calls to it are not intercepted; remove final");
+    }
+    if (use.method().isDefault()) {
+      return Optional.of(
+          "not every container intercepts a default method; override it, and annotate that method");
+    }
+    if (supertypes(use.method().getReturnType()).map(Class::getName).anyMatch(LAZY_TYPES::contains)) {
+      return Optional.of(
+          "its result begins to work at a subscription, when the lease may be over; return a CompletionStage");
+    }
+    if (OptionalApis.EJB && EjbTimers.hasPersistentSchedule(use.annotated())) {
+      return Optional.of(
+          "its timer is persistent, so it may fire on one replica only, which need not lead; write @Schedule(persistent = false)");
+    }
+    if (use.hasRunAt() && use.annotation().onFollower() == OnFollower.THROW) {
+      return Optional.of(
+          "an exception on a follower would end its runAt schedule for good; remove onFollower = THROW");
+    }
+    return Optional.empty();
+  }
+
+  private static boolean observesStartOrStop(AnnotatedParameter<?> parameter) {
+    return parameter.isAnnotationPresent(Observes.class)
+        && (parameter.getBaseType().equals(Startup.class)
+            || parameter.getBaseType().equals(Shutdown.class)
+            || Stream.of(
+                    Initialized.Literal.APPLICATION,
+                    BeforeDestroyed.Literal.APPLICATION,
+                    Destroyed.Literal.APPLICATION)
+                .anyMatch(parameter.getAnnotations()::contains));
+  }
+
+  /**
+   * Refuses a producer of a guarded class, unless it can have the object from the container or from
+   * an {@link InterceptionFactory}.
+   */
+  static Optional<String> producerProblem(AnnotatedMethod<?> annotated) {
+    Method producer = annotated.getJavaMember();
+    Class<?> product = producer.getReturnType();
+    boolean hasSource =
+        Stream.concat(
+                Stream.of(producer.getParameterTypes()),
+                annotated.getDeclaringType().getFields().stream()
+                    .filter(field -> field.isAnnotationPresent(Inject.class))
+                    .map(field -> field.getJavaMember().getType()))
+            .anyMatch(
+                source ->
+                    product.isAssignableFrom(source)
+                        || source == InterceptionFactory.class
+                        || source == Instance.class);
+    return hasSource
+        ? Optional.empty()
+        : supertypes(product)
+            .flatMap(CdiRules::annotatedMethods)
+            .map(method -> LeaderOnlyRules.describe(product, method))
+            .min(Comparator.naturalOrder())
+            .map(
+                method ->
+                    LeaderOnlyRules.refusal(
+                        method,
+                        LeaderOnlyRules.describe(producer.getDeclaringClass(), producer)
+                            + " produces its object, and products are not intercepted; make the class a bean, or use an InterceptionFactory"));
+  }
+
+  private static Stream<Method> annotatedMethods(Class<?> type) {
+    boolean hasAll = type.getDeclaredAnnotation(LeaderOnly.class) != null;
+    try {
+      return Stream.of(type.getDeclaredMethods())
+          .filter(method -> !method.isSynthetic())
+          .filter(method -> hasAll || method.isAnnotationPresent(LeaderOnly.class));
+    } catch (NoClassDefFoundError ofLibrary) {
+      // A library's class may name types of optional dependencies.
+      return Stream.empty();
+    }
+  }
+
+  /** Includes the type itself. */
+  private static Stream<Class<?>> supertypes(Class<?> type) {
+    return Stream.concat(
+        Stream.of(type),
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+            .flatMap(CdiRules::supertypes));
+  }
+}

@@ -1,0 +1,114 @@
+package io.election.cdi;
+
+import io.election.api.Election;
+import io.election.api.ElectionMonitor;
+import io.election.api.Elections;
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.inject.Named;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Collects what the container discovers about the application's use of elections. A container may
+ * report from several threads.
+ */
+final class Discovery {
+
+  private final Map<Class<?>, List<GuardedUse>> uses = new HashMap<>();
+  private final Set<String> problems = new TreeSet<>();
+
+  /** The names of elections as they are written, each with a place where it stands. */
+  private final Map<String, String> names = new TreeMap<>();
+
+  private final Set<Type> ownDefaults = new HashSet<>();
+  private final Set<String> ownNames = new HashSet<>();
+
+  synchronized void addBean(Bean<?> bean) {
+    if (bean instanceof ApiBean) {
+      return;
+    }
+    if (bean.getName() != null && bean.getTypes().contains(Election.class)) {
+      ownNames.add(bean.getName());
+    } else if (bean.getQualifiers().contains(Default.Literal.INSTANCE)) {
+      Stream.of(Election.class, Elections.class, ElectionMonitor.class)
+          .filter(bean.getTypes()::contains)
+          .forEach(ownDefaults::add);
+    }
+  }
+
+  synchronized void addClass(AnnotatedType<?> type, BeanManager beans) {
+    if (AddedType.class.isAssignableFrom(type.getJavaClass())) {
+      return;
+    }
+    List<GuardedUse> ofClass = GuardedUse.allOf(type, beans);
+    problems.addAll(CdiRules.problems(type, ofClass));
+    if (!ofClass.isEmpty()) {
+      uses.put(type.getJavaClass(), ofClass);
+    }
+    for (GuardedUse use : ofClass) {
+      if (!use.annotation().value().isEmpty()) {
+        names.putIfAbsent(use.annotation().value(), use.description());
+      }
+    }
+  }
+
+  synchronized void addProducer(AnnotatedMethod<?> producer) {
+    CdiRules.producerProblem(producer).ifPresent(problems::add);
+  }
+
+  synchronized void addInjection(InjectionPoint point) {
+    String member = point.getMember().getName();
+    String place = point.getMember().getDeclaringClass().getName() + "." + member;
+    nameAmong(point.getQualifiers())
+        .ifPresent(name -> names.putIfAbsent(name.isEmpty() ? member : name, place));
+  }
+
+  synchronized void addObserver(ObserverMethod<?> observer) {
+    nameAmong(observer.getObservedQualifiers())
+        .ifPresent(name -> names.putIfAbsent(name, observer.getBeanClass().getName()));
+  }
+
+  private static Optional<String> nameAmong(Set<Annotation> qualifiers) {
+    return qualifiers.stream()
+        .filter(Named.class::isInstance)
+        .map(named -> ((Named) named).value())
+        .findFirst();
+  }
+
+  synchronized Map<Class<?>, List<GuardedUse>> uses() {
+    return Map.copyOf(uses);
+  }
+
+  synchronized List<String> problems() {
+    return List.copyOf(problems);
+  }
+
+  synchronized Map<String, String> names() {
+    return new TreeMap<>(names);
+  }
+
+  /** Whether the application has its own default bean of this type, as its tests may. */
+  synchronized boolean hasOwn(Class<?> type) {
+    return ownDefaults.contains(type);
+  }
+
+  /** Whether the application has its own election bean of this name. */
+  synchronized boolean hasOwn(String name) {
+    return ownNames.contains(name);
+  }
+}

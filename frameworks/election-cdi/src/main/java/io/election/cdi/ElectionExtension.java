@@ -1,0 +1,111 @@
+package io.election.cdi;
+
+import io.election.api.Election;
+import io.election.api.ElectionEvent;
+import io.election.member.keys.StartRefusedException;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
+import jakarta.enterprise.inject.spi.BeforeShutdown;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessBean;
+import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
+import jakarta.enterprise.inject.spi.ProcessObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessProducerMethod;
+import jakarta.enterprise.inject.spi.ProcessSyntheticAnnotatedType;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds elections to a CDI application. The container finds it as a service, and applications do not
+ * use this class. It is not final, because the container makes a proxy of it.
+ */
+public class ElectionExtension implements Extension {
+
+  private final ClassLoader loader =
+      Objects.requireNonNullElse(
+          Thread.currentThread().getContextClassLoader(), ElectionExtension.class.getClassLoader());
+  private final Discovery found = new Discovery();
+  private volatile @Nullable CdiApplication application;
+
+  /** For the container. */
+  public ElectionExtension() {}
+
+  CdiApplication application() {
+    return Objects.requireNonNull(application, "the application is not deployed yet");
+  }
+
+  void addTypes(@Observes BeforeBeanDiscovery event) {
+    event.addAnnotatedType(GuardInterceptor.class, "election-interceptor");
+    if (OptionalApis.HEALTH) {
+      event.addAnnotatedType(ElectionReadiness.class, "election-readiness");
+    }
+  }
+
+  /** A jar that is merged into a bean archive would have each of these types twice. */
+  void vetoScannedTypes(@Observes ProcessAnnotatedType<? extends AddedType> event) {
+    if (!(event instanceof ProcessSyntheticAnnotatedType)) {
+      event.veto();
+    }
+  }
+
+  void noteBean(@Observes ProcessBean<?> event, BeanManager beans) {
+    found.addBean(event.getBean());
+    if (event instanceof ProcessManagedBean<?> managed) {
+      found.addClass(managed.getAnnotatedBeanClass(), beans);
+    } else if (event instanceof ProcessProducerMethod<?, ?> producer) {
+      found.addProducer(producer.getAnnotatedProducerMethod());
+    }
+  }
+
+  void noteInjection(@Observes ProcessInjectionPoint<?, Election> event) {
+    found.addInjection(event.getInjectionPoint());
+  }
+
+  void noteObserver(@Observes ProcessObserverMethod<? extends ElectionEvent, ?> event) {
+    found.addObserver(event.getObserverMethod());
+  }
+
+  void addBeans(@Observes AfterBeanDiscovery event, BeanManager beans) {
+    CdiApplication made = new CdiApplication(found, beans, loader);
+    application = made;
+    made.missingBeans().forEach(event::addBean);
+  }
+
+  void validate(@Observes AfterDeploymentValidation event) {
+    List<String> problems = application().problems();
+    if (!problems.isEmpty()) {
+      event.addDeploymentProblem(new StartRefusedException("%s", String.join("\n", problems)));
+    }
+  }
+
+  void startBegins(@Observes @Priority(Integer.MIN_VALUE) Startup event) {
+    application().startBegins();
+  }
+
+  /** Comes last, so that the application's own observers have migrated its database. */
+  void start(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+    application().start();
+  }
+
+  /** Comes first, so that the calls that drain still find their beans. */
+  void stop(@Observes @Priority(Integer.MIN_VALUE) Shutdown event) {
+    application().stop();
+  }
+
+  /** A deployment that fails after the start gets no {@link Shutdown}. */
+  void stopAtLast(@Observes BeforeShutdown event) {
+    CdiApplication made = application;
+    if (made != null) {
+      made.stop();
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.election.cdi;
+
+import io.election.api.LeaderOnly;
+import io.election.framework.calls.LeaderOnlyRules;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A method of a bean class, and the {@link LeaderOnly} that applies to it. */
+record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annotation) {
+
+  /** The container calls such methods past all interceptors of business methods. */
+  private static final List<String> CALLBACKS =
+      List.of(
+          "jakarta.annotation.PostConstruct",
+          "jakarta.annotation.PreDestroy",
+          "jakarta.inject.Inject",
+          "jakarta.annotation.Resource",
+          "jakarta.ejb.PostActivate",
+          "jakarta.ejb.PrePassivate",
+          "jakarta.interceptor.AroundInvoke",
+          "jakarta.interceptor.AroundTimeout");
+
+  /** Finds the annotated methods, and the business methods and timers of an annotated class. */
+  static List<GuardedUse> allOf(AnnotatedType<?> type, BeanManager beans) {
+    Optional<LeaderOnly> ofClass = among(type.getAnnotations(), beans, new HashSet<>());
+    List<GuardedUse> uses = new ArrayList<>();
+    for (AnnotatedMethod<?> method : type.getMethods()) {
+      Optional<LeaderOnly> own = among(method.getAnnotations(), beans, new HashSet<>());
+      own.or(() -> ofClass)
+          .map(annotation -> new GuardedUse(type.getJavaClass(), method, annotation))
+          .filter(use -> !use.method().isSynthetic() && !use.isOverridden())
+          .filter(use -> own.isPresent() || use.isTimer() || use.isBusinessMethod())
+          .ifPresent(uses::add);
+    }
+    return uses;
+  }
+
+  /** Looks into stereotypes and other interceptor bindings too, as the container does. */
+  private static Optional<LeaderOnly> among(
+      Set<Annotation> annotations, BeanManager beans, Set<Class<?>> seen) {
+    Set<Annotation> implied = new HashSet<>();
+    for (Annotation annotation : annotations) {
+      Class<? extends Annotation> type = annotation.annotationType();
+      if (annotation instanceof LeaderOnly found) {
+        return Optional.of(found);
+      } else if (beans.isStereotype(type) && seen.add(type)) {
+        implied.addAll(beans.getStereotypeDefinition(type));
+      } else if (beans.isInterceptorBinding(type) && seen.add(type)) {
+        implied.addAll(beans.getInterceptorBindingDefinition(type));
+      }
+    }
+    return implied.isEmpty() ? Optional.empty() : among(implied, beans, seen);
+  }
+
+  Method method() {
+    return annotated.getJavaMember();
+  }
+
+  String description() {
+    return LeaderOnlyRules.describe(bean, method());
+  }
+
+  /** Whether the other method has this one's name and parameters. */
+  boolean matches(Method other) {
+    return other.getName().equals(method().getName())
+        && Arrays.equals(other.getParameterTypes(), method().getParameterTypes());
+  }
+
+  private boolean isOverridden() {
+    for (Class<?> type = bean;
+        type != null && type != method().getDeclaringClass();
+        type = type.getSuperclass()) {
+      // A public class gets a bridge for each public method that it inherits from a hidden class.
+      if (Stream.of(type.getDeclaredMethods()).anyMatch(own -> !own.isBridge() && matches(own))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isBusinessMethod() {
+    return (method().getModifiers() & (Modifier.STATIC | Modifier.PRIVATE)) == 0
+        && !isCallback()
+        && Stream.of(Object.class.getDeclaredMethods()).noneMatch(this::matches);
+  }
+
+  boolean isCallback() {
+    return CALLBACKS.stream().anyMatch(name -> find(name).isPresent());
+  }
+
+  /** Whether an EJB timer may call the method. */
+  boolean isTimer() {
+    return method().getName().equals("ejbTimeout")
+        || Stream.of("jakarta.ejb.Schedule", "jakarta.ejb.Schedules", "jakarta.ejb.Timeout")
+            .anyMatch(name -> find(name).isPresent());
+  }
+
+  /** Whether it has {@code @Asynchronous(runAt = …)} of Jakarta EE 11, so each call is a firing. */
+  boolean hasRunAt() {
+    Optional<Annotation> asynchronous = find("jakarta.enterprise.concurrent.Asynchronous");
+    try {
+      return asynchronous.isPresent()
+          && asynchronous.get().annotationType().getMethod("runAt").invoke(asynchronous.get())
+              instanceof Object[] schedules
+          && schedules.length > 0;
+    } catch (ReflectiveOperationException ofJakartaEe10) {
+      return false;
+    }
+  }
+
+  /** Finds an annotation by name, since the server may lack its API. */
+  private Optional<Annotation> find(String name) {
+    return annotated.getAnnotations().stream()
+        .filter(annotation -> annotation.annotationType().getName().equals(name))
+        .findFirst();
+  }
+}

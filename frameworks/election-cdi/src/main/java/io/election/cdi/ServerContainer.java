@@ -1,0 +1,79 @@
+package io.election.cdi;
+
+import io.election.api.thread.DaemonThreads;
+import io.election.engine.loop.Container;
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Runs listeners and tasks with the application's class loader and a request context. */
+final class ServerContainer implements Container {
+
+  private final BeanManager beans;
+  private final ClassLoader loader;
+  private volatile Optional<ThreadFactory> managedThreads = Optional.empty();
+  private volatile @Nullable Thread starting;
+
+  ServerContainer(BeanManager beans, ClassLoader loader) {
+    this.beans = beans;
+    this.loader = loader;
+  }
+
+  /** Called on a thread of the server, since only those see the application's JNDI names. */
+  void startBegins() {
+    starting = Thread.currentThread();
+    managedThreads =
+        OptionalApis.lookUp("java:comp/DefaultManagedThreadFactory", ThreadFactory.class);
+  }
+
+  void startEnds() {
+    starting = null;
+  }
+
+  @Override
+  public void run(Runnable work) {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(loader);
+    try (Instance.Handle<RequestContextController> handle =
+        beans.createInstance().select(RequestContextController.class).getHandle()) {
+      boolean isOurs = handle.get().activate();
+      try {
+        work.run();
+      } finally {
+        if (isOurs) {
+          handle.get().deactivate();
+        }
+      }
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  @Override
+  public Thread newThread(String name, Runnable work) {
+    Thread thread = managedThread(work).orElseGet(() -> DaemonThreads.named(name, work));
+    thread.setName(name);
+    return thread;
+  }
+
+  private Optional<Thread> managedThread(Runnable work) {
+    try {
+      return managedThreads.map(factory -> factory.newThread(work));
+    } catch (RuntimeException stopped) {
+      // The server may stop its factory before the application hears that it has lost leadership.
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void requireMayWait() {
+    if (Thread.currentThread().equals(starting)) {
+      throw new IllegalStateException(
+          "awaitLeadership would wait in vain: the application campaigns only after its observers of Startup; use whenLeader() or runAsLeader()");
+    }
+  }
+}
