@@ -27,6 +27,7 @@
     <module>election-client</module>
     <module>testing/election-contracts</module>
     <module>testing/election-test</module>
+    <module>testing/election-framework-contract</module>
     <module>tools/election-cli</module>
     <module>backends/engine-jdbc</module>
     <module>backends/engine-etcd</module>
@@ -106,6 +107,11 @@
       <dependency>
         <groupId>io.election</groupId>
         <artifactId>election-fixtures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.election</groupId>
+        <artifactId>election-framework-contract</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -77,6 +77,11 @@
       </dependency>
       <dependency>
         <groupId>io.election</groupId>
+        <artifactId>election-cdi</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.election</groupId>
         <artifactId>election-test</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -50,7 +50,7 @@ public class ElectionExtension implements Extension {
     }
   }
 
-  /** A jar that is merged into a bean archive would have each of these types twice. */
+  /** If this jar is merged into another bean archive, the container finds these types twice. */
   void vetoScannedTypes(@Observes ProcessAnnotatedType<? extends AddedType> event) {
     if (!(event instanceof ProcessSyntheticAnnotatedType)) {
       event.veto();

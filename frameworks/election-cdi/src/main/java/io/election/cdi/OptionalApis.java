@@ -10,6 +10,7 @@ final class OptionalApis {
   static final boolean CONFIG = has("org.eclipse.microprofile.config.ConfigProvider");
   static final boolean HEALTH = has("org.eclipse.microprofile.health.HealthCheck");
   static final boolean MICROMETER = has("io.micrometer.core.instrument.MeterRegistry");
+  static final boolean CONCURRENCY = has("jakarta.enterprise.concurrent.ContextService");
   static final boolean EJB = has("jakarta.ejb.Timer");
   static final boolean TRANSACTIONS = has("jakarta.transaction.Synchronization");
 

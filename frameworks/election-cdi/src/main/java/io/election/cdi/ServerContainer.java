@@ -6,15 +6,17 @@ import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Runs listeners and tasks with the application's class loader and a request context. */
+/** Runs listeners and tasks with the application's class loader, JNDI names and a request context. */
 final class ServerContainer implements Container {
 
   private final BeanManager beans;
   private final ClassLoader loader;
   private volatile Optional<ThreadFactory> managedThreads = Optional.empty();
+  private volatile Executor context = Runnable::run;
   private volatile @Nullable Thread starting;
 
   ServerContainer(BeanManager beans, ClassLoader loader) {
@@ -27,6 +29,9 @@ final class ServerContainer implements Container {
     starting = Thread.currentThread();
     managedThreads =
         OptionalApis.lookUp("java:comp/DefaultManagedThreadFactory", ThreadFactory.class);
+    if (OptionalApis.CONCURRENCY) {
+      context = ServerContext.capture();
+    }
   }
 
   void startEnds() {
@@ -35,6 +40,10 @@ final class ServerContainer implements Container {
 
   @Override
   public void run(Runnable work) {
+    context.execute(() -> runInRequest(work));
+  }
+
+  private void runInRequest(Runnable work) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(loader);

@@ -1,0 +1,136 @@
+package org.acme;
+
+import io.election.api.Election;
+import io.election.api.ElectionEvent;
+import io.election.api.LeaderOnly;
+import io.election.layers.ContractWork;
+import io.election.layers.DrainContract;
+import io.election.layers.FrameworkContract;
+import io.election.layers.RefusedUse;
+import io.election.layers.WholeClassWork;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.microprofile.health.HealthCheck;
+import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.Readiness;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import jakarta.enterprise.concurrent.Asynchronous;
+import jakarta.enterprise.concurrent.Schedule;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+
+/** The contract of all frameworks. Weld SE has no scheduler, so the test fires the jobs. */
+class CdiContractTest extends FrameworkContract {
+
+  private static final Deployments SHARED = new Deployments();
+  private static final ScheduledExecutorService SCHEDULER = Executors.newScheduledThreadPool(1);
+
+  private static SeContainer application;
+  private static ScheduledFuture<?> firing;
+
+  @RegisterExtension final Deployments deployments = new Deployments();
+
+  @ApplicationScoped
+  static class Work extends ContractWork {
+
+    void hear(@Observes ElectionEvent event) {
+      onEvent(event);
+    }
+
+    @Asynchronous(runAt = @Schedule(cron = "* * * * * *"))
+    @LeaderOnly(CRON)
+    void cron() {
+      onCron();
+    }
+
+    void tick() {
+      onTick();
+    }
+  }
+
+  @Singleton
+  static class Registry extends SimpleMeterRegistry {}
+
+  @BeforeAll
+  static void start() {
+    application =
+        SHARED.startWithFakes(
+            List.of(Work.class, WholeClassWork.class, Registry.class), "region=us");
+    Work work = application.select(Work.class).get();
+    // More often than the schedule says, so that firings come late for a new leader.
+    firing =
+        SCHEDULER.scheduleWithFixedDelay(
+            () -> {
+              work.cron();
+              work.tick();
+            },
+            0,
+            20,
+            TimeUnit.MILLISECONDS);
+  }
+
+  @AfterAll
+  static void stop() {
+    firing.cancel(false);
+    SCHEDULER.shutdown();
+    SHARED.stopAll();
+  }
+
+  @Override
+  protected <T> T bean(Class<T> type) {
+    return application.select(type).get();
+  }
+
+  @Override
+  protected boolean isHealthy() {
+    HealthCheckResponse response =
+        application.select(HealthCheck.class, Readiness.Literal.INSTANCE).get().call();
+    assertThat(response.getName()).isEqualTo("election");
+    assertThat(response.getData().orElseThrow())
+        .containsEntry("isLeader", bean(Election.class).isLeader());
+    return response.getStatus() == HealthCheckResponse.Status.UP;
+  }
+
+  @Override
+  protected long missedFirings() {
+    return (long)
+        bean(MeterRegistry.class)
+            .get("election.schedule.missed")
+            .tag("method", Work.class.getName() + "#cron")
+            .functionCounter()
+            .count();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void useIsRefused(RefusedUse use) {
+    use.check(deployments.refusal(List.of(use.bean())));
+  }
+
+  @Test
+  void stopDrainsACall() throws Exception {
+    SeContainer real =
+        deployments.start(
+            List.of(DrainContract.class, ReplicasTest.Database.class),
+            "election.engine=jdbc",
+            "election.drain-timeout=" + DrainContract.DRAIN_TIMEOUT);
+    DrainContract.begin(real.select(DrainContract.class).get(), real.select(Election.class).get());
+
+    real.close();
+
+    DrainContract.check();
+  }
+}

@@ -1,0 +1,137 @@
+package org.acme;
+
+import io.election.api.LeaderOnly;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Produces;
+import java.util.List;
+import java.util.concurrent.Flow;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.election.api.LeaderOnly.OnFollower;
+import jakarta.ejb.Schedule;
+import jakarta.enterprise.concurrent.Asynchronous;
+import org.junit.jupiter.params.provider.Arguments;
+
+/** Each use that would run on every replica, or on none, fails the start and names the method. */
+@SuppressWarnings("UnusedMethod")
+class RefusedUsesTest {
+
+  @RegisterExtension final Deployments deployments = new Deployments();
+
+  static class Private {
+    @LeaderOnly
+    private void work() {}
+  }
+
+  @LeaderOnly
+  static class PrivateTimer {
+    @Schedule(persistent = false)
+    private void work() {}
+  }
+
+  static class PersistentTimer {
+    @Schedule(persistent = false)
+    @Schedule(hour = "3")
+    @LeaderOnly
+    void work() {}
+  }
+
+  static class Callback {
+    @PostConstruct
+    @LeaderOnly
+    void work() {}
+  }
+
+  static class AtStart {
+    @LeaderOnly
+    void work(@Observes Startup event) {}
+  }
+
+  static class AtInitialization {
+    @LeaderOnly
+    void work(@Observes @Initialized(ApplicationScoped.class) Object event) {}
+  }
+
+  interface Sweeper {
+    @LeaderOnly
+    void work();
+  }
+
+  static class Sweeping implements Sweeper {
+    @Override
+    public void work() {}
+  }
+
+  static class Lazy {
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    Flow.Publisher<String> work() {
+      return subscriber -> {};
+    }
+  }
+
+  static class ThrowingSchedule {
+    @Asynchronous(runAt = @jakarta.enterprise.concurrent.Schedule(cron = "* * * * *"))
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    void work() {}
+  }
+
+  static class Product {
+    @LeaderOnly
+    void work() {}
+  }
+
+  static class Factory {
+    @Produces
+    Product make() {
+      return new Product();
+    }
+  }
+
+  static class MissingKey {
+    @LeaderOnly("report-${region}")
+    void work() {}
+  }
+
+  static class Final {
+    @LeaderOnly
+    final void work() {}
+  }
+
+  static final class FinalClass {
+    @LeaderOnly
+    void work() {}
+  }
+
+  static Stream<Arguments> uses() {
+    return Stream.of(
+        arguments(Private.class, "Private.work()", "remove private"),
+        arguments(Final.class, "Final.work()", "remove final"),
+        arguments(FinalClass.class, "FinalClass.work()", "its class is final"),
+        arguments(PrivateTimer.class, "PrivateTimer.work()", "remove private"),
+        arguments(PersistentTimer.class, "PersistentTimer.work()", "persistent = false"),
+        arguments(Callback.class, "Callback.work()", "past all interceptors"),
+        arguments(AtStart.class, "AtStart.work()", "when no replica leads"),
+        arguments(AtInitialization.class, "AtInitialization.work()", "when no replica leads"),
+        arguments(Sweeping.class, "Sweeper.work()", "does not inherit"),
+        arguments(Lazy.class, "Lazy.work()", "return a CompletionStage"),
+        arguments(ThrowingSchedule.class, "ThrowingSchedule.work()", "end its runAt schedule"),
+        arguments(Factory.class, "Product.work()", "Factory.make() produces its object"),
+        arguments(MissingKey.class, "MissingKey.work()", "region is not set"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("uses")
+  void useIsRefused(Class<?> bean, String method, String reason) {
+    assertThat(deployments.refusal(List.of(bean)).lines())
+        .anySatisfy(line -> assertThat(line).contains(method + " ", reason));
+  }
+}

@@ -1,0 +1,28 @@
+package io.election.quarkus.deployment;
+
+import io.election.api.Election;
+import io.election.layers.DrainContract;
+import jakarta.inject.Inject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import io.quarkus.test.QuarkusUnitTest;
+
+/** The part of the frameworks' contract that stops the application. */
+class QuarkusDrainTest {
+
+  @RegisterExtension
+  static final QuarkusUnitTest APPLICATION =
+      new QuarkusUnitTest()
+          .withApplicationRoot(classes -> classes.addClasses(DrainContract.class))
+          .overrideConfigKey("quarkus.http.test-port", "0")
+          .overrideConfigKey("election.drain-timeout", DrainContract.DRAIN_TIMEOUT.toString())
+          .setAfterUndeployListener(DrainContract::check);
+
+  @Inject Election election;
+  @Inject DrainContract work;
+
+  @Test
+  void stopDrainsACall() throws Exception {
+    DrainContract.begin(work, election);
+  }
+}

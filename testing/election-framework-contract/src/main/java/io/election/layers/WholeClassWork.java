@@ -1,0 +1,21 @@
+package io.election.layers;
+
+import io.election.api.LeaderOnly;
+import jakarta.inject.Singleton;
+import java.util.List;
+import io.election.api.LeaderOnly.OnFollower;
+
+/** A bean of {@link FrameworkContract} whose class is annotated. */
+@Singleton
+@LeaderOnly
+public class WholeClassWork {
+
+  public void covered(List<String> log) {
+    log.add("covered");
+  }
+
+  @LeaderOnly(onFollower = OnFollower.THROW)
+  public int own() {
+    return 1;
+  }
+}
