@@ -1,5 +1,9 @@
 package org.acme;
 
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.event.Startup;
+import jakarta.inject.Inject;
 import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import jakarta.enterprise.context.RequestScoped;
@@ -8,14 +12,32 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /** Prints what an observer finds around it. */
-@RequestScoped
+@ApplicationScoped
 public class Listener {
+
+  /** Fails without a request context. */
+  @RequestScoped
+  public static class Request {
+    String application() throws NamingException {
+      return InitialContext.doLookup("java:app/AppName");
+    }
+  }
+
+  @Inject Request request;
 
   void acquired(@Observes LeadershipAcquired event) throws NamingException {
     boolean hasLoader =
         Thread.currentThread().getContextClassLoader().equals(Listener.class.getClassLoader());
     System.out.println(
-        "acquired in " + InitialContext.doLookup("java:app/AppName") + ", own loader " + hasLoader);
+        "acquired in " + request.application() + ", own loader " + hasLoader);
+  }
+
+  void started(@Observes Startup event) {
+    System.out.println("application started");
+  }
+
+  void stopped(@Observes Shutdown event) {
+    System.out.println("application stopped");
   }
 
   void lost(@Observes LeadershipLost event) {

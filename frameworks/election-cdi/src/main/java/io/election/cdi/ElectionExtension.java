@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 public class ElectionExtension implements Extension {
 
+  // Weld compares priorities by subtraction, so the extremes of int would overflow.
+  private static final int FIRST = -1_000_000;
+  private static final int LAST = 1_000_000;
+
   private final ClassLoader loader =
       Objects.requireNonNullElse(
           Thread.currentThread().getContextClassLoader(), ElectionExtension.class.getClassLoader());
@@ -87,17 +91,17 @@ public class ElectionExtension implements Extension {
     }
   }
 
-  void startBegins(@Observes @Priority(Integer.MIN_VALUE) Startup event) {
+  void startBegins(@Observes @Priority(FIRST) Startup event) {
     application().startBegins();
   }
 
   /** Comes last, so that the application's own observers have migrated its database. */
-  void start(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+  void start(@Observes @Priority(LAST) Startup event) {
     application().start();
   }
 
   /** Comes first, so that the calls that drain still find their beans. */
-  void stop(@Observes @Priority(Integer.MIN_VALUE) Shutdown event) {
+  void stop(@Observes @Priority(FIRST) Shutdown event) {
     application().stop();
   }
 

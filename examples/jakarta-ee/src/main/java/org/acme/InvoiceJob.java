@@ -1,0 +1,33 @@
+package org.acme;
+
+import io.election.api.Election;
+import io.election.api.LeaderOnly;
+import jakarta.inject.Inject;
+import jakarta.annotation.sql.DataSourceDefinition;
+import jakarta.ejb.Schedule;
+import jakarta.ejb.Singleton;
+
+/** Issues an invoice each second, on one replica. */
+@DataSourceDefinition(
+    name = "java:app/jdbc/orders",
+    className = "org.h2.jdbcx.JdbcDataSource",
+    url = "jdbc:h2:tcp://127.0.0.1:${ENV=DATABASE_PORT}/orders")
+@Singleton
+public class InvoiceJob {
+
+  @Inject Election election;
+
+  @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
+  @LeaderOnly
+  public void issue() {
+    election
+        .leadership()
+        .ifPresent(
+            leadership ->
+                System.out.println(
+                    "process "
+                        + ProcessHandle.current().pid()
+                        + ": issued an invoice with token "
+                        + leadership.term()));
+  }
+}

@@ -1,0 +1,225 @@
+package io.election.engines;
+
+import io.election.fixtures.servers.LocalHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.file.StandardCopyOption;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** An application server on loopback that deploys the WAR of {@code src/test/war} from a folder. */
+final class JakartaServer implements AutoCloseable {
+
+  private static final Pattern RUN = Pattern.compile("job ran with token ([1-9][0-9]*)");
+
+  /** Without the last flag, soft references keep class loaders that have not leaked. */
+  private static final List<String> FLAGS =
+      List.of(
+          "-Xms400m",
+          "-Xmx800m",
+          "-XX:MetaspaceSize=400m",
+          "-Djava.net.preferIPv4Stack=true",
+          "-XX:SoftRefLRUPolicyMSPerMB=0");
+
+  private final Process process;
+  private final Path log;
+  private final Path war;
+  private final Path deployed;
+  private final int healthPort;
+
+  private JakartaServer(List<String> arguments, Path log, Path war, Path folder, int healthPort) {
+    List<String> command = LocalHost.java(FLAGS.toArray(String[]::new));
+    command.addAll(arguments);
+    this.process = LocalHost.start(command, log);
+    this.log = log;
+    this.war = war;
+    this.deployed = folder.resolve(war.getFileName());
+    this.healthPort = healthPort;
+  }
+
+  /** Starts WildFly with this database as its default one, so the application needs no key. */
+  static JakartaServer wildFly(Path war, String database) throws IOException {
+    Path target = war.getParent();
+    Path home = unzip(target.resolve("wildfly-dist.zip"), target.resolve("wildfly"));
+    Path xml = home.resolve("standalone/configuration/standalone.xml");
+    Files.writeString(
+        xml,
+        Files.readString(xml)
+            .replaceFirst("<connection-url>[^<]*", "<connection-url>" + database)
+            .replace("scan-interval=\"5000\"", "scan-interval=\"300\"")
+            .replace(
+                "<extensions>",
+                "<extensions><extension module=\"org.wildfly.extension.microprofile.health-smallrye\"/>")
+            .replace(
+                "<profile>",
+                "<profile><subsystem xmlns=\"urn:wildfly:microprofile-health-smallrye:3.0\" security-enabled=\"false\"/>"));
+    List<Integer> ports = LocalHost.freePorts(3);
+    return new JakartaServer(
+        List.of(
+            "-Djboss.home.dir=" + home,
+            "-Dorg.jboss.boot.log.file=" + home.resolve("standalone/log/server.log"),
+            "-Dlogging.configuration=" + xml.resolveSibling("logging.properties").toUri(),
+            "--add-opens=java.base/java.lang=ALL-UNNAMED",
+            "--add-opens=java.base/java.lang.invoke=ALL-UNNAMED",
+            "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
+            "--add-opens=java.base/java.io=ALL-UNNAMED",
+            "--add-opens=java.base/java.net=ALL-UNNAMED",
+            "--add-opens=java.base/java.security=ALL-UNNAMED",
+            "--add-opens=java.base/java.util=ALL-UNNAMED",
+            "--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
+            "--add-opens=java.management/javax.management=ALL-UNNAMED",
+            "--add-opens=java.naming/javax.naming=ALL-UNNAMED",
+            "-jar",
+            home.resolve("jboss-modules.jar").toString(),
+            "-mp",
+            home.resolve("modules").toString(),
+            "org.jboss.as.standalone",
+            "-Djboss.http.port=" + ports.get(0),
+            "-Djboss.https.port=" + ports.get(1),
+            "-Djboss.management.http.port=" + ports.get(2)),
+        target.resolve("wildfly.txt"),
+        war,
+        home.resolve("standalone/deployments"),
+        ports.get(2));
+  }
+
+  /** Returns the one folder that the archive holds. */
+  private static Path unzip(Path archive, Path into) throws IOException {
+    try (ZipInputStream entries = new ZipInputStream(Files.newInputStream(archive))) {
+      for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
+        Path file = into.resolve(entry.getName()).normalize();
+        assertThat(file).startsWithRaw(into);
+        Files.createDirectories(entry.isDirectory() ? file : file.getParent());
+        if (!entry.isDirectory()) {
+          Files.copy(entries, file);
+        }
+      }
+    }
+    try (Stream<Path> folders = Files.list(into)) {
+      return folders.findFirst().orElseThrow();
+    }
+  }
+
+  /** Starts Payara Micro with this database under a JNDI name. */
+  static JakartaServer payara(Path war, String database) throws IOException {
+    Path target = war.getParent();
+    Path root = target.resolve("payara");
+    Path folder = Files.createDirectories(root.resolve("autodeploy"));
+    Path afterBoot =
+        Files.writeString(
+            target.resolve("database.txt"),
+            "create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource --restype javax.sql.DataSource --property user=sa:password=sa:URL="
+                + database.replace(":", "\\:")
+                + " orders\ncreate-jdbc-resource --connectionpoolid orders jdbc/orders\n");
+    int port = LocalHost.freePorts(1).get(0);
+    return new JakartaServer(
+        List.of(
+            "-Delection.jdbc.datasource=jdbc/orders",
+            "-jar",
+            target.resolve("payara-micro.jar").toString(),
+            "--nocluster",
+            "--disablephonehome",
+            "--port",
+            Integer.toString(port),
+            "--rootdir",
+            root.toString(),
+            "--prebootcommandfile",
+            Path.of("../../examples/jakarta-ee/loopback.txt").toAbsolutePath().toString(),
+            "--postbootcommandfile",
+            afterBoot.toString()),
+        target.resolve("payara.txt"),
+        war,
+        folder,
+        port);
+  }
+
+  /** Waits until the log has this text so many times. */
+  void awaitLines(String text, long times) {
+    await(
+        () -> {
+          assertThat(process.isAlive()).as("the server of %s runs", log).isTrue();
+          return count(text) >= times;
+        });
+  }
+
+  long count(String text) {
+    return log().lines().filter(line -> line.contains(text)).count();
+  }
+
+  String log() {
+    try {
+      return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Returns the token of the job's latest run here, or 0. */
+  long token() {
+    return RUN.matcher(log()).results().mapToLong(run -> Long.parseLong(run.group(1))).max().orElse(0);
+  }
+
+  /** Deploys the WAR, and waits until its timers fire. */
+  void deploy() throws IOException {
+    long starts = count("application started");
+    Path copy = Files.copy(war, war.resolveSibling("copy"));
+    Files.move(copy, deployed, StandardCopyOption.ATOMIC_MOVE);
+    awaitLines("application started", starts + 1);
+    awaitLines("timer fired", count("timer fired") + 2);
+  }
+
+  /** Removes the WAR, and waits until the server says so. */
+  void undeploy() throws IOException {
+    long stops = count("application stopped");
+    Files.delete(deployed);
+    awaitLines("application stopped", stops + 1);
+    // Both servers keep a marker beside a deployed archive until they have finished.
+    await(
+        () ->
+            Stream.of(".deployed", "_deployed")
+                .noneMatch(end -> Files.exists(Path.of(deployed + end))));
+  }
+
+  String readiness() {
+    return LocalHost.page(healthPort, "/health/ready");
+  }
+
+  /** Returns the lines of a thread dump that name a thread of ours. */
+  List<String> electionThreads() {
+    return ask("Thread.print").filter(line -> line.startsWith("\"election")).toList();
+  }
+
+  /** Collects garbage, and counts the class loaders of the WAR that remain. */
+  long classLoaders() {
+    return ask("GC.class_histogram").filter(line -> line.contains("org.acme.Job$Marker")).count();
+  }
+
+  private Stream<String> ask(String command) {
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    try {
+      Process asking = new ProcessBuilder(jcmd, Long.toString(process.pid()), command).start();
+      String answer = new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertThat(asking.onExit().join().exitValue()).as(answer).isZero();
+      return answer.lines();
+    } catch (IOException unusable) {
+      throw new UncheckedIOException(unusable);
+    }
+  }
+
+  void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
+  @Override
+  public void close() {
+    kill();
+  }
+}

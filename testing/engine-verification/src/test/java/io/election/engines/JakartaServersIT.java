@@ -1,0 +1,110 @@
+package io.election.engines;
+
+import io.election.fixtures.servers.LocalHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** One WAR with an EJB timer, on WildFly and on Payara Micro, which share one database. */
+@Tag("long")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class JakartaServersIT {
+
+  private static final int REDEPLOYMENTS = Integer.getInteger("redeployments", 10);
+
+  /** The servers' logs stay here. */
+  private static final Path WORK = Path.of("target/jakarta").toAbsolutePath();
+
+  private static Path buildWar() throws Exception {
+    if (Files.exists(WORK)) {
+      LocalHost.delete(WORK);
+    }
+    Path sources = Files.createDirectories(WORK.resolve("src/main/java/org/acme"));
+    Files.copy(Path.of("src/test/war/pom.xml"), WORK.resolve("pom.xml"));
+    for (String source : List.of("Job.java", "Listener.java", "Orders.java")) {
+      Files.copy(Path.of("src/test/war", source), sources.resolve(source));
+    }
+    OutsideBuild build = new OutsideBuild(WORK);
+    build.run(WORK, "-Delection.version=" + build.version(), "package");
+    try (Stream<Path> jars = Files.list(WORK.resolve("target/orders-1.0/WEB-INF/lib"))) {
+      assertThat(jars.map(jar -> jar.getFileName().toString()))
+          .as("the WAR has only our jars")
+          .isNotEmpty()
+          .allMatch(name -> name.endsWith("-" + build.version() + ".jar"));
+    }
+    return WORK.resolve("target/orders-1.0.war");
+  }
+
+  @Test
+  void onlyTheLeaderRunsTheJobAndRedeploymentsLeakNothing() throws Exception {
+    Path war = buildWar();
+    int port = LocalHost.freePorts(1).get(0);
+    String url = "jdbc:h2:tcp://127.0.0.1:" + port + "/orders";
+    Process database = startDatabase(war.resolveSibling("h2.jar"), port);
+    try (JakartaServer wildFly = JakartaServer.wildFly(war, url);
+        JakartaServer payara = JakartaServer.payara(war, url)) {
+      wildFly.awaitLines("WFLYSRV0025", 1);
+      payara.awaitLines("ready in", 1);
+      wildFly.deploy();
+      await(() -> wildFly.token() > 0);
+      payara.deploy();
+      assertThat(payara.count("job ran")).isZero();
+      for (JakartaServer server : List.of(wildFly, payara)) {
+        assertThat(server.readiness()).contains("\"election\"", "isLeader").doesNotContain("DOWN");
+        assertThat(server.classLoaders()).isOne();
+        assertThat(server.electionThreads()).isNotEmpty();
+      }
+
+      for (int time = 0; time < REDEPLOYMENTS; time++) {
+        redeploy(wildFly, payara);
+        redeploy(payara, wildFly);
+      }
+      for (JakartaServer server : List.of(wildFly, payara)) {
+        assertThat(server.count("acquired in orders-1.0, own loader true"))
+            .isGreaterThanOrEqualTo(REDEPLOYMENTS);
+        assertThat(server.count("lost leadership")).isGreaterThanOrEqualTo(REDEPLOYMENTS);
+        // Besides the present one, the server's log thread and H2 may keep the first one that they
+        // saw, and a cache of the JDK's method handles the last one.
+        assertThat(server.classLoaders()).isBetween(1L, 3L);
+      }
+
+      wildFly.kill();
+      await(() -> payara.token() > wildFly.token());
+    } finally {
+      database.destroyForcibly();
+    }
+  }
+
+  private static void redeploy(JakartaServer leader, JakartaServer follower) throws IOException {
+    leader.undeploy();
+    await(() -> follower.token() > leader.token());
+    await(() -> leader.electionThreads().isEmpty());
+    long runs = leader.count("job ran");
+    leader.deploy();
+    assertThat(leader.count("job ran")).as("the runs of a follower").isEqualTo(runs);
+  }
+
+  private static Process startDatabase(Path jar, int port) {
+    return LocalHost.start(
+        LocalHost.java(
+            "-Dh2.bindAddress=127.0.0.1",
+            "-cp",
+            jar.toString(),
+            "org.h2.tools.Server",
+            "-tcp",
+            "-tcpPort",
+            Integer.toString(port),
+            "-baseDir",
+            WORK.toString(),
+            "-ifNotExists"),
+        WORK.resolve("database.txt"));
+  }
+}
