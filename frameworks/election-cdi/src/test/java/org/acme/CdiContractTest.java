@@ -83,10 +83,13 @@ class CdiContractTest extends FrameworkContract {
   }
 
   @AfterAll
-  static void stop() {
-    firing.cancel(false);
+  static void stop() throws Exception {
+    boolean hasFailed = !firing.cancel(false);
     SCHEDULER.shutdown();
     SHARED.stopAll();
+    if (hasFailed) {
+      firing.get();
+    }
   }
 
   @Override
