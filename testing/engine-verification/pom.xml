@@ -50,6 +50,12 @@
       <artifactId>mariadb-java-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The application in src/test/war needs this jar. -->
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-cdi</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The applications in src/test/boot and their tests need these jars. -->
     <dependency>
       <groupId>io.election</groupId>

@@ -3,9 +3,9 @@ package org.acme;
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
 import io.election.api.Leadership;
-import jakarta.inject.Inject;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
+import jakarta.inject.Inject;
 
 /** Prints a line each second, on the leader. */
 @Singleton
@@ -21,7 +21,8 @@ public class Job {
   @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
   @LeaderOnly
   void run() {
-    System.out.println("job ran with token " + election.leadership().map(Leadership::term).orElse(0L));
+    System.out.println(
+        "job ran with token " + election.leadership().map(Leadership::term).orElse(0L));
   }
 
   /** Shows that timers fire on a follower, too. */

@@ -1,13 +1,13 @@
 package org.acme;
 
+import io.election.api.LeadershipAcquired;
+import io.election.api.LeadershipLost;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.inject.Inject;
-import io.election.api.LeadershipAcquired;
-import io.election.api.LeadershipLost;
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.enterprise.event.Observes;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
@@ -28,8 +28,7 @@ public class Listener {
   void acquired(@Observes LeadershipAcquired event) throws NamingException {
     boolean hasLoader =
         Thread.currentThread().getContextClassLoader().equals(Listener.class.getClassLoader());
-    System.out.println(
-        "acquired in " + request.application() + ", own loader " + hasLoader);
+    System.out.println("acquired in " + request.application() + ", own loader " + hasLoader);
   }
 
   void started(@Observes Startup event) {

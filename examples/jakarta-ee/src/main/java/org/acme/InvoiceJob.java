@@ -2,10 +2,10 @@ package org.acme;
 
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
-import jakarta.inject.Inject;
 import jakarta.annotation.sql.DataSourceDefinition;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
+import jakarta.inject.Inject;
 
 /** Issues an invoice each second, on one replica. */
 @DataSourceDefinition(

@@ -1,5 +1,8 @@
 package org.acme;
 
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
 import io.election.api.LeadershipAcquired;
@@ -8,6 +11,8 @@ import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.concurrent.Asynchronous;
+import jakarta.enterprise.concurrent.Schedule;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
@@ -16,6 +21,8 @@ import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -24,12 +31,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import static io.election.fixtures.servers.LocalHost.await;
-import static org.assertj.core.api.Assertions.assertThat;
-import jakarta.enterprise.concurrent.Asynchronous;
-import jakarta.enterprise.concurrent.Schedule;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 
 /** What only CDI has: qualifiers, stereotypes, contexts, and schedules that a result ends. */
 @Timeout(120)

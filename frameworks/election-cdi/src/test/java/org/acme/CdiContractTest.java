@@ -1,5 +1,7 @@
 package org.acme;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
 import io.election.api.LeaderOnly;
@@ -10,11 +12,16 @@ import io.election.layers.RefusedUse;
 import io.election.layers.WholeClassWork;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import jakarta.enterprise.concurrent.Asynchronous;
+import jakarta.enterprise.concurrent.Schedule;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
@@ -25,12 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import jakarta.enterprise.concurrent.Asynchronous;
-import jakarta.enterprise.concurrent.Schedule;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 
 /** The contract of all frameworks. Weld SE has no scheduler, so the test fires the jobs. */
 class CdiContractTest extends FrameworkContract {

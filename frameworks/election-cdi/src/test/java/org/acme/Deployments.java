@@ -1,17 +1,18 @@
 package org.acme;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.election.cdi.ElectionExtension;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
+import io.smallrye.config.PropertiesConfigSource;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import io.election.cdi.ElectionExtension;
-import io.smallrye.config.PropertiesConfigSource;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.jboss.weld.environment.se.Weld;
@@ -38,10 +39,7 @@ final class Deployments implements AfterEachCallback {
       values.put(key.substring(0, key.indexOf('=')), key.substring(key.indexOf('=') + 1));
     }
     configs.registerConfig(
-        configs
-            .getBuilder()
-            .withSources(new PropertiesConfigSource(values, "test", 100))
-            .build(),
+        configs.getBuilder().withSources(new PropertiesConfigSource(values, "test", 100)).build(),
         Thread.currentThread().getContextClassLoader());
     SeContainer container =
         new Weld()

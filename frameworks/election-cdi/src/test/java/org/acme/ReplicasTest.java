@@ -1,5 +1,8 @@
 package org.acme;
 
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.Election;
 import io.election.fixtures.servers.LocalHost;
 import jakarta.enterprise.event.Observes;
@@ -11,13 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import static io.election.fixtures.servers.LocalHost.await;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.h2.jdbcx.JdbcDataSource;
 
 /** Real elections between applications in this process. */
 @Timeout(180)
@@ -104,7 +105,8 @@ class ReplicasTest {
 
   @Test
   void observerOfTheStartCannotWaitForLeadership() {
-    assertThat(deployments.refusal(List.of(Database.class, Impatient.class), "election.engine=jdbc"))
+    assertThat(
+            deployments.refusal(List.of(Database.class, Impatient.class), "election.engine=jdbc"))
         .contains("would wait in vain");
   }
 }

@@ -21,6 +21,7 @@ import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.InterceptionType;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,10 +100,29 @@ final class CdiApplication {
         expanded(name.getKey());
       } catch (IllegalArgumentException unusable) {
         problems.add(
-            name.getValue() + " names the election '" + name.getKey() + "': " + unusable.getMessage());
+            name.getValue()
+                + " names the election '"
+                + name.getKey()
+                + "': "
+                + unusable.getMessage());
       }
     }
+    uses.values().stream()
+        .flatMap(List::stream)
+        .filter(use -> !isIntercepted(use))
+        .map(
+            use ->
+                LeaderOnlyRules.refusal(
+                    use.description(),
+                    "the container has not enabled the interceptor, so it would run on every replica; see whether an extension vetoes "
+                        + GuardInterceptor.class.getName()))
+        .forEach(problems::add);
     return problems;
+  }
+
+  private boolean isIntercepted(GuardedUse use) {
+    return beans.resolveInterceptors(InterceptionType.AROUND_INVOKE, use.annotation()).stream()
+        .anyMatch(interceptor -> interceptor.getBeanClass() == GuardInterceptor.class);
   }
 
   private String expanded(String written) {
@@ -174,8 +194,7 @@ final class CdiApplication {
       type = Objects.requireNonNull(type.getSuperclass());
     }
     // Servlets, message-driven beans and the objects of an InterceptionFactory are not discovered.
-    List<GuardedUse> ofClass =
-        uses.get(type);
+    List<GuardedUse> ofClass = uses.get(type);
     if (ofClass == null) {
       ofClass = GuardedUse.allOf(beans.createAnnotatedType(type), beans);
     }
@@ -186,7 +205,8 @@ final class CdiApplication {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    name + " is intercepted as @LeaderOnly, but its annotation is not found; annotate the method itself"));
+                    name
+                        + " is intercepted as @LeaderOnly, but its annotation is not found; annotate the method itself"));
   }
 
   private synchronized MethodGuard guard(GuardedUse use) {
@@ -203,7 +223,9 @@ final class CdiApplication {
               election,
               CdiRules.SHARED,
               running);
-      guard = new MethodGuard(use, method, use.isTimer() || use.hasRunAt() ? cron(use, election) : null);
+      guard =
+          new MethodGuard(
+              use, method, use.isTimer() || use.hasRunAt() ? cron(use, election) : null);
       guardsByMethod.put(id, guard);
     }
     return guard;

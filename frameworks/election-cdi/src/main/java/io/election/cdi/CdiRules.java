@@ -1,6 +1,7 @@
 package io.election.cdi;
 
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import io.election.api.LeaderOnly.OnFollower;
 
 /** Refuses the uses of {@link LeaderOnly} that a CDI container would silently get wrong. */
 final class CdiRules {
@@ -80,14 +80,13 @@ final class CdiRules {
       return Optional.of(
           "it observes the application's start or stop, when no replica leads; observe LeadershipAcquired or LeadershipLost instead");
     }
-    if (Modifier.isFinal(use.bean().getModifiers())) {
-      return Optional.of("its class is final, so calls to it are not intercepted; remove final");
-    }
     if (use.method().isDefault()) {
       return Optional.of(
           "not every container intercepts a default method; override it, and annotate that method");
     }
-    if (supertypes(use.method().getReturnType()).map(Class::getName).anyMatch(LAZY_TYPES::contains)) {
+    if (supertypes(use.method().getReturnType())
+        .map(Class::getName)
+        .anyMatch(LAZY_TYPES::contains)) {
       return Optional.of(
           "its result begins to work at a subscription, when the lease may be over; return a CompletionStage");
     }

@@ -52,7 +52,7 @@ final class Discovery {
   }
 
   synchronized void addClass(AnnotatedType<?> type, BeanManager beans) {
-    if (AddedType.class.isAssignableFrom(type.getJavaClass())) {
+    if (type.getJavaClass() == GuardInterceptor.class) {
       return;
     }
     List<GuardedUse> ofClass = GuardedUse.allOf(type, beans);

@@ -1,14 +1,14 @@
 package io.election.cdi;
 
+import jakarta.ejb.Schedule;
+import jakarta.ejb.Schedules;
+import jakarta.ejb.Timer;
 import jakarta.enterprise.inject.spi.Annotated;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.stream.Stream;
-import jakarta.ejb.Schedule;
-import jakarta.ejb.Schedules;
-import jakarta.ejb.Timer;
 
 /** Reads EJB timers. Loaded only where the server has them. */
 final class EjbTimers {

@@ -16,12 +16,14 @@ final class EjbTransactions {
   /** Keeps a call of this method open until the thread's transaction ends, if it has one. */
   static void holdUntilCompletion(LeaderOnlyMethod method) {
     OptionalApis.lookUp(
-            "java:comp/TransactionSynchronizationRegistry", TransactionSynchronizationRegistry.class)
+            "java:comp/TransactionSynchronizationRegistry",
+            TransactionSynchronizationRegistry.class)
         .filter(registry -> registry.getTransactionStatus() == Status.STATUS_ACTIVE)
         .ifPresent(registry -> hold(registry, method.begin()));
   }
 
-  private static void hold(TransactionSynchronizationRegistry registry, LeaderOnlyMethod.Call call) {
+  private static void hold(
+      TransactionSynchronizationRegistry registry, LeaderOnlyMethod.Call call) {
     try {
       registry.registerInterposedSynchronization(new Ending(call));
     } catch (IllegalStateException timedOut) {

@@ -13,13 +13,11 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
-import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessProducerMethod;
-import jakarta.enterprise.inject.spi.ProcessSyntheticAnnotatedType;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -51,13 +49,6 @@ public class ElectionExtension implements Extension {
     event.addAnnotatedType(GuardInterceptor.class, "election-interceptor");
     if (OptionalApis.HEALTH) {
       event.addAnnotatedType(ElectionReadiness.class, "election-readiness");
-    }
-  }
-
-  /** If this jar is merged into another bean archive, the container finds these types twice. */
-  void vetoScannedTypes(@Observes ProcessAnnotatedType<? extends AddedType> event) {
-    if (!(event instanceof ProcessSyntheticAnnotatedType)) {
-      event.veto();
     }
   }
 

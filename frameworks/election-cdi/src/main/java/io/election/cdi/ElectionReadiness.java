@@ -13,7 +13,7 @@ import org.eclipse.microprofile.health.Readiness;
 /** The check {@code election} of MicroProfile Health; {@link ElectionHealth} says when it is up. */
 @Readiness
 @ApplicationScoped
-class ElectionReadiness implements HealthCheck, AddedType {
+class ElectionReadiness implements HealthCheck {
 
   private final Instance<ElectionMonitor> monitor;
 

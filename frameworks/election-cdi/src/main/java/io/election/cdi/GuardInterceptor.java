@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @LeaderOnly
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 50)
-class GuardInterceptor implements AddedType, Serializable {
+class GuardInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1;
 

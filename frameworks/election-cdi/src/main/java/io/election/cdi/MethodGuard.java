@@ -33,7 +33,7 @@ final class MethodGuard {
     this.hasRunAt = use.hasRunAt();
     this.isEjb =
         Stream.of(use.bean().getAnnotations())
-                .anyMatch(each -> each.annotationType().getPackageName().equals("jakarta.ejb"));
+            .anyMatch(each -> each.annotationType().getPackageName().equals("jakarta.ejb"));
   }
 
   @Nullable Object call(InvocationContext context) throws Exception {

@@ -4,10 +4,10 @@ import io.election.member.keys.KeySource;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the keys from MicroProfile Config. Loaded only where the server has that API. */
 record MicroProfileKeys(Config config) implements KeySource {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.net.URL;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,7 +17,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import java.net.URLConnection;
 
 /**
  * Reads the keys where there is no MicroProfile Config, from its three default sources and in its
@@ -37,7 +37,8 @@ record PlainKeys(Properties system, Map<String, String> environment, Properties 
         URLConnection connection = copy.openConnection();
         // A cached jar would stay open after a redeployment.
         connection.setUseCaches(false);
-        try (Reader text = new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8)) {
+        try (Reader text =
+            new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8)) {
           file.load(text);
         }
       }

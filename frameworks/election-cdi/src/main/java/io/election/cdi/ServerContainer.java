@@ -10,7 +10,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Runs listeners and tasks with the application's class loader, JNDI names and a request context. */
+/**
+ * Runs listeners and tasks with the application's class loader, JNDI names and a request context.
+ */
 final class ServerContainer implements Container {
 
   private final BeanManager beans;

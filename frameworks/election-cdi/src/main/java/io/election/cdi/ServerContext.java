@@ -1,8 +1,8 @@
 package io.election.cdi;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import jakarta.enterprise.concurrent.ContextService;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Carries the application's JNDI names to other threads. A managed thread alone may lack them:

@@ -2,6 +2,7 @@ package io.election.layers;
 
 import io.election.api.ElectionEvent;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import io.election.api.LeaderOnly.OnFollower;
 
 /**
  * The methods of {@link FrameworkContract}. A framework's subclass is a bean, and calls the {@code

@@ -1,5 +1,8 @@
 package io.election.layers;
 
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
 import io.election.api.thread.DaemonThreads;
@@ -7,8 +10,6 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import static io.election.fixtures.servers.LocalHost.await;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.locks.LockSupport;
 
 /**

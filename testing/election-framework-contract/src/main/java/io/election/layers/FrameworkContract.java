@@ -1,5 +1,9 @@
 package io.election.layers;
 
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.election.api.NotLeaderException;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
@@ -9,9 +13,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static io.election.fixtures.servers.LocalHost.await;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Calls, events, named elections, cron jobs, health and metrics of a running application. It has

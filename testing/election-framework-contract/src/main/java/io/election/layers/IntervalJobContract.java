@@ -1,10 +1,11 @@
 package io.election.layers;
 
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import org.junit.jupiter.api.Test;
-import static io.election.fixtures.servers.LocalHost.await;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Adds rule J1, for a framework whose scheduler fires a job at the start and then at an interval.

@@ -1,10 +1,11 @@
 package io.election.layers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.LeaderOnly;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The uses that fail the start of every framework, with a line that names method and remedy. Each

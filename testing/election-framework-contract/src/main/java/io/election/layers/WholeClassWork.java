@@ -1,9 +1,9 @@
 package io.election.layers;
 
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import jakarta.inject.Singleton;
 import java.util.List;
-import io.election.api.LeaderOnly.OnFollower;
 
 /** A bean of {@link FrameworkContract} whose class is annotated. */
 @Singleton

@@ -1,17 +1,18 @@
 package io.election.engines;
 
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
-import static io.election.fixtures.servers.LocalHost.await;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -164,7 +165,11 @@ final class JakartaServer implements AutoCloseable {
 
   /** Returns the token of the job's latest run here, or 0. */
   long token() {
-    return RUN.matcher(log()).results().mapToLong(run -> Long.parseLong(run.group(1))).max().orElse(0);
+    return RUN.matcher(log())
+        .results()
+        .mapToLong(run -> Long.parseLong(run.group(1)))
+        .max()
+        .orElse(0);
   }
 
   /** Deploys the WAR, and waits until its timers fire. */

@@ -1,5 +1,8 @@
 package io.election.engines;
 
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,8 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static io.election.fixtures.servers.LocalHost.await;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** One WAR with an EJB timer, on WildFly and on Payara Micro, which share one database. */
 @Tag("long")

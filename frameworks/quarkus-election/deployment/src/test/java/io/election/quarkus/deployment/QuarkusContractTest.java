@@ -7,10 +7,17 @@ import io.election.layers.ContractWork;
 import io.election.layers.FrameworkContract;
 import io.election.layers.IntervalJobContract;
 import io.election.layers.WholeClassWork;
+import io.election.quarkus.metrics.Measures;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.Unremovable;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.test.QuarkusUnitTest;
+import io.restassured.RestAssured;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -18,13 +25,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import io.election.quarkus.metrics.Measures;
-import io.quarkus.arc.Arc;
-import io.quarkus.arc.Unremovable;
-import io.quarkus.scheduler.Scheduled;
-import io.quarkus.test.QuarkusUnitTest;
-import io.restassured.RestAssured;
-import jakarta.enterprise.inject.Alternative;
 
 /** The contract of all frameworks, with the real scheduler. */
 class QuarkusContractTest extends IntervalJobContract {

@@ -2,10 +2,10 @@ package io.election.quarkus.deployment;
 
 import io.election.api.Election;
 import io.election.layers.DrainContract;
+import io.quarkus.test.QuarkusUnitTest;
 import jakarta.inject.Inject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import io.quarkus.test.QuarkusUnitTest;
 
 /** The part of the frameworks' contract that stops the application. */
 class QuarkusDrainTest {

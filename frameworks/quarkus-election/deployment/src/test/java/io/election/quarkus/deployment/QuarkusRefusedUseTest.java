@@ -1,14 +1,14 @@
 package io.election.quarkus.deployment;
 
+import static org.junit.jupiter.api.Assertions.fail;
+
 import io.election.layers.RefusedUse;
+import io.quarkus.test.QuarkusUnitTest;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import static org.junit.jupiter.api.Assertions.fail;
-
-import io.quarkus.test.QuarkusUnitTest;
 
 /** The part of the frameworks' contract that fails the start. One build reports all uses. */
 class QuarkusRefusedUseTest {
@@ -17,7 +17,8 @@ class QuarkusRefusedUseTest {
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(
-              classes -> Stream.of(RefusedUse.values()).forEach(use -> classes.addClass(use.bean())))
+              classes ->
+                  Stream.of(RefusedUse.values()).forEach(use -> classes.addClass(use.bean())))
           .assertException(
               refusal -> Stream.of(RefusedUse.values()).forEach(use -> use.check(text(refusal))));
 

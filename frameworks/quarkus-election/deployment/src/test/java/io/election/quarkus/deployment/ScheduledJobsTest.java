@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.election.api.LeaderOnly;
-import io.election.api.Member;
-import io.election.quarkus.metrics.Measures;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import io.quarkus.arc.Arc;
@@ -18,21 +16,16 @@ import io.quarkus.scheduler.SkippedExecution;
 import io.quarkus.scheduler.SuccessfulExecution;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.mutiny.Uni;
-import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Rules J1 and J3 with the real scheduler. */
+/** Rule J1 with the features of Quarkus' scheduler. */
 class ScheduledJobsTest {
 
   private static final Duration HANG_GUARD = Duration.ofSeconds(60);
@@ -43,11 +36,7 @@ class ScheduledJobsTest {
           .withApplicationRoot(
               classes ->
                   classes.addClasses(
-                      TestElection.class,
-                      TestElections.class,
-                      Jobs.class,
-                      Always.class,
-                      Shown.class))
+                      TestElection.class, TestElections.class, Jobs.class, Always.class))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("daily.every", "24h")
           .overrideConfigKey("daily.id", "daily");
@@ -56,31 +45,12 @@ class ScheduledJobsTest {
   @Inject TestElections named;
   @Inject Jobs jobs;
   @Inject Scheduler scheduler;
-  @Inject Shown shown;
 
   @Singleton
   static class TestElection extends FakeElection {}
 
   @Singleton
   static class TestElections extends FakeElections {}
-
-  @Singleton
-  @Alternative
-  @Priority(1)
-  static class Shown implements Measures.Factory {
-
-    final Map<String, LongSupplier> missed = new ConcurrentHashMap<>();
-
-    @Override
-    public Measures measure(int nodeId, List<Member> peers) {
-      return NONE.measure(nodeId, peers);
-    }
-
-    @Override
-    public void showMissedFirings(String job, LongSupplier count) {
-      missed.put(job, count);
-    }
-  }
 
   /** No bean, so it is made by its constructor. */
   public static class Always implements SkipPredicate {
@@ -112,10 +82,6 @@ class ScheduledJobsTest {
     Uni<Void> reactive(ScheduledExecution firing) {
       return Uni.createFrom().voidItem().invoke(() -> note(firing));
     }
-
-    @Scheduled(identity = "cron", cron = "* * * * * ?")
-    @LeaderOnly("reports")
-    void eachSecond() {}
 
     private void note(ScheduledExecution firing) {
       runs.add(
@@ -152,18 +118,5 @@ class ScheduledJobsTest {
     await().atMost(HANG_GUARD).until(() -> jobs.done.contains("paused"));
     assertThat(jobs.runs)
         .containsExactly("daily on a worker", "reactive on a loop", "paused on a worker");
-  }
-
-  @Test
-  void cronFiringIsMissedWhileNobodyLeads() {
-    FakeElection reports = named.election("reports");
-    LongSupplier missed = shown.missed.get(Jobs.class.getName() + "#eachSecond");
-    reports.grant();
-    await().atMost(HANG_GUARD).until(() -> jobs.done.contains("cron"));
-    long before = missed.getAsLong();
-
-    reports.nobodyLeads();
-
-    await().atMost(HANG_GUARD).until(() -> missed.getAsLong() > before);
   }
 }
