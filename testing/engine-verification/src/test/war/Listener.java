@@ -18,6 +18,7 @@ public class Listener {
   /** Fails without a request context. */
   @RequestScoped
   public static class Request {
+    @SuppressWarnings("BanJNDI")
     String application() throws NamingException {
       return InitialContext.doLookup("java:app/AppName");
     }

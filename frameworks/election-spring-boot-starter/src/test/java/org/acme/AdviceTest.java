@@ -9,6 +9,7 @@ import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.api.NotLeaderException;
 import io.election.test.FakeElection;
+import io.election.test.FakeElections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -92,6 +93,11 @@ class AdviceTest {
       return Flux.just(1, 2);
     }
 
+    @LeaderOnly("report-${region:eu}")
+    void named() {
+      log.add("named");
+    }
+
     @EventListener
     void acquired(LeadershipAcquired event) {
       log.add("acquired " + event.term());
@@ -143,6 +149,20 @@ class AdviceTest {
     mono.block();
 
     assertThat(log).containsExactly("acquired 1", "mono", "mono", "lost 1");
+  }
+
+  @Test
+  void nameIsExpandedFromTheEnvironment() {
+    Work work = start(Work.class, "region=us");
+    FakeElections elections = context.getBean(FakeElections.class);
+
+    elections.election("report-eu").grant();
+    work.named();
+    assertThat(log).isEmpty();
+
+    elections.election("report-us").grant();
+    work.named();
+    assertThat(log).containsExactly("named");
   }
 
   interface Sweeper {

@@ -194,6 +194,19 @@ class LifecycleTest {
     closing.join();
   }
 
+  @Test
+  void stopInterruptsACallThatOutlastsTheDrain() throws Exception {
+    ConfigurableApplicationContext context = replica(SlowWork.class, "election.drain-timeout=1ms");
+    leading(context);
+    Latches latches = new Latches();
+    CompletableFuture<Boolean> call = isInterrupted(context.getBean(SlowWork.class), latches);
+    latches.begun.await();
+
+    context.close();
+
+    assertThat(call).succeedsWithin(PATIENCE).isEqualTo(true);
+  }
+
   /** Stands for the scheduler, which waits for its jobs in this phase. */
   static class SlowScheduler extends Latches implements SmartLifecycle {
     private volatile boolean isRunning;

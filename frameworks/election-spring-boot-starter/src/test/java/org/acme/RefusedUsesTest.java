@@ -39,6 +39,11 @@ class RefusedUsesTest {
     private void work() {}
   }
 
+  static class Static {
+    @LeaderOnly
+    static void work() {}
+  }
+
   static class Final {
     @LeaderOnly
     final void work() {}
@@ -175,6 +180,7 @@ class RefusedUsesTest {
   static Stream<Arguments> uses() {
     return Stream.of(
         arguments(Private.class, "Private.work()", "remove private"),
+        arguments(Static.class, "Static.work()", "remove static"),
         arguments(Final.class, "Final.work()", "remove final"),
         arguments(FinalClass.class, "FinalClass.work()", "its class is final"),
         arguments(LazyFinal.class, "LazyFinal.work()", "remove final"),

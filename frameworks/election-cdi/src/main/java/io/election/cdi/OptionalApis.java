@@ -26,6 +26,7 @@ final class OptionalApis {
   }
 
   /** Looks a name up in JNDI; empty if it is not bound, or if there is no JNDI, as in Java SE. */
+  @SuppressWarnings("BanJNDI") // Names come from this jar and from the application's keys.
   static <T> Optional<T> lookUp(String name, Class<T> type) {
     try {
       Object bound = InitialContext.doLookup(name);

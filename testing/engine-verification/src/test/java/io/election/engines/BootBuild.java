@@ -84,7 +84,11 @@ final class BootBuild {
     copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
     if (variant.kind() == Kind.TESTS) {
       try (Stream<Path> tests = Files.list(TESTS_OF_STARTER)) {
-        for (Path test : tests.filter(file -> !file.endsWith("package-info.java")).toList()) {
+        // The frameworks' contract is not published, and its test uses the health classes of Boot
+        // 3.
+        List<String> leftOut = List.of("package-info.java", "SpringContractTest.java");
+        for (Path test :
+            tests.filter(file -> leftOut.stream().noneMatch(file::endsWith)).toList()) {
           copy(test, project.resolve("src/test/java/org/acme"));
         }
       }
