@@ -63,7 +63,7 @@ class ElectionMeterTest {
   @Test
   void candidateThatHearsALeaderHasLost() {
     try (RunningNode node = candidate()) {
-      await(node.receives(heartbeat(2, 1)));
+      node.handles(heartbeat(2, 1));
 
       assertThat(node.meter.outcomes).containsExactly(ElectionOutcome.LOST);
       assertThat(node.meter.roles).endsWith(Role.CANDIDATE, Role.FOLLOWER);
@@ -88,7 +88,7 @@ class ElectionMeterTest {
       node.advance(LONGEST_TIMEOUT);
       assertThat(RunningNode.next(node.meter.roles)).isEqualTo(Role.PRE_CANDIDATE);
       node.advance(LONGEST_TIMEOUT);
-      await(node.receives(heartbeat(2, 1)));
+      node.handles(heartbeat(2, 1));
 
       assertThat(node.meter.roles).containsExactly(Role.FOLLOWER);
       assertThat(node.meter.outcomes).isEmpty();
@@ -98,13 +98,13 @@ class ElectionMeterTest {
   @Test
   void failOverLastsFromTheLastHeartbeatOfOneLeaderToTheFirstOfTheNext() {
     try (RunningNode node = RunningNode.follower()) {
-      await(node.receives(heartbeat(2, 1)));
+      node.handles(heartbeat(2, 1));
       node.clock.advance(Duration.ofMillis(100));
-      await(node.receives(heartbeat(2, 1)));
+      node.handles(heartbeat(2, 1));
       node.clock.advance(Duration.ofMillis(300));
-      await(node.receives(heartbeat(3, 2)));
+      node.handles(heartbeat(3, 2));
       node.clock.advance(Duration.ofMillis(100));
-      await(node.receives(heartbeat(3, 2)));
+      node.handles(heartbeat(3, 2));
 
       assertThat(node.meter.gaps).containsExactly(Duration.ofMillis(300));
     }
@@ -113,7 +113,7 @@ class ElectionMeterTest {
   @Test
   void failOverToThisNodeEndsWithItsOwnLeadership() {
     try (RunningNode node = RunningNode.follower()) {
-      await(node.receives(heartbeat(2, 1)));
+      node.handles(heartbeat(2, 1));
       node.becomeLeader();
 
       assertThat(node.meter.gaps).containsExactly(LONGEST_TIMEOUT);
@@ -123,10 +123,10 @@ class ElectionMeterTest {
   @Test
   void leaderThatIsReplacedHasHeardNoLastHeartbeat() {
     try (RunningNode node = RunningNode.follower()) {
-      await(node.receives(heartbeat(2, 1)));
+      node.handles(heartbeat(2, 1));
       node.becomeLeader();
       node.clock.advance(Duration.ofMillis(100));
-      await(node.receives(heartbeat(3, 3)));
+      node.handles(heartbeat(3, 3));
 
       assertThat(node.meter.gaps).containsExactly(LONGEST_TIMEOUT);
     }
@@ -135,9 +135,9 @@ class ElectionMeterTest {
   @Test
   void sameLeaderInANewTermIsAFailOverToo() {
     try (RunningNode node = RunningNode.follower()) {
-      await(node.receives(heartbeat(2, 1)));
+      node.handles(heartbeat(2, 1));
       node.clock.advance(Duration.ofMillis(700));
-      await(node.receives(heartbeat(2, 3)));
+      node.handles(heartbeat(2, 3));
 
       assertThat(node.meter.gaps).containsExactly(Duration.ofMillis(700));
     }

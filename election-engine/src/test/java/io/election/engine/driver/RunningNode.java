@@ -157,6 +157,12 @@ final class RunningNode implements AutoCloseable {
     await(receives(STRANGER));
   }
 
+  /** Returns when the whole step is over: a reply leaves before its step is logged and counted. */
+  void handles(PeerRequest request) {
+    await(receives(request));
+    notice();
+  }
+
   CompletableFuture<PeerResponse> receives(PeerRequest request) {
     return loop.handle(request).toCompletableFuture();
   }
