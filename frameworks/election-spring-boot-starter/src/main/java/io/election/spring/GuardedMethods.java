@@ -40,6 +40,9 @@ final class GuardedMethods {
           "com.fasterxml.",
           "tools.jackson.");
 
+  /** People try the starter in Spring's sample applications, such as PetClinic. */
+  private static final String SAMPLES = "org.springframework.samples.";
+
   /**
    * One guarded method of a bean class.
    *
@@ -62,7 +65,7 @@ final class GuardedMethods {
   static boolean isOfLibrary(Class<?> type) {
     for (String library : LIBRARIES) {
       if (type.getName().startsWith(library)) {
-        return true;
+        return !type.getName().startsWith(SAMPLES);
       }
     }
     return false;
