@@ -1,6 +1,7 @@
 package io.election.spring;
 
 import io.election.spring.GuardedMethods.Use;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +15,11 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
  * Fails the start unless each {@code @LeaderOnly} method of each bean is behind the advice, and
@@ -42,9 +47,39 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
     if (!(bean instanceof AopInfrastructureBean)) {
+      refuseCallsPastProxy(name, bean);
       scheduled.add(bean);
     }
     return bean;
+  }
+
+  /**
+   * In a circular reference Spring makes the proxy early, for the other beans, and gives the bare
+   * object to the post-processors that register jobs and message listeners.
+   */
+  private void refuseCallsPastProxy(String name, Object bean) {
+    for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
+      if (!isAdvised(bean) && isRegistered(use) && !TestContexts.isMock(bean)) {
+        throw GuardedMethods.refusal(
+            use.description(),
+            "the bean '"
+                + name
+                + "' is in a circular reference, so Spring would call the method past the proxy; inject the bean with @Lazy");
+      }
+    }
+  }
+
+  /** An {@code @EventListener} looks its bean up by name, and so gets the proxy. */
+  private static boolean isRegistered(Use use) {
+    return GuardedMethods.isScheduled(use.method())
+        || (!AnnotatedElementUtils.hasAnnotation(use.method(), EventListener.class)
+            && (isListener(use.method()) || isListener(use.bean())));
+  }
+
+  /** Finds {@code @KafkaListener} and its like, whose libraries may be absent. */
+  private static boolean isListener(AnnotatedElement element) {
+    return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream()
+        .anyMatch(annotation -> annotation.getType().getName().endsWith("Listener"));
   }
 
   @Override
