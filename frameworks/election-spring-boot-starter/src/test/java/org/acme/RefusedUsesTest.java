@@ -161,6 +161,20 @@ class RefusedUsesTest {
     }
   }
 
+  interface Template {
+    default void tick() {
+      work();
+    }
+
+    void work();
+  }
+
+  static class SelfCallInInterface implements Template {
+    @LeaderOnly
+    @Override
+    public void work() {}
+  }
+
   static class MissingKey {
     @LeaderOnly("report-${region}")
     void work() {}
@@ -196,6 +210,7 @@ class RefusedUsesTest {
         arguments(SelfCall.class, "SelfCall.work()", "tick() calls it on the same object"),
         arguments(SelfCallInLambda.class, "SelfCallInLambda.work()", "tick() calls it"),
         arguments(SelfCallOfOtherElection.class, "OtherElection.work()", "tick() calls it"),
+        arguments(SelfCallInInterface.class, "SelfCallInInterface.work()", "tick() calls it"),
         arguments(MissingKey.class, "MissingKey.work()", "region is not set"),
         arguments(SharedJob.class, "SharedJob.work()", "declare it in each class"));
   }

@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,6 +51,19 @@ final class SelfCalls {
         type = type.getSuperclass()) {
       found.read(type);
     }
+    // A subinterface is read before the interfaces whose default methods it may override.
+    List<Class<?>> interfaces =
+        Arrays.stream(bean.getMethods())
+            .filter(Method::isDefault)
+            .<Class<?>>map(Method::getDeclaringClass)
+            .filter(type -> !GuardedMethods.isOfLibrary(type))
+            .distinct()
+            .toList();
+    interfaces.stream()
+        .sorted(
+            Comparator.comparingLong(
+                type -> interfaces.stream().filter(type::isAssignableFrom).count()))
+        .forEach(found::read);
     found.entries.forEach(entry -> found.follow(entry, entry, new HashSet<>()));
   }
 
