@@ -204,6 +204,8 @@ final class JakartaServer implements AutoCloseable {
 
   /** Collects garbage, and counts the class loaders of the WAR that remain. */
   long classLoaders() {
+    // WildFly's loaders go only in the second collection, which the histogram makes.
+    assertThat(ask("GC.run")).isNotEmpty();
     return ask("GC.class_histogram").filter(line -> line.contains("org.acme.Job$Marker")).count();
   }
 

@@ -30,7 +30,7 @@ class JakartaServersIT {
     }
     Path sources = Files.createDirectories(WORK.resolve("src/main/java/org/acme"));
     Files.copy(Path.of("src/test/war/pom.xml"), WORK.resolve("pom.xml"));
-    for (String source : List.of("Job.java", "Listener.java", "Orders.java")) {
+    for (String source : List.of("Job.java", "Listener.java")) {
       Files.copy(Path.of("src/test/war", source), sources.resolve(source));
     }
     OutsideBuild build = new OutsideBuild(WORK);
@@ -72,8 +72,8 @@ class JakartaServersIT {
         assertThat(server.count("acquired in orders-1.0, own loader true"))
             .isGreaterThanOrEqualTo(REDEPLOYMENTS);
         assertThat(server.count("lost leadership")).isGreaterThanOrEqualTo(REDEPLOYMENTS);
-        // Besides the present one, the server's log thread and H2 may keep the first one that they
-        // saw, and a cache of the JDK's method handles the last one.
+        // Besides the present one, two may stay, however many there were: caches and threads of the
+        // JDK, the server and H2 keep the first or the last one that they saw.
         assertThat(server.classLoaders()).isBetween(1L, 3L);
       }
 
