@@ -25,6 +25,10 @@ final class FieldReader {
     return buffer.hasRemaining();
   }
 
+  int remainingBytes() {
+    return buffer.remaining();
+  }
+
   int int8() {
     return require(1).get() & 0xFF;
   }

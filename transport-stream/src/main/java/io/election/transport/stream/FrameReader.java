@@ -27,6 +27,7 @@ final class FrameReader {
   private int mostBytes = Frame.MOST_BYTES_OF_FIRST;
   private int protocolVersion = Sender.CURRENT_PROTOCOL_VERSION;
   private @Nullable Sender sender;
+  private int senderBytes;
 
   /** The MAC of a frame is wrong. */
   static final class WrongMacException extends ProtocolException {
@@ -82,12 +83,18 @@ final class FrameReader {
     return sender;
   }
 
+  /** The memory for the incomplete frame and for the sender. */
+  int bufferedBytes() {
+    return body.capacity() + senderBytes;
+  }
+
   private boolean isKnownProtocol() {
     return protocolVersion >= OLDEST_PROTOCOL_VERSION
         && protocolVersion <= Sender.CURRENT_PROTOCOL_VERSION;
   }
 
   private void readSender(FieldReader fields) throws ProtocolException {
+    senderBytes = fields.remainingBytes();
     try {
       protocolVersion = fields.int32();
       sender = isKnownProtocol() ? PeerCodec.readSender(fields, protocolVersion) : null;

@@ -1,5 +1,7 @@
 package io.election.transport.stream;
 
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
 import io.election.api.transport.LocalNode;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -30,7 +33,12 @@ final class InboundConnection implements Wire.Receiver {
   private final FrameReader reader;
   private final FrameWriter writer;
   private final AtomicInteger openRequests = new AtomicInteger();
+  private final AtomicLong openRequestBytes = new AtomicLong();
 
+  /** Guarded by this. */
+  private final UnsentResponses unsent;
+
+  private volatile int readerBytes;
   private volatile boolean isAuthenticated;
   private volatile boolean isClosed;
   private volatile long heardNanos;
@@ -51,6 +59,7 @@ final class InboundConnection implements Wire.Receiver {
     this.wire = wire;
     this.reader = reader;
     this.writer = writer;
+    unsent = new UnsentResponses(wire);
     heardNanos = connections.now();
   }
 
@@ -63,12 +72,19 @@ final class InboundConnection implements Wire.Receiver {
     return heardNanos;
   }
 
+  /** The memory for the frame being read, for open requests and for unsent responses. */
+  synchronized long bufferedBytes() {
+    return isClosed ? 0 : readerBytes + openRequestBytes.get() + unsent.memoryBytes();
+  }
+
   @Override
   public void received(ByteBuffer bytes) {
     try {
       while (!isClosed) {
         Frame frame = reader.next(bytes);
+        readerBytes = reader.bufferedBytes();
         if (frame == null) {
+          connections.limitMemory();
           return;
         }
         heardNanos = connections.now();
@@ -91,13 +107,15 @@ final class InboundConnection implements Wire.Receiver {
 
   private void serve(Frame frame) {
     int call = frame.call();
+    int size = frame.fields().remainingBytes();
     try {
       switch (frame.type()) {
-        case Frame.PEER -> respond(peerRequest(frame), answer -> writer.response(call, answer));
+        case Frame.PEER ->
+            respond(size, peerRequest(frame), answer -> writer.response(call, answer));
         case Frame.NAMED ->
             respond(
-                node.namedRequests()
-                    .handle(frame.fields().text(), NamedCodec.readRequest(frame.fields())),
+                size,
+                namedRequest(frame),
                 answer ->
                     writer.frame(Frame.NAMED, call, out -> NamedCodec.writeResponse(out, answer)));
         case Frame.PING -> write(() -> writer.empty(Frame.PING, call));
@@ -134,28 +152,43 @@ final class InboundConnection implements Wire.Receiver {
     return node.peerRequests().handle(request);
   }
 
+  private CompletionStage<NamedResponse> namedRequest(Frame frame) {
+    String principal = frame.fields().text();
+    NamedRequest request = NamedCodec.readRequest(frame.fields());
+    return request instanceof NamedRequest.Browse browse
+        ? connections.lists().answer(node.namedRequests(), principal, browse)
+        : node.namedRequests().handle(principal, request);
+  }
+
   private CompletionStage<PeerResponse> refuse(Refusal.Reason reason, String detail) {
     return CompletableFuture.completedStage(node.peerRequests().refuse(reason, detail));
   }
 
-  private <T> void respond(CompletionStage<T> response, Function<T, ByteBuffer> encoder) {
+  private <T> void respond(
+      int requestBytes, CompletionStage<T> response, Function<T, ByteBuffer> encoder) {
     if (openRequests.incrementAndGet() > MOST_OPEN_REQUESTS) {
       close();
     }
-    response.thenAccept(
-        answer -> {
-          openRequests.decrementAndGet();
-          write(() -> encoder.apply(answer));
-        });
+    openRequestBytes.addAndGet(requestBytes);
+    response
+        .whenComplete(
+            (answer, failure) -> {
+              openRequests.decrementAndGet();
+              openRequestBytes.addAndGet(-requestBytes);
+            })
+        .thenAccept(answer -> write(() -> encoder.apply(answer)));
   }
 
   /** Encodes under the lock, since the MAC and the sender depend on the order of frames. */
-  private synchronized void write(Supplier<ByteBuffer> frames) {
-    if (wire.unsentBytes() > Frame.MOST_BYTES) {
-      close();
-    } else {
-      wire.write(frames.get());
+  private void write(Supplier<ByteBuffer> frames) {
+    synchronized (this) {
+      if (wire.unsentBytes() > Frame.MOST_BYTES) {
+        close();
+      } else if (!isClosed) {
+        unsent.write(frames.get());
+      }
     }
+    connections.limitMemory();
   }
 
   boolean isOverdue(long nowNanos) {

@@ -22,7 +22,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Admits the connections that other members open, and limits their number. Thread-safe. */
+/**
+ * Admits the connections that other members open, and limits their number and memory. Thread-safe.
+ */
 final class InboundConnections {
 
   /** The time for an HTTP request with its TLS handshake, and again for the first frame. */
@@ -42,6 +44,8 @@ final class InboundConnections {
   private final LongSupplier clock;
   private final InstantSource wallClock;
   private final IntConsumer memberConnected;
+  private final long mostBufferedBytes;
+  private final LongLists lists;
 
   // Guarded by this; oldest first.
   private final List<InboundConnection> unauthenticated = new ArrayList<>();
@@ -69,12 +73,24 @@ final class InboundConnections {
       LongSupplier clock,
       InstantSource wallClock,
       IntConsumer memberConnected) {
+    this(settings, node, clock, wallClock, memberConnected, Runtime.getRuntime().maxMemory());
+  }
+
+  InboundConnections(
+      TransportSettings settings,
+      LocalNode node,
+      LongSupplier clock,
+      InstantSource wallClock,
+      IntConsumer memberConnected,
+      long heapBytes) {
     this.self = settings.nodeId();
     this.secret = settings.security().sharedSecret();
     this.node = node;
     this.clock = clock;
     this.wallClock = wallClock;
     this.memberConnected = memberConnected;
+    mostBufferedBytes = heapBytes / 8;
+    lists = new LongLists((int) Math.max(2, Math.min(256, mostBufferedBytes / Frame.MOST_BYTES)));
   }
 
   StreamUpgrade negotiate(
@@ -137,6 +153,10 @@ final class InboundConnections {
     return secret.map(SharedSecret::bytes).orElse(List.of());
   }
 
+  LongLists lists() {
+    return lists;
+  }
+
   long now() {
     return clock.getAsLong();
   }
@@ -177,6 +197,30 @@ final class InboundConnections {
         Collections.min(candidates, Comparator.comparingLong(InboundConnection::heardNanos));
     authenticated.remove(silent);
     silent.close();
+  }
+
+  /**
+   * Closes the connections that buffer the most, until all together are within their share of the
+   * heap. A connection for heartbeats buffers little, so it stays. The caller must hold no lock.
+   */
+  void limitMemory() {
+    while (true) {
+      InboundConnection largest = null;
+      long largestBytes = 0;
+      long totalBytes = 0;
+      for (InboundConnection connection : all()) {
+        long bytes = connection.bufferedBytes();
+        totalBytes += bytes;
+        if (bytes > largestBytes) {
+          largest = connection;
+          largestBytes = bytes;
+        }
+      }
+      if (largest == null || totalBytes <= mostBufferedBytes) {
+        return;
+      }
+      largest.close();
+    }
   }
 
   synchronized void remove(InboundConnection connection) {

@@ -7,6 +7,7 @@ import io.election.api.named.NamedResponse;
 import io.election.api.named.Operation;
 import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -42,6 +43,9 @@ final class NamedCodec {
   private static final int GRANTED = 1;
   private static final int KEPT = 2;
   private static final int LOST = 3;
+
+  /** A century, as in the HTTP API. The engine counts nanoseconds, which must not overflow. */
+  private static final long LONGEST_MILLIS = Duration.ofDays(36_500).toMillis();
 
   private NamedCodec() {}
 
@@ -98,12 +102,12 @@ final class NamedCodec {
               in.int64(),
               in.list(NamedCodec::readOperation),
               in.int64(),
-              in.int64());
+              readMillis(in, "waitMillis"));
       case ATTACH ->
           new NamedRequest.Attach(
               readSession(in),
               in.int64(),
-              in.int64(),
+              readMillis(in, "ttlMillis"),
               in.group(NamedCodec::readClient),
               in.int64(),
               in.list(NamedCodec::readOperation));
@@ -125,7 +129,7 @@ final class NamedCodec {
             in.text(),
             in.text(),
             in.int64(),
-            in.int64(),
+            readMillis(in, "ttlMillis"),
             in.text(),
             in.optional(
                 group -> new NamedRequest.Held(group.int64(), group.int64(), group.text())));
@@ -139,6 +143,14 @@ final class NamedCodec {
       throw new IllegalArgumentException("a token must be at least 1: " + held.token());
     }
     return candidacy;
+  }
+
+  private static long readMillis(FieldReader in, String name) {
+    long millis = in.int64();
+    if (millis < 0 || millis > LONGEST_MILLIS) {
+      throw new IllegalArgumentException(name + " must be 0 to " + LONGEST_MILLIS + ": " + millis);
+    }
+    return millis;
   }
 
   static void writeResponse(FieldWriter out, NamedResponse response) {
@@ -220,7 +232,9 @@ final class NamedCodec {
   private static Operation readOperation(FieldReader in) {
     int kind = in.int8();
     return switch (kind) {
-      case WANT -> new Operation.Want(new Wish(in.int64(), in.text(), in.int32(), in.int64()));
+      case WANT ->
+          new Operation.Want(
+              new Wish(in.int64(), in.text(), in.int32(), readMillis(in, "ageMillis")));
       case WITHDRAW -> new Operation.Withdraw(in.int64());
       case REASSERT -> new Operation.Reassert(in.group(NamedCodec::readHold));
       case RELEASE -> new Operation.Release(in.text(), in.int64());

@@ -82,6 +82,7 @@ final class RandomMessages {
       case "clusterId", "host" -> "name" + random.nextInt(100);
       case "port", "priority" -> 1 + random.nextInt(100);
       case "token" -> random.nextLong(1, Long.MAX_VALUE);
+      case "waitMillis", "ageMillis", "ttlMillis" -> random.nextLong(1L << 40);
       default -> value(component.getGenericType());
     };
   }
