@@ -64,7 +64,8 @@ public interface PeerTransport extends AutoCloseable {
    * UnsupportedOperationException} if this transport does not carry such requests.
    *
    * @param principal the principal with which this member calls its own {@link
-   *     io.election.api.named.NamedRequestHandler}; a claim is valid only for one principal
+   *     io.election.api.named.NamedRequestHandler}; a claim is valid only for one principal. The
+   *     transport {@code stream} accepts only the empty one
    * @param timeout the longest wait for the response, including the time for which the request
    *     allows the leader to hold it back
    */

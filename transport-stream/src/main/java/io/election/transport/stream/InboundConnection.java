@@ -155,9 +155,25 @@ final class InboundConnection implements Wire.Receiver {
   private CompletionStage<NamedResponse> namedRequest(Frame frame) {
     String principal = frame.fields().text();
     NamedRequest request = NamedCodec.readRequest(frame.fields());
+    requireMemberRights(principal, request);
     return request instanceof NamedRequest.Browse browse
         ? connections.lists().answer(node.namedRequests(), principal, browse)
         : node.namedRequests().handle(principal, request);
+  }
+
+  /** A member has the same rights as in the HTTP API, where only a certificate is a login. */
+  private void requireMemberRights(String principal, NamedRequest request) {
+    if (!principal.isEmpty()) {
+      throw new IllegalArgumentException("a member may not act for a user");
+    }
+    if (request instanceof NamedRequest.Revoke) {
+      throw new IllegalArgumentException("only an admin may release a name, over HTTP");
+    }
+    boolean reads = request instanceof NamedRequest.Show || request instanceof NamedRequest.Browse;
+    if (reads && node.monitor().isEmpty() && admission.certificate().isEmpty()) {
+      throw new IllegalArgumentException(
+          "a member needs a certificate to read here (election.security.protect-reads=true)");
+    }
   }
 
   private CompletionStage<PeerResponse> refuse(Refusal.Reason reason, String detail) {

@@ -244,4 +244,37 @@ class InboundConnectionsTest {
     assertThat(caller.responses)
         .containsExactly(Frame.PING, Frame.ERROR, Frame.ERROR, Frame.ERROR, Frame.NAMED);
   }
+
+  @Test
+  void aMemberRevokesNothingAndActsForNoUser() {
+    List<NamedRequest> handled = new ArrayList<>();
+    node.named =
+        (principal, request) -> {
+          handled.add(request);
+          return CompletableFuture.completedStage(new NamedResponse.Ended());
+        };
+    NamedRequest resignation = new NamedRequest.Resignation("a", "id", "i");
+
+    Caller caller =
+        new Caller()
+            .ask("", new NamedRequest.Revoke("a"))
+            .ask("alice", resignation)
+            .ask("", resignation);
+
+    assertThat(caller.responses).containsExactly(Frame.ERROR, Frame.ERROR, Frame.NAMED);
+    assertThat(handled).containsExactly(resignation);
+  }
+
+  @Test
+  void aMemberWithoutACertificateTakesPartButDoesNotReadIfReadsAreProtected() {
+    node.monitor = Optional.empty();
+
+    Caller caller =
+        new Caller()
+            .ask("", new NamedRequest.Show("a"))
+            .ask("", new NamedRequest.Browse("", "", 1))
+            .ask("", new NamedRequest.Resignation("a", "id", "i"));
+
+    assertThat(caller.responses).containsExactly(Frame.ERROR, Frame.ERROR, Frame.NAMED);
+  }
 }

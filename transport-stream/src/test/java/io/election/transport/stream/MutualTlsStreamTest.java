@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.file.Reloading;
+import io.election.api.named.NamedRequest;
 import io.election.api.transport.CallFailure;
 import io.election.api.transport.MemberTlsFiles;
 import io.election.api.transport.PeerResponse;
@@ -235,5 +236,16 @@ class MutualTlsStreamTest {
     assertThatThrownBy(() -> context(authority.issue("node-3"), 1))
         .hasMessageContaining("node0.crt")
         .hasMessageEndingWith("give this node a certificate with the DNS name node-1");
+  }
+
+  @Test
+  void aCertificateMayReadWhereReadsAreProtected() {
+    two.monitor = Optional.empty();
+    start(context(1), context(2));
+
+    assertThat(
+            one.transport()
+                .sendNamed(two.member(), "", new NamedRequest.Browse("", "", 1), PATIENCE))
+        .succeedsWithin(PATIENCE);
   }
 }

@@ -169,15 +169,15 @@ class StreamTransportTest {
             request instanceof NamedRequest.Show
                 ? heldBack
                 : CompletableFuture.completedStage(
-                    new NamedResponse.Refused(NamedResponse.Reason.LIMIT, principal, 0, 0));
+                    new NamedResponse.Refused(NamedResponse.Reason.LIMIT, "full", 0, 0));
     two.start();
     one.start();
 
     CompletionStage<NamedResponse> first = ask(new NamedRequest.Show("a"));
 
-    assertThat(ask(new NamedRequest.Revoke("a")))
+    assertThat(ask(new NamedRequest.Resignation("a", "id", "i")))
         .succeedsWithin(PATIENCE)
-        .isEqualTo(new NamedResponse.Refused(NamedResponse.Reason.LIMIT, "alice", 0, 0));
+        .isEqualTo(new NamedResponse.Refused(NamedResponse.Reason.LIMIT, "full", 0, 0));
     assertThat(first).isNotDone();
     heldBack.complete(new NamedResponse.Ended());
     assertThat(first).succeedsWithin(PATIENCE).isEqualTo(new NamedResponse.Ended());
@@ -213,7 +213,7 @@ class StreamTransportTest {
   }
 
   private CompletionStage<NamedResponse> ask(NamedRequest request) {
-    return one.transport().sendNamed(two.member(), "alice", request, PATIENCE);
+    return one.transport().sendNamed(two.member(), "", request, PATIENCE);
   }
 
   @Test

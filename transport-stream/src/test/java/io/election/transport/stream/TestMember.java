@@ -3,7 +3,9 @@ package io.election.transport.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Configuration;
+import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus;
 import io.election.api.Member;
 import io.election.api.Registration;
 import io.election.api.named.ElectionChange;
@@ -65,7 +67,7 @@ final class TestMember
 
   Optional<SharedSecret> secret = Optional.empty();
   Optional<Supplier<SSLContext>> tls = Optional.empty();
-  Optional<ElectionMonitor> monitor = Optional.empty();
+  Optional<ElectionMonitor> monitor = Optional.of(new UnusedMonitor());
   StreamTransport.Resolver resolver = InetAddress::getAllByName;
   PeerRequestHandler handler = this;
   Duration timeout = PATIENCE;
@@ -73,6 +75,19 @@ final class TestMember
       (principal, request) -> CompletableFuture.completedStage(new NamedResponse.Ended());
 
   private @Nullable StreamTransport transport;
+
+  /** Its presence says that reading needs no login. */
+  private static final class UnusedMonitor implements ElectionMonitor {
+    @Override
+    public ElectionStatus status() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<ElectionEvent> history() {
+      return List.of();
+    }
+  }
 
   TestMember(int id) {
     this.id = id;

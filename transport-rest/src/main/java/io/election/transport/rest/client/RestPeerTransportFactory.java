@@ -82,7 +82,11 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
       StreamTransport stream =
           StreamTransport.open(
               settings,
-              new SharedPortNode(node, context, !settings.security().isNone() || isOpenToElect()),
+              new SharedPortNode(
+                  node,
+                  context,
+                  !settings.security().isNone() || isOpenToElect(),
+                  isOn("election.security.protect-reads")),
               Endpoints.prefix(),
               rest::resolve);
       route.serve(stream, Endpoints.prefix());

@@ -14,8 +14,10 @@ import javax.net.ssl.SSLContext;
  * certificates come from the TLS registry.
  *
  * @param takesNamed whether an upgraded connection may take part in named elections
+ * @param protectsReads whether reading needs a login
  */
-record SharedPortNode(LocalNode node, Optional<Supplier<SSLContext>> tls, boolean takesNamed)
+record SharedPortNode(
+    LocalNode node, Optional<Supplier<SSLContext>> tls, boolean takesNamed, boolean protectsReads)
     implements LocalNode {
 
   @Override
@@ -41,6 +43,6 @@ record SharedPortNode(LocalNode node, Optional<Supplier<SSLContext>> tls, boolea
 
   @Override
   public Optional<ElectionMonitor> monitor() {
-    return Optional.empty();
+    return protectsReads ? Optional.empty() : node.monitor();
   }
 }

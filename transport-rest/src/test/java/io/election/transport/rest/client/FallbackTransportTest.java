@@ -131,7 +131,7 @@ class FallbackTransportTest {
         .isInstanceOf(VoteResponse.class);
     assertThat(caller.send(plain, REQUEST)).succeedsWithin(PATIENCE);
     assertThat(byStream.requests()).containsExactly(REQUEST, REQUEST);
-    assertThat(caller.sendNamed(plain, "", new NamedRequest.Show("a"), PATIENCE))
+    assertThat(caller.sendNamed(plain, "", new NamedRequest.Resignation("a", "id", "i"), PATIENCE))
         .succeedsWithin(PATIENCE)
         .isEqualTo(new NamedResponse.Ended());
   }
@@ -139,13 +139,16 @@ class FallbackTransportTest {
   @Test
   void anUnprovenMemberDoesNotBypassTheLoginForNamedElections() {
     PeerTransport caller = caller(true);
-    LocalNode guarded = new SharedPortNode(TestNode.withoutPort(byStream), Optional.empty(), false);
+    LocalNode guarded =
+        new SharedPortNode(TestNode.withoutPort(byStream), Optional.empty(), false, false);
     StreamTransport peer =
         StreamTransport.open(TestNode.settings(1), guarded, "", InetAddress::getAllByName);
     started(peer);
     route.serve(peer, "");
 
-    assertThat(caller.sendNamed(onHttpPort(), "alice", new NamedRequest.Revoke("a"), PATIENCE))
+    assertThat(
+            caller.sendNamed(
+                onHttpPort(), "", new NamedRequest.Resignation("a", "id", "i"), PATIENCE))
         .failsWithin(PATIENCE)
         .withThrowableThat()
         .withMessageContaining("named elections need a login here");

@@ -75,6 +75,6 @@ class StreamRouteTest {
   }
 
   private static CompletionStage<NamedResponse> ask(StreamTransport caller, Member node) {
-    return caller.sendNamed(node, "", new NamedRequest.Show("a"), PATIENCE);
+    return caller.sendNamed(node, "", new NamedRequest.Resignation("a", "id", "i"), PATIENCE);
   }
 }
