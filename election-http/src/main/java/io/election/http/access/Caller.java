@@ -7,7 +7,7 @@ import io.vertx.core.net.HostAndPort;
 import java.util.List;
 
 /** What a request tells of who sends it, before any login. */
-record Caller(HttpServerRequest request) {
+public record Caller(HttpServerRequest request) {
 
   /** What proxies add; whoever sends these speaks for somebody else. */
   private static final List<String> FORWARDED =
@@ -27,7 +27,7 @@ record Caller(HttpServerRequest request) {
    * Whether it comes from this machine's own users over the loopback interface, and from no page
    * whose name was made to point here.
    */
-  boolean isLocal() {
+  public boolean isLocal() {
     return Loopback.isCalled(address())
         && !isForwarded()
         && !(request.headers().contains(HttpHeaders.ORIGIN) && saysAnotherName());
@@ -53,7 +53,7 @@ record Caller(HttpServerRequest request) {
    * but all have called themselves the same for thirty years, and no page can change that for a
    * request that it may send anywhere.
    */
-  boolean isBrowser() {
+  public boolean isBrowser() {
     String agent = request.getHeader(HttpHeaders.USER_AGENT);
     return request.headers().contains(HttpHeaders.ORIGIN)
         || request.headers().contains("Sec-Fetch-Site")

@@ -50,6 +50,9 @@ final class HttpExchange implements Wire.Receiver {
     /** Decides on an upgrade request with this hello. */
     StreamUpgrade negotiate(@Nullable String hello);
 
+    /** Whether a member is trusted only because it is on this machine. */
+    boolean mustBeLocal();
+
     /** Sends the response to an accepted upgrade, and returns the receiver of the frames. */
     Wire.Receiver switchProtocols(ByteBuffer response, StreamUpgrade upgrade);
   }
@@ -99,7 +102,7 @@ final class HttpExchange implements Wire.Receiver {
       reply(status(path, head), withBody);
     } else if (!path.contains("/raft/v1/")) {
       reply(NO_API, withBody);
-    } else if (head.header("Origin") != null) {
+    } else if (head.isFromBrowser()) {
       reply(HttpReply.problem(403, "this endpoint is for members and refuses browsers"), withBody);
     } else if (method.equals("POST") && path.endsWith("/raft/v1/last-words")) {
       body = ByteBuffer.allocate(contentLength(head));
@@ -124,7 +127,11 @@ final class HttpExchange implements Wire.Receiver {
   }
 
   private void upgrade(HttpHead head) {
-    StreamUpgrade upgrade = client.negotiate(head.header(StreamTransport.HEADER));
+    StreamUpgrade upgrade =
+        head.isForwarded() && client.mustBeLocal()
+            ? StreamUpgrade.refused(
+                403, "a member needs a shared secret or a certificate to come through a proxy")
+            : client.negotiate(head.header(StreamTransport.HEADER));
     if (!upgrade.isAccepted()) {
       reply(
           HttpReply.problem(upgrade.status(), upgrade.refusal())

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,21 @@ record HttpHead(String startLine, Map<String, String> headers) {
     return value != null
         && Arrays.stream(value.split(",", -1))
             .anyMatch(part -> part.strip().equalsIgnoreCase(token));
+  }
+
+  /** Whether a browser sent this request, by the same signs as in the HTTP API. */
+  boolean isFromBrowser() {
+    String agent = header("User-Agent");
+    return header("Origin") != null
+        || header("Sec-Fetch-Site") != null
+        || (agent != null && agent.startsWith("Mozilla/"));
+  }
+
+  /** Whether a proxy has added one of its headers. */
+  boolean isForwarded() {
+    return Stream.of(
+            "Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP")
+        .anyMatch(name -> header(name) != null);
   }
 
   /** Collects a head. It takes only visible ASCII in lines that end with CR LF, and no folding. */

@@ -144,6 +144,10 @@ final class InboundConnections {
                     new FrameWriter(answer.macTowards(offer, key)))));
   }
 
+  boolean requiresProof() {
+    return secret.isPresent() || node.tls().isPresent();
+  }
+
   private StreamUpgrade unproven(String detail) {
     return StreamUpgrade.refused(
         401, node.peerRequests().refuse(Refusal.Reason.NOT_AUTHENTICATED, detail).detail());

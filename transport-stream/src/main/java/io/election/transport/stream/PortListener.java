@@ -140,6 +140,11 @@ final class PortListener {
     }
 
     @Override
+    public boolean mustBeLocal() {
+      return server.socket().getInetAddress().isLoopbackAddress() && !inbound.requiresProof();
+    }
+
+    @Override
     public StreamUpgrade negotiate(@Nullable String hello) {
       return inbound.negotiate(hello, address, wire.certificate());
     }

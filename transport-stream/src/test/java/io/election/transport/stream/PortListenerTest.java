@@ -12,6 +12,7 @@ import io.election.api.Member;
 import io.election.api.Role;
 import io.election.api.Version;
 import io.election.api.transport.HeartbeatResponse;
+import io.election.api.transport.SharedSecret;
 import io.election.api.transport.TransferToken;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -191,5 +192,40 @@ class PortListenerTest {
         socket.close();
       }
     }
+  }
+
+  /** Without a hello, an upgrade that passes these checks gets 400. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Origin: http://page.example",
+        "Sec-Fetch-Site: cross-site",
+        "User-Agent: Mozilla/5.0",
+        "Forwarded: for=192.0.2.1",
+        "X-Forwarded-For: 192.0.2.1"
+      })
+  void anUpgradeFromABrowserOrThroughAProxyIsRefused(String header) throws IOException {
+    assertThat(exchange(upgrade(header))).startsWith("HTTP/1.1 403 ");
+  }
+
+  @Test
+  void aMemberThatProvesItselfMayComeThroughAProxy() throws IOException {
+    try (TestMember guarded = new TestMember(2)) {
+      guarded.secret = Optional.of(new SharedSecret("the secret of this cluster"));
+      guarded.start();
+      String hello = Hello.offer(1, 2, Optional.of(guarded.secret.get().bytes().get(0))).toHeader();
+      String request = upgrade("X-Forwarded-For: 192.0.2.1\r\nX-Election-Stream: " + hello);
+      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), guarded.port)) {
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+
+        assertThat(socket.getInputStream().readNBytes(12))
+            .asString(StandardCharsets.US_ASCII)
+            .isEqualTo("HTTP/1.1 101");
+      }
+    }
+  }
+
+  private static String upgrade(String headers) {
+    return "GET /raft/v1/stream HTTP/1.1\r\nUpgrade: election-stream/1\r\n" + headers + "\r\n\r\n";
   }
 }

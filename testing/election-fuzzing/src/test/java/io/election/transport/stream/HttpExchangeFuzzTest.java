@@ -90,6 +90,11 @@ class HttpExchangeFuzzTest {
     }
 
     @Override
+    public boolean mustBeLocal() {
+      return true;
+    }
+
+    @Override
     public StreamUpgrade negotiate(String hello) {
       return new InboundConnections(SETTINGS, this, () -> 0, () -> Instant.EPOCH, member -> {})
           .negotiate(hello, "127.0.0.1", Optional.empty());

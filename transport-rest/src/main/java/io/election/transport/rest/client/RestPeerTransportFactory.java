@@ -89,7 +89,12 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
                   isOn("election.security.protect-reads")),
               Endpoints.prefix(),
               rest::resolve);
-      route.serve(stream, Endpoints.prefix());
+      route.serve(
+          stream,
+          Endpoints.prefix(),
+          settings.security().isNone()
+              && isOpenToElect()
+              && !isOn("election.security.open-steering"));
       return new FallbackTransport(rest, stream, settings, prefersStream);
     } catch (RuntimeException refused) {
       rest.close();

@@ -1,5 +1,6 @@
 package io.election.transport.rest.client;
 
+import io.election.http.access.Caller;
 import io.election.http.connections.RequestWatch;
 import io.election.http.json.Problem;
 import io.election.transport.stream.StreamTransport;
@@ -31,6 +32,7 @@ class StreamRoute {
 
   private volatile @Nullable StreamTransport transport;
   private volatile String prefix = "";
+  private volatile boolean isLocalOnly;
 
   void install(@Observes Router router) {
     router.route().order(ORDER).handler(this::route);
@@ -40,8 +42,10 @@ class StreamRoute {
    * Without a transport, the request for an upgrade gets the 404 that older nodes answer.
    *
    * @param prefix precedes the paths of the node's endpoints
+   * @param isLocalOnly whether callers are trusted only because they are on this machine
    */
-  void serve(@Nullable StreamTransport opened, String prefix) {
+  void serve(@Nullable StreamTransport opened, String prefix, boolean isLocalOnly) {
+    this.isLocalOnly = isLocalOnly;
     this.prefix = prefix;
     transport = opened;
   }
@@ -54,10 +58,23 @@ class StreamRoute {
         && request.method().equals(HttpMethod.GET)
         && isOwnPath(request.path())
         && request.connection() instanceof Http1xServerConnection connection) {
-      upgrade(context, stream, connection.channel());
+      Caller caller = new Caller(request);
+      if (caller.isBrowser()) {
+        refuse(context, "this endpoint is for members and refuses browsers");
+      } else if (isLocalOnly && !caller.isLocal()) {
+        refuse(context, "a member needs a shared secret or a certificate to come through a proxy");
+      } else {
+        upgrade(context, stream, connection.channel());
+      }
     } else {
       context.next();
     }
+  }
+
+  private static void refuse(RoutingContext context, String cause) {
+    context.request().resume();
+    context.response().putHeader(StreamTransport.HEADER, "refused " + cause);
+    new Problem(403, cause).end(context);
   }
 
   /**

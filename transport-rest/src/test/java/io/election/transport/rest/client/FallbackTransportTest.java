@@ -102,7 +102,7 @@ class FallbackTransportTest {
   @Test
   void aPeerWithoutTheUpgradeIsCalledByRestUntilItTakesTheUpgrade() {
     PeerTransport caller = caller(true);
-    route.serve(null, "");
+    route.serve(null, "", true);
 
     assertThat(caller.send(onHttpPort(), REQUEST)).succeedsWithin(PATIENCE);
     assertThat(byRest.requests()).containsExactly(REQUEST);
@@ -144,7 +144,7 @@ class FallbackTransportTest {
     StreamTransport peer =
         StreamTransport.open(TestNode.settings(1), guarded, "", InetAddress::getAllByName);
     started(peer);
-    route.serve(peer, "");
+    route.serve(peer, "", true);
 
     assertThat(
             caller.sendNamed(

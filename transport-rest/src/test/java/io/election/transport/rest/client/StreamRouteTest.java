@@ -10,12 +10,17 @@ import io.election.transport.stream.StreamTransport;
 import io.election.transport.stream.UpgradeDeclinedException;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class StreamRouteTest {
@@ -35,7 +40,7 @@ class StreamRouteTest {
         StreamTransport replica = open(2, "/api");
         StreamTransport plainMember = open(3, "");
         StreamTransport misdirected = open(4, "/api/election")) {
-      Member address = serve(node, "/api");
+      Member address = serve(node, "/api", true);
 
       assertThat(ask(replica, address)).succeedsWithin(PATIENCE);
       assertThat(ask(plainMember, address)).succeedsWithin(PATIENCE);
@@ -43,6 +48,37 @@ class StreamRouteTest {
           .failsWithin(PATIENCE)
           .withThrowableThat()
           .withCauseInstanceOf(UpgradeDeclinedException.class);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Accept: */*, true, 101",
+    "X-Forwarded-For: 192.0.2.1, true, 403",
+    "X-Forwarded-For: 192.0.2.1, false, 101",
+    "Origin: http://page.example, false, 403",
+    "Sec-Fetch-Site: cross-site, false, 403"
+  })
+  void browsersAreRefusedAndProxiesWhereOnlyThisMachineIsTrusted(
+      String header, boolean isLocalOnly, int status) throws IOException {
+    String request =
+        String.join(
+            "\r\n",
+            "GET /raft/v1/stream HTTP/1.1",
+            "Host: localhost",
+            "Connection: upgrade",
+            "Upgrade: election-stream/1",
+            "X-Election-Stream: from=2 to=1 nonce=" + "0".repeat(32) + " proof=none",
+            header,
+            "\r\n");
+    try (StreamTransport node = open(1, "");
+        Socket socket =
+            new Socket(InetAddress.getLoopbackAddress(), serve(node, "", isLocalOnly).port())) {
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+
+      assertThat(socket.getInputStream().readNBytes(12))
+          .asString(StandardCharsets.US_ASCII)
+          .isEqualTo("HTTP/1.1 " + status);
     }
   }
 
@@ -57,11 +93,11 @@ class StreamRouteTest {
     return transport;
   }
 
-  private Member serve(StreamTransport node, String prefix) {
+  private Member serve(StreamTransport node, String prefix, boolean isLocalOnly) {
     Router router = Router.router(vertx);
     StreamRoute route = new StreamRoute();
     route.install(router);
-    route.serve(node, prefix);
+    route.serve(node, prefix, isLocalOnly);
     int port =
         vertx
             .createHttpServer()
