@@ -1,5 +1,6 @@
 package io.election.transport.stream;
 
+import io.election.api.json.JsonValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -17,8 +18,8 @@ record HttpReply(int status, String headers, String json) {
 
   /** An error in the form of RFC 9457, as {@code node.jar} sends it. */
   static HttpReply problem(int status, String detail) {
-    JsonText json = new JsonText().put("status", status).put("title", title(status));
-    return new HttpReply(status, "", json.put("detail", detail).toString())
+    JsonValue json = JsonValue.object("status", status, "title", title(status), "detail", detail);
+    return new HttpReply(status, "", json.toString())
         .with("Content-Type", "application/problem+json");
   }
 
@@ -27,16 +28,15 @@ record HttpReply(int status, String headers, String json) {
   }
 
   ByteBuffer toBytes(boolean withBody) {
-    // JsonText writes only ASCII, so a character is a byte.
     String head =
         String.join(
             "\r\n",
             "HTTP/1.1 " + status + " " + title(status),
             headers + "Cache-Control: no-store",
-            "Content-Length: " + json.length(),
+            "Content-Length: " + json.getBytes(StandardCharsets.UTF_8).length,
             "Connection: close",
             "\r\n");
-    return StandardCharsets.US_ASCII.encode(withBody ? head + json : head);
+    return StandardCharsets.UTF_8.encode(withBody ? head + json : head);
   }
 
   private static String title(int status) {

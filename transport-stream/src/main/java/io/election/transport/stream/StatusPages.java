@@ -7,8 +7,10 @@ import io.election.api.Impediment;
 import io.election.api.Leader;
 import io.election.api.Member;
 import io.election.api.Version;
+import io.election.api.json.JsonValue;
 import io.election.api.transport.Loopback;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,21 @@ import org.jspecify.annotations.Nullable;
 final class StatusPages {
 
   static final Set<String> PATHS = Set.of("/election", "/leader", "/follower");
+
+  /** The names and values of a JSON object, in order. A constant stands as its name. */
+  private static final class Fields {
+    private final List<@Nullable Object> namesAndValues = new ArrayList<>();
+
+    Fields put(String name, @Nullable Object value) {
+      namesAndValues.add(name);
+      namesAndValues.add(value instanceof Enum<?> constant ? constant.name() : value);
+      return this;
+    }
+
+    JsonValue toJson() {
+      return JsonValue.object(namesAndValues.toArray());
+    }
+  }
 
   private StatusPages() {}
 
@@ -48,17 +65,18 @@ final class StatusPages {
 
   private static HttpReply role(ElectionStatus status, boolean hasRole) {
     Leader leader = status.leader();
-    JsonText json = putLeader(new JsonText(), leader).put("term", status.term());
+    Fields json = putLeader(new Fields(), leader).put("term", status.term());
     HttpReply reply =
-        HttpReply.json(hasRole ? 200 : 503, json.toString()).with("X-Election-Term", status.term());
+        HttpReply.json(hasRole ? 200 : 503, json.toJson().toString())
+            .with("X-Election-Term", status.term());
     return leader == null ? reply : reply.with("X-Election-Leader", leader.id());
   }
 
-  private static JsonText document(ElectionStatus status, ElectionMonitor monitor) {
+  private static JsonValue document(ElectionStatus status, ElectionMonitor monitor) {
     Configuration members = status.configuration();
     Impediment impediment = status.impediment();
-    JsonText json =
-        new JsonText()
+    Fields json =
+        new Fields()
             .put("clusterId", status.clusterId())
             .put("nodeId", status.nodeId())
             .put("role", status.role())
@@ -73,40 +91,45 @@ final class StatusPages {
         .put("engine", monitor.engine().name())
         .put(
             "configuration",
-            new JsonText()
+            new Fields()
                 .put("term", members.term())
                 .put("version", members.version())
-                .put("committed", members.settled()))
+                .put("committed", members.settled())
+                .toJson())
         .put(
             "impediment",
             impediment == null
                 ? null
-                : new JsonText().put("kind", impediment.kind()).put("detail", impediment.detail()))
+                : new Fields()
+                    .put("kind", impediment.kind())
+                    .put("detail", impediment.detail())
+                    .toJson())
         .put("members", status.members().stream().map(each -> member(each, members)).toList());
     if (monitor.isDraining() && !status.isLeader()) {
       json.put("draining", true);
     }
     List<String> warnings = monitor.warnings();
-    return warnings.isEmpty() ? json : json.put("warnings", warnings);
+    return warnings.isEmpty() ? json.toJson() : json.put("warnings", warnings).toJson();
   }
 
-  private static JsonText putLeader(JsonText json, @Nullable Leader leader) {
+  private static Fields putLeader(Fields json, @Nullable Leader leader) {
     return json.put("leaderId", leader == null ? null : Integer.valueOf(leader.id()))
         .put(
             "leaderAddress",
             leader == null || leader.address().isEmpty() ? null : leader.address());
   }
 
-  private static JsonText member(ElectionStatus.MemberStatus member, Configuration members) {
+  private static JsonValue member(ElectionStatus.MemberStatus member, Configuration members) {
     Member listed = members.member(member.id()).orElseThrow();
     Duration lastContact = member.lastContact();
-    return new JsonText()
+    return new Fields()
         .put("id", member.id())
         .put("address", member.address())
         .put("kind", listed.kind())
         .put("becomes", listed.becomes())
         .put("self", member.self())
         .put("reachable", member.reachable())
-        .put("lastContactMs", lastContact == null ? null : Long.valueOf(lastContact.toMillis()));
+        .put("lastContactMs", lastContact == null ? null : Long.valueOf(lastContact.toMillis()))
+        .toJson();
   }
 }

@@ -81,7 +81,7 @@ class PortListenerTest {
   private String exchange(String request) throws IOException {
     try (Socket socket = connect()) {
       socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
-      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
@@ -99,11 +99,20 @@ class PortListenerTest {
             """
             {"clusterId":"test","nodeId":1,"role":"LEADER","term":5,"votedFor":1,"leaderId":1,\
             "leaderAddress":"localhost:7101","isLeader":true,"leaseRemainingMs":300,"paused":false,\
-            "storage":"file \\"\\u00e4\\"","version":"VERSION","engine":"raft",\
+            "storage":"file \\"ä\\"","version":"VERSION","engine":"raft",\
             "configuration":{"term":0,"version":0,"committed":false},"impediment":null,\
             "members":[{"id":1,"address":"localhost:7101","kind":"VOTER","becomes":null,\
             "self":true,"reachable":true,"lastContactMs":0}]}"""
                 .replace("VERSION", Version.built()));
+  }
+
+  @Test
+  void theLengthOfABodyCountsItsBytes() throws IOException {
+    String[] reply = exchange("GET /election HTTP/1.1\r\n\r\n").split("\r\n\r\n", 2);
+
+    assertThat(reply[1]).contains("ä");
+    assertThat(reply[0])
+        .contains("Content-Length: " + reply[1].getBytes(StandardCharsets.UTF_8).length + "\r\n");
   }
 
   @Test
