@@ -75,7 +75,7 @@ class TranscriptLanguageTest {
     assertSenseless(ELECTION + "store 1", "no write is under way");
     assertSenseless(ELECTION + "crash 2\ntransfer 2 to 1", "node 2 does not run");
     assertSenseless(ELECTION + "pause 4", "there is no node 4");
-    assertSenseless(ELECTION + "timeout 2 2000\ntick 100", "a timeout of");
+    assertSenseless(ELECTION + "timeout 3 2000\ntick 100", "a timeout of");
     assertSenseless(ELECTION + "expect 1 mood good", "a node has no mood");
   }
 
