@@ -182,4 +182,19 @@
     <Class name="io.election.client.TextSocket"/>
     <Bug pattern="UNENCRYPTED_SOCKET,WEAK_MESSAGE_DIGEST_SHA1"/>
   </Match>
+  <!-- One thread uses each of these fields: the keeper's, an event loop, or the test's. -->
+  <Match>
+    <Class name="~io\.election\.(client\.PartitionGroups|benchmarks\.SessionLoad.*|contracts\.transport\.TransportContract)"/>
+    <Bug code="AT"/>
+  </Match>
+  <!-- The private executor also serves as the lock of its keep-alive time. -->
+  <Match>
+    <Class name="io.election.api.file.Reloading"/>
+    <Bug pattern="JLM_JSR166_UTILCONCURRENT_MONITORENTER"/>
+  </Match>
+  <!-- Spring never serializes an advisor, and CDI injects a serializable proxy of an extension. -->
+  <Match>
+    <Class name="~io\.election\.(spring\.LeaderOnlyAdvisor|cdi\.GuardInterceptor)"/>
+    <Bug code="Se"/>
+  </Match>
 </FindBugsFilter>

@@ -29,7 +29,7 @@ with_project() {
 
 # Whether a project is an application that is built outside the reactor, by a test or by the reader of a guide.
 is_sample() {
-  [[ $1 == */src/* || $1 == .ci/* || $1 == examples/* && ! -f $1/target/lint.classpath ]] && ! grep -qF "<module>$1<" pom.xml
+  [[ $1 == */src/* || $1 == .ci/* || $1 == release/applications/* || $1 == examples/* && ! -f $1/target/lint.classpath ]] && ! grep -qF "<module>$1<" pom.xml
 }
 
 # Prints the class path of a module, one entry a line.

@@ -113,10 +113,11 @@ final class Kubernetes implements Server {
             current-context: test
             contexts: [{name: test, context: {cluster: test, user: test}}]
             clusters:
-              - {name: test, cluster: {server: "https://127.0.0.1:%d", insecure-skip-tls-verify: true}}
-            users: [{name: test, user: {token: %s}}]
+              - {name: test, cluster: {server: "https://127.0.0.1:PORT", insecure-skip-tls-verify: true}}
+            users: [{name: test, user: {token: TOKEN}}]
             """
-                .formatted(port, ADMINISTRATOR));
+                .replace("PORT", String.valueOf(port))
+                .replace("TOKEN", ADMINISTRATOR));
     controllers.add(
         LocalHost.start(
             List.of(

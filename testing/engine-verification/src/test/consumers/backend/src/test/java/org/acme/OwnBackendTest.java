@@ -44,6 +44,11 @@ class OwnBackendTest extends LeaseBackendContract {
     }
 
     @Override
+    public synchronized Map<String, Stored> list(String prefix) {
+      return read(records.keySet().stream().filter(name -> name.startsWith(prefix)).toList());
+    }
+
+    @Override
     public synchronized boolean write(LeaseRecord record, String version) {
       Stored present = records.get(record.name());
       if (comparesVersions && !version.equals(present == null ? NO_VERSION : present.version())) {
