@@ -17,6 +17,7 @@ public final class MutantClassLoader extends ClassLoader {
   private static final List<String> LOADED_AFRESH =
       List.of(
           "io.election.api.work.RemoteWork",
+          "io.election.tasks.schedule.",
           "io.election.engine.",
           "io.election.simulator.",
           "io.election.client.finder.",
@@ -29,12 +30,22 @@ public final class MutantClassLoader extends ClassLoader {
   private final Map<String, byte[]> mutated;
 
   /**
-   * @throws IllegalStateException if the mutant does not apply to the present sources, or does not
-   *     compile
+   * @throws IllegalStateException if the mutant does not apply to the present sources, does not
+   *     compile, or changes a class that is not loaded afresh
    */
   public MutantClassLoader(Mutant mutant) {
     super(MutantClassLoader.class.getClassLoader());
     this.mutated = MutantCompiler.compile(mutant);
+    for (String name : mutated.keySet()) {
+      if (!isLoadedAfresh(name)) {
+        throw new IllegalStateException(
+            "mutant %s has no effect: %s is not in LOADED_AFRESH".formatted(mutant, name));
+      }
+    }
+  }
+
+  private static boolean isLoadedAfresh(String name) {
+    return LOADED_AFRESH.stream().anyMatch(name::startsWith);
   }
 
   /**
@@ -53,7 +64,7 @@ public final class MutantClassLoader extends ClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (LOADED_AFRESH.stream().noneMatch(name::startsWith)) {
+    if (!isLoadedAfresh(name)) {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {
