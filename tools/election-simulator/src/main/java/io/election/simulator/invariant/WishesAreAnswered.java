@@ -3,6 +3,7 @@ package io.election.simulator.invariant;
 import io.election.api.HandOverResult;
 import io.election.api.HandOverResult.HandedOver;
 import io.election.api.HandOverResult.NotLeading;
+import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.TableRequest;
@@ -29,6 +30,10 @@ public final class WishesAreAnswered implements Invariant {
   private long drainedTerm;
 
   private long drainUntilNanos;
+
+  /** The latest end of a promise that the node has asked for; no lease of its lasts longer. */
+  private long askedUntilNanos = Long.MIN_VALUE;
+
   private final Map<Integer, Map<Long, Wish>> openByNode = new HashMap<>();
 
   private static final class Wish {
@@ -49,7 +54,8 @@ public final class WishesAreAnswered implements Invariant {
   @Override
   public void leadershipEnded(Moment node, long term) {
     drainedTerm = term;
-    drainUntilNanos = node.clockNanos() + longestDrainNanos;
+    // R3: a drain lasts as long as the lease that was shown, which work may have lengthened (A4).
+    drainUntilNanos = Math.max(node.clockNanos() + longestDrainNanos, askedUntilNanos);
   }
 
   @Override
@@ -97,6 +103,10 @@ public final class WishesAreAnswered implements Invariant {
 
   @Override
   public void requestLeft(Moment sender, int recipient, PeerRequest request) {
+    if (request instanceof HeartbeatRequest heartbeat) {
+      askedUntilNanos =
+          Math.max(askedUntilNanos, sender.clockNanos() + heartbeat.promise().lengthNanos());
+    }
     boolean drains = drainedTerm != 0 && request.term() == drainedTerm;
     if (request instanceof TimeoutNowRequest || sender.clockNanos() >= drainUntilNanos) {
       drainedTerm = 0;
