@@ -3,6 +3,7 @@ import io.election.member.ElectionNode;
 import java.nio.file.Path;
 
 /** One replica of a service without a framework. It is a member of its own cluster. */
+@SuppressWarnings("DefaultPackage") // It runs as a single source file.
 public final class Replica {
 
   private Replica() {}

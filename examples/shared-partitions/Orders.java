@@ -3,6 +3,7 @@ import io.election.api.Partitions;
 import io.election.client.ElectionClient;
 
 /** One worker of a service that reads a queue of orders with 12 partitions. */
+@SuppressWarnings("DefaultPackage") // It runs as a single source file.
 public final class Orders {
 
   private static final String CLUSTER =

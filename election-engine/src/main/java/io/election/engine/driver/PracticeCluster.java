@@ -65,6 +65,7 @@ final class PracticeCluster {
    *
    * @throws IllegalStateException if that fails, which takes a faulty transport
    */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only the practising thread writes the time.
   void handOver() {
     for (int interval = 0; interval < MOST_INTERVALS && failure == null; interval++) {
       nowNanos += TIMINGS.heartbeatInterval().toNanos();

@@ -36,6 +36,6 @@ public final class OnCluster {
 
   /** Calls {@code hashCode}, {@code equals} and {@code toString}. */
   private static void show(Object answer) {
-    System.out.println(new HashSet<>(List.of(answer, answer)) + " " + answer.equals(answer));
+    System.out.println(new HashSet<>(List.of(answer, answer)) + " " + answer.equals(new Object()));
   }
 }
