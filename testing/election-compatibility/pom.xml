@@ -81,6 +81,12 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Optional for users, but public signatures name their types. -->
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-scheduler-common</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
