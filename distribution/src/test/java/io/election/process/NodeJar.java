@@ -40,7 +40,10 @@ public final class NodeJar {
   public static List<String> command(List<String> jvm, String... arguments) {
     boolean isNode = Stream.of(arguments).allMatch(argument -> argument.startsWith("-D"));
     String archive = isNode ? ClassDataArchive.option() : ClassDataArchive.optionOfCommands();
-    return withoutArchive(Stream.concat(Stream.of(archive), jvm.stream()).toList(), arguments);
+    // The warm-up would cost each of hundreds of nodes two seconds. The nodes of the guides run it.
+    Stream<String> own =
+        isNode ? Stream.of(archive, "-Delection.warm-up=false") : Stream.of(archive);
+    return withoutArchive(Stream.concat(own, jvm.stream()).toList(), arguments);
   }
 
   static List<String> withoutArchive(List<String> jvm, String... arguments) {
