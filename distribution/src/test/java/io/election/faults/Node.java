@@ -103,6 +103,8 @@ final class Node {
     command.addAll(List.of("env", "--chdir=" + directory));
     options.environment().forEach((name, value) -> command.add(name + "=" + value));
     command.addAll(NodeJar.command(List.of(), "-Dnode.id=" + id));
+    // A released jar does not know this key, and the warm-up must do no harm under faults.
+    command.remove("-Delection.warm-up=false");
     command.set(command.indexOf("-jar") + 1, jar.toString());
     settings().forEach((key, value) -> command.add("-D" + key + "=" + value));
     return command;
