@@ -455,6 +455,8 @@
             <version>3.11.3</version>
             <configuration>
               <doclint>all,-missing</doclint>
+              <!-- The class path, since some jars of Quarkus have no valid module name. -->
+              <legacyMode>true</legacyMode>
               <notimestamp>true</notimestamp>
               <detectOfflineLinks>false</detectOfflineLinks>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
