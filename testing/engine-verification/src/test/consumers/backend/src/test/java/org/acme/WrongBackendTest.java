@@ -9,4 +9,10 @@ class WrongBackendTest extends OwnBackendTest {
   protected LeaseServer startServer() {
     return new Records(false);
   }
+
+  /** Few seeds let two writes cross. The first failure ends the test. */
+  @Override
+  protected int seeds() {
+    return 500;
+  }
 }
