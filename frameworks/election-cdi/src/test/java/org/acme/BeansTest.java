@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What only CDI has: qualifiers, stereotypes, contexts, and schedules that a result ends. */
+/** Tests qualifiers, stereotypes, contexts, and schedules that a result ends. */
 @Timeout(120)
 class BeansTest {
 

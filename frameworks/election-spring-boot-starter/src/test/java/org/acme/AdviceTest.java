@@ -35,7 +35,7 @@ import org.springframework.transaction.support.SimpleTransactionStatus;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** What {@code @LeaderOnly} does for each kind of method. */
+/** Tests {@code @LeaderOnly} on each kind of method. */
 class AdviceTest {
 
   @RegisterExtension final Contexts contexts = new Contexts();

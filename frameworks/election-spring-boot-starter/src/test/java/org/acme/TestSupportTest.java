@@ -18,7 +18,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
-/** What the tests of an application get. */
+/** Tests the support for an application's own tests. */
 class TestSupportTest {
 
   static class Billing {

@@ -12,7 +12,7 @@ import java.util.Set;
 /** Quarkus as the host of a node, which is reached through its HTTP server. */
 record QuarkusHosting(SmallRyeConfig config, Settings keys) implements Hosting {
 
-  /** What the node is bound to; {@link ListenAddress} gives it a value. */
+  /** The address that the node binds; {@link ListenAddress} gives it a value. */
   private static final String LISTENS_AT = "quarkus.http.host";
 
   /** Fixed when an application is built. */

@@ -56,7 +56,7 @@ final class LoadObserver {
     return number(Pattern.compile("\"term\":(\\d+)"), nodes.get(node, "/election"));
   }
 
-  /** What is left on the heap after a collection. */
+  /** The heap that is in use after a collection. */
   private long heapKiB() throws Exception {
     Programs.output(Programs.ofJdk("jcmd"), String.valueOf(nodes.pid(leader)), "GC.run");
     for (String line :

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * lease. One thread of this program is the client of both.
  */
 final class NamedElectionsBenchmark {
-  /** What a young JVM still compiles is not what is asked for; etcd rests as long. */
+  /** The rest keeps the compiler of a young JVM out of the figures; etcd rests as long. */
   private static final Duration BEFORE_IDLE = Duration.ofSeconds(8);
 
   /** So many names each session asks for one after the other, and the rest together. */
@@ -259,7 +259,7 @@ final class NamedElectionsBenchmark {
     System.err.println(cluster + ": " + what);
   }
 
-  /** What a leader does in a stretch of time. */
+  /** The work of a leader in a stretch of time. */
   private static final class Observation {
 
     private final SessionLoad cluster;

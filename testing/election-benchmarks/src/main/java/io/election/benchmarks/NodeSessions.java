@@ -125,7 +125,7 @@ final class NodeSessions extends SessionLoad {
 
     private int names;
 
-    /** What it tells a leader first: all that it leads or wants. Then that one knows of it all. */
+    /** The first message to a leader lists all that the session leads or wants. */
     private int introduction;
 
     Session(int number) {
@@ -164,7 +164,7 @@ final class NodeSessions extends SessionLoad {
           lost++;
         } else if (change instanceof Change.Refused refused) {
           names--;
-          // What an ended session led counts until it is cleared away.
+          // The names of an ended session count until they are cleared away.
           vertx.setTimer(PAUSE_MILLIS, now -> ask(List.of(refused.name())));
         }
       }

@@ -25,7 +25,7 @@ final class Readings {
     return Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
   }
 
-  /** What all processors did since the machine was started, except to wait. */
+  /** The busy time of all processors since the machine was started. */
   static long busyTicks() throws IOException {
     String[] fields = Files.readAllLines(Path.of("/proc/stat")).get(0).split(" +", -1);
     return IntStream.of(1, 2, 3, 6, 7).mapToLong(field -> Long.parseLong(fields[field])).sum();

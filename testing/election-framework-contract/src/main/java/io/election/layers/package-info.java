@@ -1,4 +1,4 @@
-/** What every framework layer must do. Each layer's tests extend or call these classes. */
+/** The contract of every framework layer. Each layer's tests extend or call these classes. */
 @NullMarked
 package io.election.layers;
 

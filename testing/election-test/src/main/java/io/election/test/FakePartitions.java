@@ -104,7 +104,7 @@ public final class FakePartitions implements Partitions {
     election.revoke();
   }
 
-  /** What the tasks of the code under test threw so far. */
+  /** The exceptions that the tasks of the code under test have thrown. */
   public List<Throwable> failures() {
     return elections.stream().flatMap(election -> election.failures().stream()).toList();
   }

@@ -24,7 +24,7 @@ final class BootBuild {
   private static final Path TESTS_OF_STARTER =
       Path.of("../../frameworks/election-spring-boot-starter/src/test/java/org/acme");
 
-  /** What an application has. All but the first have our starter. */
+  /** The kinds of application. All but the first have our starter. */
   enum Kind {
     /** Like {@link #WEB}, without Election. */
     BASELINE,

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * What all outbound connections of a transport have in common.
+ * The shared parts of all outbound connections of a transport.
  *
  * @param pathPrefix precedes the path of the upgrade request
  */

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What this transport does beyond the contract of all transports. */
+/** Tests this transport beyond the contract of all transports. */
 @Timeout(60)
 class StreamTransportTest {
 
