@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.simulator.invariant.Answer;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -59,7 +60,7 @@ class DiskFaultIT {
       assertThat(cluster.history().since(Long.MIN_VALUE))
           .as("T1: what is not on its disk is not shown")
           .noneMatch(answer -> answer.node() == slow && answer.term() >= next.term());
-      cluster.node(old.node()).start();
+      cluster.start(Set.of(old.node()));
       cluster.awaitLeader(Cluster.without(slow));
     }
     assertThat(cluster.awaitLeader()).matches(ledBy(next), "the new leader is kept");
