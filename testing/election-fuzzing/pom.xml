@@ -17,7 +17,7 @@
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Which targets are fuzzed, if any: docs/internals/fuzzing.md. -->
+    <!-- Which targets are fuzzed, if any: docs/internals/verification.md. -->
     <fuzz.targets>*FuzzTest</fuzz.targets>
   </properties>
 

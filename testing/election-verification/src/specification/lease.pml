@@ -1,6 +1,6 @@
 /*
  * The lease: who may lead at one instant, with clocks, promises and heartbeats that arrive late.
- * The code is in io.election.engine; docs/internals/specification.md tells how to run this and what
+ * The code is in io.election.engine; README.md tells how to run this and what
  * it cannot see.
  *
  * Records are durable at once here (term-and-vote.pml looks at the disk), and a node may stand

@@ -1,6 +1,6 @@
 /*
  * Term and vote: the record of each node, with a disk that takes its time and a network that loses,
- * repeats, delays and reorders. The code is in io.election.engine; docs/internals/specification.md
+ * repeats, delays and reorders. The code is in io.election.engine; README.md
  * tells how to run this and what it cannot see.
  *
  * There is no time here (that is lease.pml): timeouts and step-downs may come at any moment, and a

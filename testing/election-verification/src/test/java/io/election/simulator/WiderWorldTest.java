@@ -9,9 +9,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The engine holds in a world in which members have timings of their own, directories are lost and
- * two processes run under one id. Before promises travelled (rules D1 to D11) it did not: in so
- * many of the same seeds of each trial as docs/internals/verification.md says. The campaign has
- * these trials too, less often, so that these seeds are left to {@code .ci/long search}.
+ * two processes run under one id (rules D1 to D11). The campaign has these trials too, less often,
+ * so that these seeds are left to {@code .ci/long search}.
  */
 @Tag("long")
 class WiderWorldTest {

@@ -6,7 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +28,6 @@ class TranscriptsTest {
 
   private static final boolean UPDATE = Boolean.getBoolean("transcripts.update");
   private static final Path STORIES = Path.of("src/test/transcripts");
-  private static final Path PAGE = Path.of("../../docs/internals/transcripts.md");
   private static final int FEWEST = 40;
 
   /** Those that can be seen from outside of one engine, with disks that tell the truth. */
@@ -104,20 +102,5 @@ class TranscriptsTest {
         .results()
         .map(MatchResult::group)
         .collect(Collectors.toSet());
-  }
-
-  @Test
-  void theDocumentationListsThemAll() throws IOException {
-    String page = Files.readString(PAGE);
-
-    String withList = StoryList.putInto(page, transcripts());
-
-    if (UPDATE) {
-      Files.writeString(PAGE, withList);
-    } else {
-      assertThat(stream(page))
-          .as("%s; -Dtranscripts.update=true lists them anew", PAGE)
-          .hasContent(withList);
-    }
   }
 }
