@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The script of the guide, which has nothing but {@code curl}, and a real cluster. */
 class ScriptIT {
 
-  private static final Path GUIDE = Path.of("../docs/howto/lead-from-a-script.md");
+  private static final Path GUIDE = Path.of("../docs/howto/one-cluster-for-all-your-jobs.md");
   private static final Pattern SCRIPT = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
   private static final Pattern WORK = Pattern.compile("leads billing with token (\\d+)");
   private static final HttpClient HTTP = HttpClient.newHttpClient();
