@@ -17,9 +17,9 @@ import java.util.Map;
 public interface ElectionKeys {
 
   /**
-   * Who decides who leads: {@code raft}, a cluster of nodes. In an application with the Quarkus
-   * extension also the name of an engine on the class path, such as {@code jdbc}, a table of its
-   * database; then it has no node, and the keys of nodes mean nothing.
+   * {@code raft}: a cluster of nodes decides who leads. An application can instead name an engine
+   * on its class path, such as {@code jdbc}, {@code etcd} or {@code kubernetes}, and then runs no
+   * node.
    */
   @WithDefault("raft")
   ConfigValue engine();
@@ -29,53 +29,49 @@ public interface ElectionKeys {
   ConfigValue clusterId();
 
   /**
-   * {@code host:port} of every voting member, this one included; by default 1 to 3 on {@code
-   * 127.0.0.1:7101} to {@code 7103}. The first start decides who is a member; later this key only
-   * gives addresses. In dev mode, and in tests without a {@code node.id}, the node is the only
-   * member.
+   * {@code host:port} of every member, this one included; by default 1 to 3 on {@code
+   * 127.0.0.1:7101} to {@code 7103}. In dev mode, and in tests without a {@code node.id}, the node
+   * is the only member.
    */
   Map<String, ConfigValue> members();
 
   /**
-   * {@code host:port,…} of members of a running cluster: this node never begins a cluster of its
-   * own, but waits until it is added to that one. Of {@code election.members} it needs its own
-   * address alone. A node that is named here itself begins the cluster, so all may have the same
-   * value.
+   * {@code host:port,…} of members of a running cluster. The node waits until it is added, and
+   * needs only its own entry in {@code election.members}. A node listed here itself bootstraps the
+   * cluster, so all may have the same value.
    */
   ConfigValue join();
 
   /**
-   * For a member without Quarkus: {@code host:port} to listen on. By default the port of its own
-   * member entry: on loopback if that entry is there, else on every interface.
+   * Without Quarkus: the {@code host:port} to listen on. By default the port of the node's member
+   * entry, on every interface unless that entry is a loopback address.
    */
   ConfigValue listen();
 
   /**
-   * {@code false}: a node with an empty data directory never founds a cluster. It waits until its
-   * cluster calls, or for {@code election members init}. Only this rules out a second cluster after
-   * disks are lost.
+   * {@code false}: a node with an empty data directory waits for its cluster or for {@code election
+   * members init}. Only this rules out a second cluster after disks are lost.
    */
   @WithDefault("true")
   ConfigValue bootstrap();
 
   /**
-   * {@code auto}: a leader begins with the configured timings, and then chooses timeout and
-   * heartbeat interval from what it measures. The timeout stays between {@code
-   * election.timeout.floor} and {@code election.timeout.ceiling}.
+   * {@code auto}: the leader starts with the configured timings, and then derives timeout and
+   * heartbeat interval from its measurements.
    */
   @WithDefault("fixed")
   ConfigValue timings();
 
-  /** Between two rounds of heartbeats. */
+  /** The time between two heartbeats. */
   @WithDefault("100ms")
   ConfigValue heartbeatInterval();
 
   Timeout timeout();
 
-  /** The longest that one call to one peer may take; by default half of the shortest timeout. */
+  /** The timeout of a call to a peer; by default half of {@code election.timeout.min}. */
   ConfigValue rpcTimeout();
 
-  /** The largest relative error between two nodes' clock rates that the lease allows for. */
+  /** The largest relative difference in clock rates that the lease allows for. */
   @WithDefault("0.05")
   ConfigValue maxClockDrift();
 
@@ -90,14 +86,13 @@ public interface ElectionKeys {
   @WithDefault("rest")
   ConfigValue transport();
 
-  /** Each node keeps its record in {@code node-ID} below it. In dev mode it is {@code data/dev}. */
+  /** The node keeps its record in {@code node-ID} below it. In dev mode it is {@code data/dev}. */
   @WithDefault("data")
   ConfigValue dataDir();
 
   /**
-   * 0: votes and never leads (a witness). 2 to 100: preferred. After a leader died, a node of
-   * priority <i>p</i> draws its timeout from the first <i>p</i>-th part of the range: it is likely
-   * to lead then, and never blocks who is quicker.
+   * 0 makes a witness, which never leads. 2 to 100 make a node the likely successor: with priority
+   * <i>p</i> it draws its timeout from the first 1/<i>p</i> of the range.
    */
   @WithDefault("1")
   ConfigValue priority();
@@ -107,26 +102,24 @@ public interface ElectionKeys {
   ConfigValue releaseOnShutdown();
 
   /**
-   * How long a leader that stops or hands over renews its lease for running {@code @LeaderOnly}
-   * calls and tasks. At this limit it warns and gives the lease up.
+   * How long a leader that stops or hands over waits for running {@code @LeaderOnly} calls and
+   * tasks.
    */
   @WithDefault("25s")
   ConfigValue drainTimeout();
 
   /**
-   * {@code on}: a small process beside the node, a shell script with {@code curl}, tells the others
-   * when the node has died while it led; they do not wait for a timeout then. Set it only if
-   * nothing that your leader starts outlives its process. {@code auto}: where that is possible,
-   * which {@code node.jar} has as its default.
+   * Crash notification. {@code on}: a shell process beside the leader reports its death, so that
+   * nobody waits for a timeout. Set it only if no work of the leader outlives its process. {@code
+   * auto}, the default of {@code node.jar}: on where possible.
    */
   @WithDefault("off")
   ConfigValue lastWords();
 
   /**
-   * {@code true}: while a health check of the application is down for three seconds and more, hand
-   * leadership over and do not stand for election, until all have been up for ten. If no other
-   * member can take over, this one leads on; if nobody leads for ten seconds, it stands all the
-   * same.
+   * {@code true}: after 3 s of failing health checks, the node hands over and does not campaign
+   * until they have passed for 10 s. It keeps leading if nobody can take over, and campaigns if
+   * nobody leads for 10 s.
    */
   @WithDefault("false")
   ConfigValue resignWhenUnhealthy();
@@ -139,15 +132,15 @@ public interface ElectionKeys {
   ConfigValue warmUp();
 
   /**
-   * {@code true}: an application with the Quarkus extension serves the dashboard, at {@code
-   * election.html} beside the endpoints of its node. In dev mode it always does.
+   * {@code true}: a Quarkus application serves the dashboard at {@code election.html}. In dev mode
+   * it always does.
    */
   @WithDefault("false")
   ConfigValue dashboard();
 
   /**
-   * All later fencing tokens are higher than this number. Set it when you change the engine. The
-   * engine stores it, and never lowers it. Nodes raise their term to it, up to 2130706432.
+   * All later fencing tokens are higher than this number. Set it when you change the engine. Nodes
+   * raise their term to it, up to 2130706432.
    */
   @WithDefault("0")
   ConfigValue tokenFloor();
@@ -167,9 +160,7 @@ public interface ElectionKeys {
   /** The keys {@code election.timeout.*}. */
   interface Timeout {
 
-    /**
-     * The shortest election timeout, 10 ms or more. A new one is drawn from the range each time.
-     */
+    /** The shortest election timeout, 10 ms or more. */
     @WithDefault("500ms")
     ConfigValue min();
 
@@ -177,11 +168,14 @@ public interface ElectionKeys {
     @WithDefault("1s")
     ConfigValue max();
 
-    /** With {@code election.timings=auto}: the shortest timeout that is chosen, 10 ms or more. */
+    /** The shortest timeout that {@code election.timings=auto} chooses, 10 ms or more. */
     @WithDefault("30ms")
     ConfigValue floor();
 
-    /** The longest promise that this node makes, whatever a leader asks for; 10 s at most. */
+    /**
+     * The longest promise that this node makes, and the longest timeout that {@code auto} chooses;
+     * 10 s at most.
+     */
     @WithDefault("10s")
     ConfigValue ceiling();
   }
@@ -190,9 +184,9 @@ public interface ElectionKeys {
   interface Schedule {
 
     /**
-     * The largest difference between two replicas' wall clocks. A hand-over waits for so long after
-     * the start of a {@code @LeaderOnly} cron job, so that the next leader does not repeat the
-     * firing. Keep it below {@code election.drain-timeout}. In dev mode it is {@code 0s}.
+     * The largest difference between two replicas' wall clocks. A hand-over waits this long after
+     * the start of a cron job, so that the next leader does not repeat it. Keep it below {@code
+     * election.drain-timeout}. In dev mode it is {@code 0s}.
      */
     @WithDefault("5s")
     ConfigValue maxClockSkew();
@@ -201,14 +195,11 @@ public interface ElectionKeys {
   /** The keys {@code election.named.*}. */
   interface Named {
 
-    /** The longest lease that a client of a named election may have; 1 s at least. */
+    /** The longest ttl that a client may have; 1 s or more. */
     @WithDefault("15s")
     ConfigValue maxTtl();
 
-    /**
-     * Like {@code election.token-floor}, for named elections alone. Nodes need it for a floor that
-     * their term cannot reach.
-     */
+    /** Like {@code election.token-floor}, for named elections only. It allows higher values. */
     @WithDefault("0")
     ConfigValue tokenFloor();
   }
@@ -217,47 +208,41 @@ public interface ElectionKeys {
   interface Client {
 
     /**
-     * {@code http://host:port,…} of nodes: an application with the Quarkus extension and without a
-     * {@code node.id} is no member, but a client of that cluster, and takes part in its named
-     * elections alone. In dev mode and in tests it needs no cluster and asks none.
+     * {@code http://host:port,…} of nodes. An application without a {@code node.id} is a client of
+     * that cluster, and takes part in named elections. In dev mode and in tests it needs no
+     * cluster.
      */
     ConfigValue urls();
 
-    /**
-     * How long a name has no leader after the application that led it has crashed: 1 s at least,
-     * {@code election.named.max-ttl} of the cluster at most.
-     */
+    /** How long a name has no leader after its holder crashes; 1 s or more. */
     @WithDefault("5s")
     ConfigValue ttl();
 
     /**
-     * What others see as the leader of a name; by default the {@code node.id} of a member, and
-     * elsewhere the names of host and process.
+     * The name that others see for this holder; by default the {@code node.id}, or else host and
+     * process id.
      */
     ConfigValue name();
 
-    /** As whom to log in at the nodes; needs the role {@code elect} there. */
+    /** The user who logs in at the nodes, with the role {@code elect}. */
     ConfigValue user();
 
     /** The password of that user. */
     ConfigValue password();
 
-    /** Instead: a file with that password. It is read again when it changes. */
+    /** A file with that password instead. */
     ConfigValue passwordFile();
 
-    /**
-     * Instead of a user: a file with a bearer token, for an application that is no member. It is
-     * read again when it changes.
-     */
+    /** A file with a bearer token instead of a user; not for members. */
     ConfigValue tokenFile();
 
-    /** For {@code https}: a file with the certificates (PEM) of who vouches for the nodes. */
+    /** For {@code https}: a PEM file with the authorities to trust. */
     ConfigValue certificateAuthority();
 
-    /** For {@code https}: a file with the certificate (PEM) to log in with. */
+    /** For {@code https}: a PEM file with the certificate to log in with. */
     ConfigValue certificate();
 
-    /** A file with the private key (PEM, PKCS #8) of that certificate. */
+    /** A PEM file with the key of that certificate. */
     ConfigValue privateKey();
   }
 
@@ -265,23 +250,23 @@ public interface ElectionKeys {
   interface Jdbc {
 
     /**
-     * For {@code election.engine=jdbc}: the name of a data source of the application, as in {@code
-     * quarkus.datasource.NAME.jdbc.url}; by default the one without a name.
+     * The name of a Quarkus data source, a Spring bean or a JNDI resource; by default the
+     * application's default data source.
      */
     ConfigValue datasource();
 
     /**
-     * The schema of the table of leases; in MySQL and MariaDB, its database. By default the schema
-     * in which the bare name finds the table at the start, and else the current one.
+     * The schema of the lease table; in MySQL and MariaDB, its database. By default the one in
+     * which the table is found at the start, or else the current one.
      */
     ConfigValue schema();
 
-    /** The name of the table of leases, without its schema; by default {@code election_lease}. */
+    /** The name of the lease table; by default {@code election_lease}. */
     ConfigValue table();
 
     /**
-     * Whether a missing table of leases is created: {@code true} at once, {@code false} never. By
-     * default it is created, but in an empty schema only after Flyway has had its turn.
+     * {@code true} creates a missing table at once, {@code false} never. By default it is created,
+     * but in an empty schema only after Flyway has run.
      */
     ConfigValue createTable();
   }
@@ -289,21 +274,18 @@ public interface ElectionKeys {
   /** The keys {@code election.etcd.*}. */
   interface Etcd {
 
-    /**
-     * For {@code election.engine=etcd}: where it is, {@code http://host:port,…} or {@code
-     * https://host:port,…} of each member.
-     */
+    /** {@code http://host:port,…} or {@code https://host:port,…} of each etcd member. */
     ConfigValue endpoints();
 
-    /** As whom to log in at etcd. */
+    /** The user who logs in at etcd. */
     ConfigValue user();
 
     /** The password of that user. */
     ConfigValue password();
 
     /**
-     * For {@code https}: the name of a configuration of the Quarkus TLS registry ({@code
-     * quarkus.tls.NAME.trust-store…}, {@code .key-store…}); by default what Java trusts.
+     * For {@code https}: the name of a Quarkus TLS configuration, a Spring SSL bundle or an {@code
+     * SSLContext} bean; by default Java's trust store.
      */
     ConfigValue tlsConfiguration();
   }
@@ -312,46 +294,41 @@ public interface ElectionKeys {
   interface Security {
 
     /**
-     * A file with at least 16 characters, the same on every member: each message between nodes is
-     * signed with it. While it is changed, the new one stands in a line of its own.
+     * A file with a secret of 16 characters or more, which signs all messages between members.
+     * During a rotation it has one secret on each line.
      */
     ConfigValue sharedSecretFile();
 
     /**
-     * The name of a configuration of the Quarkus TLS registry ({@code quarkus.tls.NAME.key-store…},
-     * {@code .trust-store…}): the node speaks TLS only, and members show each other certificates
-     * that name them {@code node-ID}.
+     * With Quarkus: the {@code NAME} in {@code quarkus.tls.NAME.*}. The node speaks only TLS, with
+     * a certificate that names it {@code node-ID}.
      */
     ConfigValue tlsConfiguration();
 
-    /**
-     * For a member without Quarkus: a file with its certificate (PEM), which names it {@code
-     * node-ID}. It speaks TLS only, and needs the next two keys.
-     */
+    /** Without Quarkus: a PEM file with such a certificate. It needs the next two keys. */
     ConfigValue certificate();
 
-    /** A file with the private key (PEM) of that certificate. */
+    /** A PEM file with the key of that certificate. */
     ConfigValue privateKey();
 
-    /** A file with the certificates (PEM) that sign those of the members. */
+    /** A PEM file with the authorities that sign the members' certificates. */
     ConfigValue certificateAuthority();
 
     /** {@code true}: reading needs a login. */
     @WithDefault("false")
     ConfigValue protectReads();
 
-    /** {@code true}: start although strangers can reach a member and nothing proves who is one. */
+    /** {@code true}: start without a secret or TLS, although other machines can reach the node. */
     @WithDefault("false")
     ConfigValue insecure();
 
-    /** {@code true}: where nobody can log in, everybody who reaches the port may steer. */
+    /** {@code true}: if no login is configured, everybody may control the election. */
     @WithDefault("false")
     ConfigValue openSteering();
 
     /**
-     * Which named elections this user may win who has the role {@code elect}: names, with commas
-     * between them, or how they begin, like {@code billing,shards/*}. By default all. For a
-     * certificate, the user is its common name.
+     * The names that this user of the role {@code elect} may lead, like {@code billing,shards/*};
+     * by default all. The user of a certificate is its common name.
      */
     Map<String, ConfigValue> elect();
   }
