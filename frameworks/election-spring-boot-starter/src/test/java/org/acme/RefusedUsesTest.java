@@ -6,8 +6,10 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import java.util.List;
+import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,6 +26,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.ApplicationObjectSupport;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.scheduling.annotation.Scheduled;
 import reactor.core.publisher.Mono;
@@ -175,6 +178,83 @@ class RefusedUsesTest {
     public void work() {}
   }
 
+  static class ThroughSuper extends SelfCall {
+    @Override
+    void tick() {
+      super.tick();
+    }
+  }
+
+  static class ThroughSuperOfInterface extends SelfCallInInterface implements Template {
+    @Override
+    public void tick() {
+      super.tick();
+    }
+  }
+
+  static class Generic<T> {
+    @LeaderOnly
+    void work(T item) {}
+  }
+
+  static class GenericThroughSuper extends Generic<String> {
+    void tick() {
+      super.work("");
+    }
+
+    @Override
+    void work(String item) {}
+  }
+
+  /** Its private method has the name of one in the superclass. */
+  static class SamePrivateName extends SelfCall {
+    private void helper() {}
+  }
+
+  static class Hidden extends Plain {
+    public void tick() {
+      work();
+    }
+  }
+
+  /** The compiler overrides {@code tick} here, to make it public. */
+  public static class Visible extends Hidden {}
+
+  static class TemplateOfLibrary extends ApplicationObjectSupport {
+    @LeaderOnly
+    @Override
+    protected void initApplicationContext() {}
+  }
+
+  static class ComputedArguments {
+    private long count;
+
+    void tick(int[] sizes, double share, Object any) {
+      work(
+          (sizes[0]++ + (long) (share * 2)) << 1,
+          count++ > 3 && any instanceof String ? -share : sizes.length,
+          switch (sizes[1]) {
+            case 1 -> "one";
+            default -> new AtomicLong(count + 2);
+          },
+          new long[2][3]);
+    }
+
+    @LeaderOnly
+    void work(long number, double share, Object... more) {}
+  }
+
+  static class InnerClass extends Plain {
+    TimerTask tick() {
+      return new TimerTask() {
+        @Override
+        public void run() {
+          work();
+        }
+      };
+    }
+  }
+
   static class MissingKey {
     @LeaderOnly("report-${region}")
     void work() {}
@@ -211,6 +291,14 @@ class RefusedUsesTest {
         arguments(SelfCallInLambda.class, "SelfCallInLambda.work()", "tick() calls it"),
         arguments(SelfCallOfOtherElection.class, "OtherElection.work()", "tick() calls it"),
         arguments(SelfCallInInterface.class, "SelfCallInInterface.work()", "tick() calls it"),
+        arguments(ThroughSuper.class, "ThroughSuper.work()", "tick() calls it"),
+        arguments(ThroughSuperOfInterface.class, "OfInterface.work()", "tick() calls it"),
+        arguments(GenericThroughSuper.class, "GenericThroughSuper.work()", "tick() calls it"),
+        arguments(SamePrivateName.class, "SamePrivateName.work()", "tick() calls it"),
+        arguments(Visible.class, "Visible.work()", "tick() calls it"),
+        arguments(TemplateOfLibrary.class, "Library.initApplicationContext()", "calls it"),
+        arguments(ComputedArguments.class, "ComputedArguments.work()", "tick() calls it"),
+        arguments(InnerClass.class, "InnerClass.work()", "tick() calls it"),
         arguments(MissingKey.class, "MissingKey.work()", "region is not set"),
         arguments(SharedJob.class, "SharedJob.work()", "declare it in each class"));
   }
@@ -229,6 +317,7 @@ class RefusedUsesTest {
     void tick(boolean isOdd) {
       self.work(this);
       (isOdd ? self : self.self).work(this);
+      self.work(new Object[] {this, isOdd ? this : 1L << hashCode()});
     }
 
     @LeaderOnly
@@ -240,9 +329,36 @@ class RefusedUsesTest {
     void work(Object caller) {}
   }
 
+  static class GuardedOverride extends SelfCall {
+    @LeaderOnly
+    @Override
+    void tick() {
+      super.tick();
+    }
+  }
+
+  static class ReplacedCaller extends SelfCall {
+    @Override
+    void tick() {}
+  }
+
+  static class GenericOverride extends Generic<String> {
+    @Override
+    void work(String item) {
+      super.work(item.strip());
+    }
+  }
+
   @Test
   void callsThatAreGuardedAreAccepted() {
-    assertThat(contexts.start(List.of(Contexts.Fake.class, ThroughItsProxy.class)).isRunning())
-        .isTrue();
+    List<Class<?>> beans =
+        List.of(
+            Contexts.Fake.class,
+            ThroughItsProxy.class,
+            GuardedOverride.class,
+            ReplacedCaller.class,
+            GenericOverride.class);
+
+    assertThat(contexts.start(beans).isRunning()).isTrue();
   }
 }

@@ -1,19 +1,21 @@
 package io.election.spring;
 
 import io.election.spring.GuardedMethods.Use;
+import io.election.spring.ThisCallReader.Call;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.MethodVisitor;
@@ -23,98 +25,162 @@ import org.springframework.asm.Type;
 
 /**
  * Refuses a bean that calls its own {@code @LeaderOnly} method from a method that the same election
- * does not guard. Such a call passes the proxy, and would run on every replica. The class files
- * show the calls; {@link ThisCallReader} says which of them are found.
+ * does not guard. Such a call passes the proxy, and would run on every replica. The class files of
+ * the bean and of all its supertypes show the calls; {@link ThisCallReader} says which are found.
  */
 final class SelfCalls {
 
-  /** The methods that each method calls on {@code this}, all by name and descriptor. */
-  private final Map<String, Set<String>> calls = new LinkedHashMap<>();
+  /**
+   * The code of one method.
+   *
+   * @param signature its name and descriptor
+   */
+  private record Body(Class<?> owner, String signature, int access, Set<Call> calls) {
 
-  /** The methods that other objects can call. */
-  private final List<String> entries = new ArrayList<>();
+    boolean isPrivate() {
+      return Modifier.isPrivate(access);
+    }
+  }
+
+  /** The bean's class and its supertypes, each before those whose methods it may override. */
+  private final List<Class<?>> types;
+
+  /** In the order of the types. */
+  private final List<Body> bodies = new ArrayList<>();
 
   private final Map<String, Use> guarded = new HashMap<>();
 
-  private SelfCalls() {}
+  private SelfCalls(Class<?> bean, Map<Method, Use> uses) {
+    this.types = hierarchy(bean);
+    for (Class<?> type : types) {
+      bodies.addAll(read(type, Type.getInternalName(type)));
+    }
+    uses.forEach(
+        (method, use) -> guarded.put(method.getName() + Type.getMethodDescriptor(method), use));
+    // The proxy treats a bridge like the method behind it.
+    for (Body body : bodies) {
+      if ((body.access() & Opcodes.ACC_BRIDGE) != 0) {
+        for (Call call : body.calls()) {
+          guarded.computeIfAbsent(body.signature(), bridge -> guarded.get(call.signature()));
+        }
+      }
+    }
+  }
 
   static void refuse(Class<?> bean, Map<Method, Use> uses) {
     if (uses.isEmpty()) {
       return;
     }
-    SelfCalls found = new SelfCalls();
-    uses.forEach(
-        (method, use) ->
-            found.guarded.put(method.getName() + Type.getMethodDescriptor(method), use));
-    for (Class<?> type = bean;
-        type != null && !GuardedMethods.isOfLibrary(type);
-        type = type.getSuperclass()) {
-      found.read(type);
+    SelfCalls found = new SelfCalls(bean, uses);
+    Set<String> overridden = new HashSet<>();
+    for (Body body : found.bodies) {
+      boolean isInherited = body.owner() != bean;
+      if (!body.isPrivate()
+          && !(isInherited && body.signature().startsWith("<init>"))
+          && overridden.add(body.signature())
+          && (body.access() & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_BRIDGE))
+              != Opcodes.ACC_SYNTHETIC) {
+        found.follow(body.signature(), body, new HashSet<>());
+      }
     }
-    // A subinterface is read before the interfaces whose default methods it may override.
-    List<Class<?>> interfaces =
-        Arrays.stream(bean.getMethods())
-            .filter(Method::isDefault)
-            .<Class<?>>map(Method::getDeclaringClass)
-            .filter(type -> !GuardedMethods.isOfLibrary(type))
-            .distinct()
-            .toList();
+  }
+
+  private static List<Class<?>> hierarchy(Class<?> bean) {
+    List<Class<?>> types = new ArrayList<>();
+    Set<Class<?>> interfaces = new LinkedHashSet<>();
+    for (Class<?> type = bean; type != null && type != Object.class; type = type.getSuperclass()) {
+      types.add(type);
+      addInterfaces(type, interfaces);
+    }
     interfaces.stream()
         .sorted(
             Comparator.comparingLong(
                 type -> interfaces.stream().filter(type::isAssignableFrom).count()))
-        .forEach(found::read);
-    found.entries.forEach(entry -> found.follow(entry, entry, new HashSet<>()));
+        .forEach(types::add);
+    return types;
   }
 
-  private void read(Class<?> type) {
-    try (InputStream file =
-        type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+  private static void addInterfaces(Class<?> type, Set<Class<?>> interfaces) {
+    for (Class<?> implemented : type.getInterfaces()) {
+      interfaces.add(implemented);
+      addInterfaces(implemented, interfaces);
+    }
+  }
+
+  /** Reads the instance methods in the file of a type, or in that of one of its inner classes. */
+  private static List<Body> read(Class<?> type, String file) {
+    List<Body> bodies = new ArrayList<>();
+    boolean isInner = !file.equals(Type.getInternalName(type));
+    ClassVisitor methods =
+        new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
+          @Override
+          public @Nullable MethodVisitor visitMethod(
+              int access, String name, String descriptor, String generic, String[] exceptions) {
+            if (Modifier.isStatic(access) || Modifier.isAbstract(access)) {
+              return null;
+            }
+            Body body = new Body(type, name + descriptor, access, new LinkedHashSet<>());
+            bodies.add(body);
+            return new ThisCallReader(file, isInner, body.calls()::add);
+          }
+        };
+    try (InputStream bytes = type.getResourceAsStream("/" + file + ".class")) {
       // A generated class and a native image have no file.
-      if (file != null) {
-        new ClassReader(file)
-            .accept(new Methods(), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+      if (bytes != null) {
+        new ClassReader(bytes).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
       }
     } catch (IOException | IllegalArgumentException unreadable) {
       // The advice works all the same; only this check is lost.
     }
+    return bodies;
   }
 
-  private void follow(String entry, String caller, Set<String> seen) {
+  private void follow(String entry, Body caller, Set<Call> seen) {
+    for (Call call : caller.calls()) {
+      if (!seen.add(call)) {
+        continue;
+      }
+      if (call.kind() == Call.Kind.NEW_INNER) {
+        read(caller.owner(), call.owner()).forEach(inner -> follow(entry, inner, seen));
+      } else {
+        requireGuarded(entry, call.signature());
+        target(call).ifPresent(called -> follow(entry, called, seen));
+      }
+    }
+  }
+
+  private void requireGuarded(String entry, String called) {
     Use ofEntry = guarded.get(entry);
-    for (String called : calls.getOrDefault(caller, Set.of())) {
-      Use use = guarded.get(called);
-      if (use != null && (ofEntry == null || !ofEntry.election().equals(use.election()))) {
-        String name = entry.substring(0, entry.indexOf('('));
-        throw GuardedMethods.refusal(
-            use.description(),
-            (name.equals("<init>") ? "the constructor" : name + "()")
-                + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean");
-      }
-      if (seen.add(called)) {
-        follow(entry, called, seen);
-      }
+    Use use = guarded.get(called);
+    if (use != null && (ofEntry == null || !ofEntry.election().equals(use.election()))) {
+      String name = entry.substring(0, entry.indexOf('('));
+      throw GuardedMethods.refusal(
+          use.description(),
+          (name.equals("<init>") ? "the constructor" : name + "()")
+              + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean");
     }
   }
 
-  private final class Methods extends ClassVisitor {
-
-    Methods() {
-      super(SpringAsmInfo.ASM_VERSION);
-    }
-
-    @Override
-    public MethodVisitor visitMethod(
-        int access, String name, String descriptor, String signature, String[] exceptions) {
-      String method = name + descriptor;
-      Set<String> called = new HashSet<>();
-      // The first one that is read overrides those of the superclasses.
-      if (!Modifier.isStatic(access)
-          && calls.putIfAbsent(method, called) == null
-          && (access & (Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)) == 0) {
-        entries.add(method);
-      }
-      return new ThisCallReader(called::add);
-    }
+  /** Chooses among overriding methods as the JVM does. */
+  private Optional<Body> target(Call call) {
+    Class<?> named =
+        types.stream()
+            .filter(type -> Type.getInternalName(type).equals(call.owner()))
+            .findFirst()
+            .orElse(Object.class);
+    List<Body> candidates =
+        bodies.stream().filter(body -> body.signature().equals(call.signature())).toList();
+    return candidates.stream()
+        .filter(body -> body.isPrivate() && body.owner() == named)
+        .findFirst()
+        .or(
+            () ->
+                candidates.stream()
+                    .filter(body -> !body.isPrivate())
+                    .filter(
+                        body ->
+                            call.kind() == Call.Kind.VIRTUAL
+                                || body.owner().isAssignableFrom(named))
+                    .findFirst());
   }
 }
