@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Two replicas with a job of 15 seconds are frozen, restarted in turn and killed: on both Boots,
  * both databases, and with each way to make the schema. The applications on MariaDB initialize
- * lazily.
+ * lazily. {@code -Dtrials=mariadb.*flyway} chooses trials by a pattern for their database's URL.
  */
 @Tag("long")
 @Timeout(3600)
@@ -34,6 +35,8 @@ class SpringBootFaultsIT {
 
   /** More would start their JVMs so slowly that the leases of the others run out. */
   private static final int SIDE_BY_SIDE = 3 * Runtime.getRuntime().availableProcessors();
+
+  private static final Pattern CHOSEN = Pattern.compile(System.getProperty("trials", ""));
 
   @TempDir private Path directory;
 
@@ -57,9 +60,12 @@ class SpringBootFaultsIT {
         create(postgres.primary().url("postgres"), name);
         create(mariaDbUrl + "?user=root", name);
         for (String url : List.of(postgres.primary().url(name), mariaDbUrl + name + "?user=root")) {
-          trials.add(() -> new Trial(build.jar(variant), variant.kind(), url).run());
+          if (CHOSEN.matcher(url).find()) {
+            trials.add(() -> new Trial(build.jar(variant), variant.kind(), url).run());
+          }
         }
       }
+      assertThat(trials).as("the trials that match %s", CHOSEN).isNotEmpty();
       SoftAssertions all = new SoftAssertions();
       for (Future<String> trial : threads.invokeAll(trials)) {
         all.assertThatCode(() -> System.out.println(trial.get())).doesNotThrowAnyException();
