@@ -6,6 +6,7 @@ import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,8 +87,8 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     LeaderOnlyMethod guard = guard(use);
     // Each subscription passes the rest of the chain anew.
     return switch (use.method().getReturnType().getName()) {
-      case SpringRules.MONO -> ReactorCalls.mono(guard, () -> proceed(copy(call)));
-      case SpringRules.FLUX -> ReactorCalls.flux(guard, () -> proceed(copy(call)));
+      case SpringRules.MONO -> ReactorCalls.mono(guard, drainTimeout(), () -> proceed(copy(call)));
+      case SpringRules.FLUX -> ReactorCalls.flux(guard, drainTimeout(), () -> proceed(copy(call)));
       default -> guard.call(() -> proceed(call));
     };
   }
@@ -107,6 +108,10 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
       guards.put(use, guard);
     }
     return guard;
+  }
+
+  private Duration drainTimeout() {
+    return beans.getBean(RuntimeHolder.class).drainTimeout();
   }
 
   private static MethodInvocation copy(MethodInvocation call) {

@@ -1,36 +1,54 @@
 package io.election.spring;
 
 import io.election.framework.calls.LeaderOnlyMethod;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.SignalType;
 
 /**
  * Checks the lease at each subscription, since Spring calls a reactive {@code @Scheduled} method
- * only once. The call lasts until the subscription ends. Only an application with Reactor loads
- * this class, so its signatures name no type of Reactor.
+ * only once. The call lasts until the publisher completes or fails. Only an application with
+ * Reactor loads this class, so its signatures name no type of Reactor.
+ *
+ * <p>A cancelled publisher never signals its end, although its work may go on, such as a blocking
+ * call on another thread. Such a call therefore lasts for the drain timeout after the cancellation.
  */
 final class ReactorCalls {
 
   private ReactorCalls() {}
 
-  static Object mono(LeaderOnlyMethod guard, Callable<@Nullable Object> body) {
+  static Object mono(
+      LeaderOnlyMethod guard, Duration drainTimeout, Callable<@Nullable Object> body) {
     return Mono.defer(
         () -> {
           LeaderOnlyMethod.Call call = guard.begin();
-          return Mono.from(begun(call, body)).doFinally(signal -> call.end());
+          // A subscriber may cancel after the value, when the work has ended.
+          return Mono.from(begun(call, body))
+              .doOnNext(value -> call.end())
+              .doFinally(signal -> end(call, signal, drainTimeout));
         });
   }
 
-  static Object flux(LeaderOnlyMethod guard, Callable<@Nullable Object> body) {
+  static Object flux(
+      LeaderOnlyMethod guard, Duration drainTimeout, Callable<@Nullable Object> body) {
     return Flux.defer(
         () -> {
           LeaderOnlyMethod.Call call = guard.begin();
-          return Flux.from(begun(call, body)).doFinally(signal -> call.end());
+          return Flux.from(begun(call, body)).doFinally(signal -> end(call, signal, drainTimeout));
         });
+  }
+
+  private static void end(LeaderOnlyMethod.Call call, SignalType signal, Duration drainTimeout) {
+    if (signal == SignalType.CANCEL && call.leads()) {
+      call.endAfter(drainTimeout);
+    } else {
+      call.end();
+    }
   }
 
   private static Publisher<?> begun(LeaderOnlyMethod.Call call, Callable<@Nullable Object> body) {

@@ -4,8 +4,10 @@ import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.RunningCalls;
+import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -15,6 +17,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Makes the runtime when a bean first needs it. An application that brings its own election beans,
@@ -32,6 +35,7 @@ final class RuntimeHolder implements AutoCloseable {
   private final ConfigurableListableBeanFactory beans;
   private final RunningCalls running = new RunningCalls();
   private final ClassLoader loader;
+  private final SingletonSupplier<Duration> drainTimeout;
 
   /** Runs the refresh of the context, and with it the first start; null after that. */
   private volatile @Nullable Thread starting = Thread.currentThread();
@@ -43,12 +47,19 @@ final class RuntimeHolder implements AutoCloseable {
   RuntimeHolder(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
     this.environment = environment;
     this.beans = beans;
+    this.drainTimeout =
+        SingletonSupplier.of(
+            () -> Settings.unchecked(new EnvironmentKeys(environment)).drainTimeout());
     this.loader =
         Optional.ofNullable(beans.getBeanClassLoader()).orElse(getClass().getClassLoader());
   }
 
   RunningCalls runningCalls() {
     return running;
+  }
+
+  Duration drainTimeout() {
+    return drainTimeout.obtain();
   }
 
   /** Returns the runtime, which is running if the context is. */

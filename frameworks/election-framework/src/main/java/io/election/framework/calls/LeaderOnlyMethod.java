@@ -7,11 +7,13 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.tasks.LeaderCalls;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +127,12 @@ public final class LeaderOnlyMethod {
     /** Ends the call. It must follow in every case, on a follower too, and may be repeated. */
     public void end() {
       end.complete(null);
+    }
+
+    /** Ends the call after a delay, for work that goes on and will not report its end. */
+    @SuppressWarnings("FutureReturnValueIgnored") // It returns the same future.
+    public void endAfter(Duration delay) {
+      end.completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
   }
 
