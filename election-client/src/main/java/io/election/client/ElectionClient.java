@@ -261,6 +261,14 @@ public final class ElectionClient implements Elections, AutoCloseable {
   }
 
   /**
+   * Returns why the latest request to the cluster failed, as one line for people: no node answers,
+   * none leads, or the login is refused. It is empty again when the cluster's leader has answered.
+   */
+  public Optional<String> trouble() {
+    return keeper.trouble();
+  }
+
+  /**
    * Leaves all elections. {@link Election#isLeader} turns false and tasks are interrupted. Each
    * name is renewed until its work has stopped, at most for the {@linkplain Builder#drainTimeout
    * drain timeout}, and is then released.

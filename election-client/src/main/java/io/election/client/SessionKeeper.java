@@ -24,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a client's session with a cluster alive: hands its requests to the line and its answers to
@@ -34,6 +35,7 @@ final class SessionKeeper extends LeaseKeeper {
   private final Line line;
   private volatile long leaseNanos;
   private volatile Consumer<? super String> refusalListener = reason -> {};
+  private volatile @Nullable String trouble;
 
   /** Guarded by itself. */
   private final ClientSession session;
@@ -77,6 +79,11 @@ final class SessionKeeper extends LeaseKeeper {
   /** See {@link ElectionClient.Builder#onRefusal}. To be called once. */
   void onRefusal(Consumer<? super String> listener) {
     refusalListener = listener;
+  }
+
+  /** See {@link ElectionClient#trouble}. For any thread. */
+  Optional<String> trouble() {
+    return Optional.ofNullable(trouble);
   }
 
   @Override
@@ -181,6 +188,7 @@ final class SessionKeeper extends LeaseKeeper {
       session.failed(sent, clock.getAsLong());
     }
     String cause = String.valueOf(failure.getMessage());
+    trouble = cause;
     if (failure instanceof NodeException refusal && refusal.problem() == Problem.LOGIN_REFUSED) {
       refusalListener.accept(cause);
     }
@@ -201,6 +209,11 @@ final class SessionKeeper extends LeaseKeeper {
   }
 
   private void answered(Sent sent, NamedResponse response) {
+    trouble =
+        response instanceof NamedResponse.Refused refused
+                && refused.reason() == NamedResponse.Reason.NOT_LEADING
+            ? refused.detail()
+            : null;
     if (response instanceof NamedResponse.Attached attached) {
       warnIfShortened(attached.leaseMillis());
       leaseNanos = attached.leaseMillis() * 1_000_000;

@@ -79,6 +79,20 @@ class SessionKeeperTest {
     assertThat(warningsFor(LEASE.plusSeconds(3))).as("the allowance for drift").isEmpty();
   }
 
+  @Test
+  void troubleLastsUntilTheLeaderAnswersAgain() {
+    assertThat(keeper.trouble()).isEmpty();
+
+    leader.isSilent(true);
+    exchange();
+    assertThat(keeper.trouble()).get().asString().contains("connection refused");
+
+    leader.isSilent(false);
+    pass(Duration.ofSeconds(5));
+    exchange();
+    assertThat(keeper.trouble()).isEmpty();
+  }
+
   private List<String> warningsFor(Duration ttl) {
     SessionKeeper asking =
         new SessionKeeper(

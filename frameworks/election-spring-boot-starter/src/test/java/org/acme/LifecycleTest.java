@@ -9,20 +9,27 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeadershipAcquired;
+import io.election.framework.ElectionHealth;
 import io.election.test.FakeElection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -32,6 +39,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** The choice of the mode, the start and the stop, on a real table. */
 class LifecycleTest {
@@ -205,6 +215,77 @@ class LifecycleTest {
     context.close();
 
     assertThat(call).succeedsWithin(PATIENCE).isEqualTo(true);
+  }
+
+  static class ReactiveWork {
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    Mono<String> one(Mono<String> work) {
+      return work;
+    }
+
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    Flux<String> many(Flux<String> work) {
+      return work;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void cancelledWorkKeepsTheLeaseForTheDrainTimeout(boolean isMono) throws Exception {
+    ConfigurableApplicationContext context =
+        replica(ReactiveWork.class, "election.drain-timeout=700ms");
+    leading(context);
+    ReactiveWork bean = context.getBean(ReactiveWork.class);
+    AtomicBoolean isCancelled = new AtomicBoolean();
+    Mono<String> work = Mono.<String>never().doOnCancel(() -> isCancelled.set(true));
+    Disposable subscription =
+        Flux.from(isMono ? bean.one(work) : bean.many(work.flux())).subscribe();
+    long cancelledNanos = System.nanoTime();
+
+    subscription.dispose();
+    assertThat(isCancelled).isTrue();
+    context.stop();
+
+    // A lower bound, which no load can break.
+    assertThat(Duration.ofNanos(System.nanoTime() - cancelledNanos))
+        .isGreaterThan(Duration.ofMillis(600));
+  }
+
+  @Test
+  void reactiveWorkThatHasEndedHoldsNoStop() throws Exception {
+    ConfigurableApplicationContext context =
+        replica(ReactiveWork.class, "election.drain-timeout=2m");
+    leading(context);
+    ReactiveWork bean = context.getBean(ReactiveWork.class);
+
+    // take() cancels its source at the value.
+    assertThat(bean.one(Mono.just("a").hide()).flux().take(1).blockLast()).isEqualTo("a");
+    assertThat(bean.many(Flux.just("a", "b")).blockLast()).isEqualTo("b");
+
+    assertThat(CompletableFuture.runAsync(context::stop)).succeedsWithin(PATIENCE);
+  }
+
+  @Test
+  void healthOfAClientShowsThatNoNodeAnswers() throws Exception {
+    // A port that is bound and does not listen refuses connections, and no other test can take it.
+    try (Socket closed = new Socket()) {
+      closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      ElectionMonitor monitor =
+          contexts
+              .start(
+                  List.of(Contexts.Real.class),
+                  "election.client.urls=http://127.0.0.1:" + closed.getLocalPort())
+              .getBean(ElectionMonitor.class);
+
+      await(
+          "the health names a cause",
+          () -> ElectionHealth.of(monitor).details().containsKey("kind"));
+
+      assertThat(ElectionHealth.of(monitor).isUp()).isTrue();
+      assertThat(ElectionHealth.of(monitor).details()).containsEntry("kind", "ENGINE");
+      assertThat(monitor.status().impediment().detail())
+          .contains("127.0.0.1:" + closed.getLocalPort());
+    }
   }
 
   /** Stands for the scheduler, which waits for its jobs in this phase. */

@@ -10,7 +10,6 @@ import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
 import io.election.member.ElectionNode;
 import io.election.member.runtime.EngineMonitor;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -42,7 +41,7 @@ record Participant(
     return new Participant(
         election,
         () -> client,
-        new EngineMonitor(() -> Engine.RAFT, Optional::empty, name, 0, election),
+        new EngineMonitor(() -> Engine.RAFT, client::trouble, name, 0, election),
         target -> {
           throw new IllegalArgumentException(
               "a client of a cluster cannot choose the next leader; use the command `election elections`");
