@@ -58,7 +58,10 @@ public final class ClassDataArchive {
             ARCHIVE.getParent(),
             Map.of(),
             NodeJar.withoutArchive(List.of(), "class-data", "--to=" + ARCHIVE))) {
-      assertThat(command.exitCode()).as(command.errors()).isZero();
+      // It starts many JVMs, one after the other.
+      assertThat(command.exitCode(JavaProcess.PATIENCE.multipliedBy(5)))
+          .as(command.errors())
+          .isZero();
     }
   }
 }

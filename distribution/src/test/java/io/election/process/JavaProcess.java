@@ -116,8 +116,12 @@ public final class JavaProcess implements AutoCloseable {
 
   /** Waits for the process to end by itself. */
   public int exitCode() {
+    return exitCode(PATIENCE);
+  }
+
+  int exitCode(Duration patience) {
     try {
-      assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+      assertThat(process.waitFor(patience.toSeconds(), TimeUnit.SECONDS))
           .as("ended in time; output: %s errors: %s", output(), errors())
           .isTrue();
       return process.exitValue();

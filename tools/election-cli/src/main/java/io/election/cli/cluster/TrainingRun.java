@@ -26,7 +26,9 @@ import java.util.stream.Stream;
  */
 final class TrainingRun {
 
+  /** For each step, since most of them start a JVM. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final Path jar;
@@ -34,7 +36,6 @@ final class TrainingRun {
   private final List<Path> classesOfNodes = new ArrayList<>();
   private final List<Path> classesOfCommands = new ArrayList<>();
   private final List<Process> processes = new ArrayList<>();
-  private final long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
 
   /**
    * @param directory empty; everything is written there
@@ -101,6 +102,7 @@ final class TrainingRun {
   }
 
   private int awaitLeader(List<Process> nodes, List<URI> urls) throws InterruptedException {
+    long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
     while (System.nanoTime() < deadlineNanos && nodes.stream().allMatch(Process::isAlive)) {
       Optional<Integer> leader =
           Survey.of(urls, NodeAccess.ANONYMOUS).leader().map(NodeStatus::nodeId);
@@ -165,7 +167,7 @@ final class TrainingRun {
   }
 
   private void await(Process process) throws InterruptedException {
-    if (!process.waitFor(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+    if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
       throw failure("a node or a command did not end");
     }
   }
