@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Nobody who reads the name of a class has to ask which one is meant. */
@@ -19,16 +17,14 @@ class ClassNamesTest {
 
   @Test
   void noTwoClassesShareAName() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of(".."))) {
-      List<String> names =
-          files
-              .filter(MAIN_CLASS::matches)
-              .filter(ClassNamesTest::isOfProduct)
-              .map(file -> file.getFileName().toString())
-              .toList();
+    List<String> names =
+        MainSources.all().stream()
+            .filter(MAIN_CLASS::matches)
+            .filter(ClassNamesTest::isOfProduct)
+            .map(file -> file.getFileName().toString())
+            .toList();
 
-      assertThat(names).contains("Election.java").doesNotHaveDuplicates();
-    }
+    assertThat(names).contains("Election.java").doesNotHaveDuplicates();
   }
 
   /** Examples and sample applications show the same job in each framework. */

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,18 +26,12 @@ class QueuedLoggingTest {
   /** The queue itself, programs of their own, and {@code node.jar}, whose streams are queued. */
   private static final Pattern EXEMPT =
       Pattern.compile(
-          "/api/log/|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|target|src/test)/");
+          "/api/log/|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|src/test)/");
 
   @Test
   void noModuleWritesPastTheQueue() throws IOException {
-    List<Path> sources;
-    try (Stream<Path> files = Files.walk(Path.of(".."))) {
-      sources =
-          files
-              .filter(file -> file.toString().matches(".*/src/main/java/.*\\.java"))
-              .filter(file -> !EXEMPT.matcher(file.toString()).find())
-              .toList();
-    }
+    List<Path> sources =
+        MainSources.all().stream().filter(file -> !EXEMPT.matcher(file.toString()).find()).toList();
     List<Path> offenders = new ArrayList<>();
     for (Path source : sources) {
       if (DIRECT_OUTPUT.matcher(Files.readString(source)).find()) {
