@@ -13,7 +13,7 @@ trap 'rm -rf "$work"' EXIT
 
 # Prints the files that match the given tests of `find`, without what a build or a tool has made.
 sources() {
-  find "${places[@]}" \( -name target -o -name node_modules -o -name .git \) -prune -o -type f \( "$@" \) -print |
+  find "${places[@]}" -ignore_readdir_race \( -name target -o -name node_modules -o -name .git \) -prune -o -type f \( "$@" \) -print |
     sed 's:^\./::' | sort -u
 }
 
@@ -50,6 +50,14 @@ java_tools() {
     cp "$work/tools" "$found"
   fi
   cat "$found"
+}
+
+# Prints the directory of the JavaScript tools.
+javascript_tools() {
+  local tools=.ci/lint/node_modules
+  [ "$tools/.package-lock.json" -nt .ci/lint/package-lock.json ] ||
+    (cd .ci/lint && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null) || return
+  echo "$tools"
 }
 
 # Runs Java for a short time: the work of a second compiler would come too late.

@@ -17,6 +17,7 @@ cd "$CHECKOUT"
 # programs cannot use the classes of node.jar, and would say so.
 export JDK_JAVA_OPTIONS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${CLASS_DATA:+$CLASS_DATA -Xlog:disable}"
 export ELECTION_HEARTBEAT_INTERVAL=300ms ELECTION_TIMEOUT_MIN=3s ELECTION_TIMEOUT_MAX=5s
+[ -z "${CLASS_DATA:-}" ] || export ELECTION_WARM_UP=false
 
 # Maven alone sees the network outside, for what it has to download. Its tests take any port there.
 export QUARKUS_HTTP_TEST_PORT=0 QUARKUS_ANALYTICS_DISABLED=true QUARKUS_TEST_WAIT_TIME=PT5M

@@ -49,7 +49,8 @@ final class Example implements AutoCloseable {
                 directory.resolve("data") + "")
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-
+    // The warm-up would cost each start of a replica two seconds of a processor.
+    command.environment().put("ELECTION_WARM_UP", "false");
     this.process = command.start();
   }
 

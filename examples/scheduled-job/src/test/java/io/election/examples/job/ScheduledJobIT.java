@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the example shows: one replica works, another takes over, and a late write is refused. */
 class ScheduledJobIT {
 
-  private static final int FAIL_OVERS = 20;
+  /** {@code .ci/long example} asks for more. */
+  private static final int FAIL_OVERS = Integer.getInteger("fail.overs", 4);
 
   /** To hit a run in its middle is a matter of luck. */
   private static final int MOST_ATTEMPTS = 20;
@@ -117,7 +118,7 @@ class ScheduledJobIT {
   }
 
   @Test
-  void jobGoesOnAcrossTwentyFailOversAndNeverOnTwoReplicasAtOnce() {
+  void jobGoesOnAcrossFailOversAndNeverOnTwoReplicasAtOnce() {
     long term = 0;
     for (int failOver = 0; failOver < FAIL_OVERS; failOver++) {
       Run led = books.awaitLedToTheEnd(term);
