@@ -275,7 +275,6 @@ public final class ElectionStateMachine {
       waitingHeartbeats.add(arrived);
     } else {
       reply(arrived, heartbeatRule.hear(heartbeat));
-      greetingRule.rehearse(heartbeat);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.election.engine;
 
-import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.VoteRequest;
 import java.util.Collection;
 import java.util.List;
@@ -13,15 +12,7 @@ import java.util.List;
  */
 final class GreetingRule {
 
-  /** Sooner than a transport closes a connection that is not used. */
-  private static final long BETWEEN_REHEARSALS_NANOS = 20_000_000_000L;
-
-  /** Until then a new leader is busy with its first rounds. */
-  private static final int ROUNDS_BEFORE_A_REHEARSAL = 3;
-
   private final NodeState node;
-  private long rehearsedTerm;
-  private long rehearsalAtNanos;
   private long nextAtNanos = View.NEVER;
 
   GreetingRule(NodeState node) {
@@ -48,25 +39,6 @@ final class GreetingRule {
   /** Greets every peer now: this node has news for them, or needs their answers (rules B2, B3). */
   void greetAtOnce() {
     send(node.membership().peers());
-  }
-
-  /**
-   * A follower that could lead greets the other voters that its leader reaches, after each change
-   * of leader, and now and then. So it has a connection to each, and has run the code, when it asks
-   * in earnest.
-   */
-  void rehearse(HeartbeatRequest heartbeat) {
-    if (heartbeat.term() != rehearsedTerm) {
-      rehearsedTerm = heartbeat.term();
-      rehearsalAtNanos =
-          node.now() + ROUNDS_BEFORE_A_REHEARSAL * heartbeat.promise().intervalNanos();
-    } else if (node.now() >= rehearsalAtNanos && node.priorityNow() > 0) {
-      rehearsalAtNanos = node.now() + BETWEEN_REHEARSALS_NANOS;
-      send(
-          node.membership().votingPeers().stream()
-              .filter(heartbeat.reachable()::contains)
-              .toList());
-    }
   }
 
   private void send(Collection<Integer> peers) {

@@ -86,12 +86,21 @@ public interface PeerTransport extends AutoCloseable {
 
   /**
    * Passes a request to a handler in this process, and its response back, through the code that
-   * encodes and decodes real messages. A warm-up calls this to have that code compiled. It touches
-   * no connection, log or metric, and may be called by any thread.
+   * encodes and decodes real messages. A warm-up calls this to have that code compiled. It changes
+   * nothing at a peer, logs nothing, and may be called by any thread.
    */
   default CompletionStage<PeerResponse> rehearse(
       PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
     return recipient.apply(request);
+  }
+
+  /**
+   * Whether the node may run a step of the election on the thread that delivers a request or a
+   * response, which saves a thread switch. A step takes microseconds and may call {@link #send}, so
+   * a transport that says yes must hold no lock while it delivers.
+   */
+  default boolean sharesThreads() {
+    return false;
   }
 
   /** Gives up open calls and connections. Closing twice does no harm. */

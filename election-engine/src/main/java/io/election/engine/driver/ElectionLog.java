@@ -3,7 +3,6 @@ package io.election.engine.driver;
 import io.election.api.Configuration;
 import io.election.api.Impediment;
 import io.election.api.Member;
-import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.Refusal;
@@ -14,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,17 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionLog {
 
-  private static final Logger LOG = QueuedLogger.create();
-
   /** What strangers say of themselves is in the message: there is no end to that. */
   private static final int MOST_REFUSALS_TOLD = 100;
 
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+
+  private final Logger log;
   private final int nodeId;
   private final Addresses addresses;
   private final Set<String> toldRefusals = ConcurrentHashMap.newKeySet();
   private @Nullable Impediment impediment;
 
-  ElectionLog(int nodeId, Addresses addresses) {
+  ElectionLog(int nodeId, Addresses addresses, Logger log) {
+    this.log = log;
     this.nodeId = nodeId;
     this.addresses = addresses;
   }
@@ -80,7 +82,7 @@ final class ElectionLog {
   /** What keeps this node from taking part, and that it does so no more: once each. */
   void impediment(@Nullable Impediment now) {
     if (now != null && (impediment == null || now.kind() != impediment.kind())) {
-      LOG.log(levelOf(now.kind()), prefixed(now.inWords()));
+      log.log(levelOf(now.kind()), prefixed(now.inWords()));
     } else if (now == null && impediment != null) {
       info(impediment.kind().whenOver());
     }
@@ -119,7 +121,7 @@ final class ElectionLog {
 
   /** N16: no honest client does that. */
   void conflict(NamedEffect.Conflict conflict) {
-    LOG.log(
+    log.log(
         Level.ERROR,
         prefixed(
             String.format(
@@ -131,7 +133,7 @@ final class ElectionLog {
   }
 
   void tableDropped(String cause) {
-    LOG.log(
+    log.log(
         Level.WARNING,
         prefixed(
             "dropped the last leader's table of named elections, so holders must reassert their names: "
@@ -139,7 +141,7 @@ final class ElectionLog {
   }
 
   void unanswered(Member peer, PeerRequest request, Throwable failure) {
-    LOG.log(
+    log.log(
         Level.DEBUG,
         () ->
             prefixed(
@@ -152,7 +154,7 @@ final class ElectionLog {
   }
 
   void broken(Throwable failure) {
-    LOG.log(
+    log.log(
         Level.ERROR,
         prefixed(
             "the election has stopped because of an internal error; this node neither votes nor leads until"
@@ -162,16 +164,16 @@ final class ElectionLog {
 
   private void once(String message) {
     if (toldRefusals.size() < MOST_REFUSALS_TOLD && toldRefusals.add(message)) {
-      LOG.log(Level.WARNING, prefixed(message));
+      log.log(Level.WARNING, prefixed(message));
     }
   }
 
   private void info(String message) {
-    LOG.log(Level.INFO, prefixed(message));
+    log.log(Level.INFO, prefixed(message));
   }
 
   private String prefixed(String message) {
     // A peer's words are in some messages: they stay on their line.
-    return "node " + nodeId + ": " + message.replaceAll("\\p{Cntrl}", " ");
+    return "node " + nodeId + ": " + CONTROL.matcher(message).replaceAll(" ");
   }
 }

@@ -11,7 +11,6 @@ import io.election.api.MembersChanged;
 import io.election.api.Role;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.store.ElectionStore;
-import io.election.api.thread.DaemonThreads;
 import io.election.api.transport.Bequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerRequestHandler;
@@ -44,16 +43,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one node's election in real time: one thread turns the {@link MachineDriver}, and the
- * effects are carried out by whichever thread may take its time for them (rule S3).
+ * Runs one node's election in real time: a {@link LoopThread} turns the {@link MachineDriver}, and
+ * the effects are carried out by whichever thread may take its time for them (rule S3).
  *
  * <p>All public methods may be called by any thread and return at once, but {@link #close}, which
  * waits a bounded time.
@@ -74,7 +71,8 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
   private final ElectionMeter meter;
   private final ElectionCourse course;
   private final StoreWriter storeWriter;
-  private final Thread thread;
+  private final LoopThread thread;
+  private final boolean sharesThreads;
   private final LoopWatchdog watchdog;
   private long lastSequence;
   private @Nullable ReportedDrain drain;
@@ -104,7 +102,15 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
       ElectionMeter meter,
       RandomGenerator random,
       Container container) {
-    this(node, restored, store, transport, meter, random, container, new SuspensionAwareClock());
+    this(
+        node,
+        restored,
+        store,
+        transport,
+        meter,
+        random,
+        container,
+        LoopEnvironment.of(node.nodeId(), new SuspensionAwareClock()));
   }
 
   ElectionLoop(
@@ -115,10 +121,11 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
       ElectionMeter meter,
       RandomGenerator random,
       Container container,
-      LongSupplier clock) {
+      LoopEnvironment environment) {
     this.node = node;
     this.transport = transport;
-    this.clock = clock;
+    this.sharesThreads = transport.sharesThreads();
+    this.clock = environment.clock();
     this.self = restored.sender(node.clusterId(), node.nodeId(), random.nextLong(Long.MAX_VALUE));
     ElectionStateMachine machine =
         new ElectionStateMachine(
@@ -129,7 +136,6 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             random,
             clock.getAsLong(),
             node.named().limits().longestTable());
-    this.thread = DaemonThreads.named("election-" + node.nodeId(), this::run);
     this.driver =
         new MachineDriver(
             machine,
@@ -139,9 +145,10 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             this::unavailable,
             CompletableFuture::runAsync,
             new Surroundings());
+    this.thread = new LoopThread("election-" + environment.name(), driver, clock, this::ended);
     this.threads =
         new ApplicationThreads(
-            String.valueOf(node.nodeId()),
+            environment.name(),
             "node " + node.nodeId(),
             clock,
             node.timings().timeoutMax(),
@@ -164,16 +171,16 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             work,
             driver::admit,
             new WorkLeases(driver::put, clock));
-    this.log = new ElectionLog(node.nodeId(), addresses);
+    this.log = new ElectionLog(node.nodeId(), addresses, environment.log());
     this.meter = meter;
     this.course = new ElectionCourse(meter);
-    this.storeWriter = new StoreWriter(store, node.nodeId(), driver::put);
+    this.storeWriter = new StoreWriter(store, environment.name(), this::deliver);
     this.watchdog =
         new LoopWatchdog(
             node.nodeId(),
-            thread,
+            thread::turning,
             driver.progress(),
-            clock,
+            environment,
             driver.shown(),
             meter,
             node.timings().timeoutMax());
@@ -238,16 +245,33 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
   @Override
   public CompletionStage<PeerResponse> handle(PeerRequest request) {
     CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
-    driver.handle(
-        request,
+    Consumer<PeerResponse> asker =
         response -> {
           if (response instanceof Refusal refusal) {
             log.refused(refusal);
             meter.messageRefused(refusal.reason());
           }
           answer.complete(response);
-        });
+        };
+    deliver(() -> driver.handle(request, asker));
     return answer;
+  }
+
+  private void deliver(Input input) {
+    deliver(() -> driver.put(input));
+  }
+
+  private void deliver(Runnable delivery) {
+    if (sharesThreads) {
+      thread.deliverAndTurn(delivery);
+    } else {
+      delivery.run();
+    }
+  }
+
+  /** Makes the loop read its clock again. */
+  void wake() {
+    thread.wake();
   }
 
   @Override
@@ -275,34 +299,24 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
   @Override
   public void close() {
     driver.put(new Input.Stop());
-    try {
-      thread.join(TimeUnit.SECONDS.toMillis(2));
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    thread.join();
     driver.close();
     watchdog.close();
     storeWriter.close();
     threads.close();
   }
 
-  private void run() {
-    String failure = null;
+  private void ended(@Nullable Throwable fault) {
     try {
-      driver.start();
-      driver.turn();
-      while (!driver.hasStopped()) {
-        LockSupport.parkNanos(this, driver.wakeUpAtNanos() - clock.getAsLong());
-        // An interrupted thread would never park again.
-        Thread.interrupted();
-        driver.turn();
+      if (fault != null) {
+        log.broken(fault);
       }
-    } catch (RuntimeException | Error fault) {
-      log.broken(fault);
-      failure = "the election stopped because of an internal error; restart this node";
     } finally {
       watchdog.close();
-      driver.end(failure);
+      driver.end(
+          fault == null
+              ? null
+              : "the election stopped because of an internal error; restart this node");
       work.stopWaiting();
     }
   }
@@ -312,7 +326,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
 
     @Override
     public void wake() {
-      LockSupport.unpark(thread);
+      thread.wake();
     }
 
     @Override
@@ -424,7 +438,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             if (response instanceof Refusal refusal) {
               log.refusedBy(peer, refusal);
             }
-            driver.put(new Input.ResponseArrived(peer.id(), request, response));
+            deliver(new Input.ResponseArrived(peer.id(), request, response));
           }
         });
   }

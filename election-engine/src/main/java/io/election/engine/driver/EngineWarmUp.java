@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Practises hand-overs in the background until the JVM has compiled their code. A node takes part
- * in few elections, so it would otherwise run each of them in the interpreter. The practice touches
- * no record, metric or peer of the node, and logs only its own failure.
+ * in few elections, so it would otherwise run each of them in the interpreter. The practice changes
+ * no record or metric of the node and nothing at its peers, and logs only its own failure.
  */
 public final class EngineWarmUp implements AutoCloseable {
 
@@ -18,9 +18,9 @@ public final class EngineWarmUp implements AutoCloseable {
   static final int HAND_OVERS = 300;
 
   /** The first hand-over loads the classes. The rest waits, since a start needs the processors. */
-  static final Duration AFTER_THE_FIRST = Duration.ofSeconds(10);
+  static final Duration AFTER_THE_FIRST = Duration.ofSeconds(5);
 
-  static final Duration BETWEEN_HAND_OVERS = Duration.ofMillis(50);
+  static final Duration BETWEEN_HAND_OVERS = Duration.ofMillis(25);
 
   private final int nodeId;
   private final PeerTransport transport;
@@ -47,21 +47,21 @@ public final class EngineWarmUp implements AutoCloseable {
     this.thread = DaemonThreads.named("election-warm-up-" + nodeId, this::run);
   }
 
-  /** Starts a thread that ends by itself after about half a minute. To be called once at most. */
+  /** Starts a thread that ends by itself after about 15 seconds. To be called once at most. */
   public void start() {
     thread.start();
   }
 
   void run() {
-    try {
-      PracticeCluster cluster = new PracticeCluster(transport);
+    try (PracticeCluster cluster = new PracticeCluster(transport)) {
+      cluster.start();
       cluster.handOver();
       for (int done = 1; done < HAND_OVERS; done++) {
         sleeper.sleep(done == 1 ? AFTER_THE_FIRST : BETWEEN_HAND_OVERS);
         cluster.handOver();
       }
     } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+      // The thread ends.
     } catch (RuntimeException fault) {
       QueuedLogger.create()
           .log(

@@ -1,6 +1,5 @@
 package io.election.engine.driver;
 
-import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Looks at the loop's thread from outside, since a thread that is stuck cannot say so itself: in a
@@ -28,10 +28,9 @@ final class LoopWatchdog implements AutoCloseable {
    */
   static final int LOOKS_UNTIL_TOLD = 3 * LOOKS_UNTIL_ALARM;
 
-  private static final Logger LOG = QueuedLogger.create();
-
+  private final Logger log;
   private final int nodeId;
-  private final Thread watched;
+  private final Supplier<Thread> watched;
   private final LoopProgress progress;
   private final LongSupplier clock;
   private final PublishedView shown;
@@ -43,25 +42,26 @@ final class LoopWatchdog implements AutoCloseable {
   private int looksAtStep;
 
   /**
-   * @param watched the loop's thread
+   * @param watched the thread that takes the present turn
    * @param limit how long a step may take
    */
   LoopWatchdog(
       int nodeId,
-      Thread watched,
+      Supplier<Thread> watched,
       LoopProgress progress,
-      LongSupplier clock,
+      LoopEnvironment environment,
       PublishedView shown,
       ElectionMeter meter,
       Duration limit) {
     this.nodeId = nodeId;
     this.watched = watched;
     this.progress = progress;
-    this.clock = clock;
+    this.clock = environment.clock();
+    this.log = environment.log();
     this.shown = shown;
     this.meter = meter;
     this.betweenLooks = limit.dividedBy(LOOKS_UNTIL_ALARM);
-    this.thread = DaemonThreads.named("election-watchdog-" + nodeId, this::run);
+    this.thread = DaemonThreads.named("election-watchdog-" + environment.name(), this::run);
   }
 
   void start() {
@@ -84,15 +84,15 @@ final class LoopWatchdog implements AutoCloseable {
         shown.stalled(null);
       }
       if (looksAtStep >= LOOKS_UNTIL_TOLD) {
-        LOG.log(Level.INFO, "node " + nodeId + ": the election's thread goes on");
+        log.log(Level.INFO, "node " + nodeId + ": the election's thread goes on");
       }
       lastStep = step;
       looksAtStep = 0;
     } else if (++looksAtStep == LOOKS_UNTIL_ALARM) {
-      shown.stalled(failure(watched.getStackTrace()));
+      shown.stalled(failure(watched.get().getStackTrace()));
       meter.loopStalled();
     } else if (looksAtStep == LOOKS_UNTIL_TOLD) {
-      tell(watched.getStackTrace());
+      tell(watched.get().getStackTrace());
     }
   }
 
@@ -105,10 +105,10 @@ final class LoopWatchdog implements AutoCloseable {
 
   /** One line for the operator; the stack is for whoever looks closer. */
   private void tell(StackTraceElement[] stack) {
-    LOG.log(Level.WARNING, "node " + nodeId + ": " + failure(stack));
+    log.log(Level.WARNING, "node " + nodeId + ": " + failure(stack));
     Throwable where = new Throwable("stack of the election's thread");
     where.setStackTrace(stack);
-    LOG.log(Level.DEBUG, "node " + nodeId + ": where it is", where);
+    log.log(Level.DEBUG, "node " + nodeId + ": where it is", where);
   }
 
   /** Watches no more. */

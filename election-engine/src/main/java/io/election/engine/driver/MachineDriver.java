@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * before it is acted upon, and what those get who ask a node that stops. {@link ElectionLoop} turns
  * it in real time and a simulation in virtual time, so what the simulation proves holds for both.
  *
- * <p>One thread starts, turns and ends it. Everything else may be called by any thread and returns
- * at once.
+ * <p>One thread at a time starts, turns and ends it. Everything else may be called by any thread
+ * and returns at once.
  */
 public final class MachineDriver {
 
@@ -253,7 +253,8 @@ public final class MachineDriver {
     }
   }
 
-  private void turnElection() {
+  /** The same without the requests of clients, which can take long. */
+  void turnElection() {
     for (int waiting = inbox.size(); waiting > 0 && !stopped; waiting--) {
       take(inbox.remove());
     }

@@ -17,10 +17,10 @@ final class StoreWriter implements AutoCloseable {
   private final Consumer<Input> outcome;
   private final Worker worker;
 
-  StoreWriter(ElectionStore store, int nodeId, Consumer<Input> outcome) {
+  StoreWriter(ElectionStore store, String name, Consumer<Input> outcome) {
     this.store = store;
     this.outcome = outcome;
-    this.worker = new Worker("election-store-" + nodeId);
+    this.worker = new Worker("election-store-" + name);
   }
 
   void write(PersistentState state) {

@@ -3,6 +3,7 @@ package io.election.engine.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Impediment;
+import io.election.api.log.QueuedLogger;
 import io.election.api.transport.Refusal;
 import io.election.engine.named.NamedEffect;
 import org.junit.jupiter.api.AfterEach;
@@ -13,7 +14,8 @@ class ElectionLogTest {
 
   private final LogLines lines = LogLines.open();
   private final ElectionLog log =
-      new ElectionLog(1, new Addresses(RunningNode.MEMBERS, ScriptedTransport.MEMBERS));
+      new ElectionLog(
+          1, new Addresses(RunningNode.MEMBERS, ScriptedTransport.MEMBERS), QueuedLogger.create());
 
   @AfterEach
   void leave() {

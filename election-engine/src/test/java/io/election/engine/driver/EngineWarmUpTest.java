@@ -94,7 +94,7 @@ class EngineWarmUpTest {
       assertThat(lines.told())
           .containsExactly(
               "WARNING node 1: the warm-up failed, so the first elections may be slower");
-      assertThat(lines.thrown().get(0)).hasCause(codecFault);
+      assertThat(lines.thrown().get(0)).rootCause().isSameAs(codecFault);
     }
     assertThat(pauses).isEmpty();
   }

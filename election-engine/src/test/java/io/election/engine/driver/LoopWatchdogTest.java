@@ -16,9 +16,9 @@ class LoopWatchdogTest {
   private final LoopWatchdog watchdog =
       new LoopWatchdog(
           1,
-          Thread.currentThread(),
+          Thread::currentThread,
           progress,
-          node.clock,
+          LoopEnvironment.of(1, node.clock),
           node.shown,
           meter,
           Duration.ofMillis(500));

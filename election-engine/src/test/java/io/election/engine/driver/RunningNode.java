@@ -70,7 +70,7 @@ final class RunningNode implements AutoCloseable {
             meter,
             new SplittableRandom(1),
             Container.NONE,
-            clock);
+            LoopEnvironment.of(1, clock));
     loop.election()
         .subscribe(
             event -> {

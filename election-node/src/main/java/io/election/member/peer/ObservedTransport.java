@@ -65,6 +65,11 @@ public record ObservedTransport(PeerTransport transport, Observer observer)
   }
 
   @Override
+  public boolean sharesThreads() {
+    return transport.sharesThreads();
+  }
+
+  @Override
   public void close() {
     transport.close();
   }

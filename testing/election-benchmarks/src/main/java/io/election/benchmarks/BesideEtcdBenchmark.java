@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Measures several contenders in turns, each with a heartbeat of 100 ms and timeouts from 500 to
  * 1000 ms. Each cell has the median, the worst trial, and the ratio of the median to that of etcd.
  *
+ * <p>{@code --cold N} trials have new processes. The {@code --trials N} after them have nodes that
+ * have finished their warm-up.
+ *
  * <p>{@code --timings short} only kills leaders, with shorter timings. {@code --age SECONDS} only
  * kills leaders that have run for so long. {@code --auto MINUTES} lets our members tune their
  * timings for so long, and then freezes the leader. The last two leave out etcd by default: it has
@@ -23,7 +26,14 @@ final class BesideEtcdBenchmark {
   private static final String KILL = "SIGKILL, until another leads (ms)";
   private static final String STOP = "SIGSTOP, until another leads (ms)";
 
+  private static final String TRANSFER = "transfer, nobody leads for (ms)";
+  private static final String COLD = "cold: ";
+
+  /** A restarted node has finished its warm-up this long after it follows. */
+  private static final int SECONDS_TO_WARM_UP = 15;
+
   private final int trials;
+  private final int coldTrials;
   private final boolean isShort;
   private final int secondsOfAge;
   private final int minutesToTune;
@@ -36,6 +46,7 @@ final class BesideEtcdBenchmark {
 
   BesideEtcdBenchmark(BenchmarkOptions options) {
     trials = options.number("--trials", 30);
+    coldTrials = options.number("--cold", 10);
     isShort = options.choices("--timings", "default", "default,short").contains("short");
     secondsOfAge = options.number("--age", 0);
     minutesToTune = options.number("--auto", 0);
@@ -52,10 +63,11 @@ final class BesideEtcdBenchmark {
 
   void run() throws Exception {
     boolean onlyKills = isShort || secondsOfAge > 0;
-    for (int trial = 1; trial <= trials; trial++) {
+    boolean hasWarmTrials = minutesToTune == 0 && !onlyKills;
+    int starts = hasWarmTrials ? coldTrials : trials;
+    for (int trial = 1; trial <= starts; trial++) {
       for (ClusterKind contender : contenders) {
-        Markdown.progress(contender.name(), trial, trials);
-        // Each trial has new processes: a change of leader is rare, so its code is usually cold.
+        Markdown.progress(contender.name(), trial, starts);
         try (LoggedCluster cluster = new LoggedCluster(contender, random)) {
           double start = cluster.boot();
           if (minutesToTune > 0) {
@@ -65,16 +77,16 @@ final class BesideEtcdBenchmark {
             add(KILL, contender, cluster.failOver("KILL"));
           } else {
             add("three nodes start, until one leads (ms)", contender, start);
-            add(KILL, contender, cluster.failOverAndRecover("KILL"));
-            add(STOP, contender, cluster.failOverAndRecover("STOP"));
-            add("transfer, nobody leads for (ms)", contender, cluster.transfer());
-            add("SIGTERM, nobody leads for (ms)", contender, cluster.terminate());
+            add(COLD + TRANSFER, contender, cluster.transfer());
+            add(COLD + STOP, contender, cluster.failOverAndRecover("STOP"));
+            add(COLD + KILL, contender, cluster.failOverAndRecover("KILL"));
+            add(COLD + "SIGTERM, nobody leads for (ms)", contender, cluster.terminate());
           }
         }
       }
     }
-    if (minutesToTune == 0 && !onlyKills) {
-      restAndTransfer();
+    if (hasWarmTrials) {
+      restAndWarmTrials();
     }
     print();
   }
@@ -88,8 +100,8 @@ final class BesideEtcdBenchmark {
     add(STOP, contender, cluster.failOver("STOP"));
   }
 
-  /** All rest at once, and the last third is measured. The transfers then run in compiled code. */
-  private void restAndTransfer() throws Exception {
+  /** All rest at once, and the last third is measured. */
+  private void restAndWarmTrials() throws Exception {
     System.err.println(secondsOfRest + " seconds of rest");
     Map<ClusterKind, LoggedCluster> clusters = new LinkedHashMap<>();
     try {
@@ -109,15 +121,29 @@ final class BesideEtcdBenchmark {
             .forEach((row, figure) -> add(row, each.getKey(), figure));
       }
       for (int trial = 1; trial <= trials; trial++) {
-        for (var each : clusters.entrySet()) {
-          add(
-              "transfer, again and again after " + secondsOfRest + " s (ms)",
-              each.getKey(),
-              each.getValue().transfer());
+        Markdown.progress("all", trial, trials);
+        warmTrial(clusters);
+        if (trial < trials) {
+          SECONDS.sleep(SECONDS_TO_WARM_UP);
         }
       }
     } finally {
       clusters.values().forEach(LoggedCluster::close);
+    }
+  }
+
+  /** The killed nodes start after the last measurement, since a start needs the processors. */
+  private void warmTrial(Map<ClusterKind, LoggedCluster> clusters) throws Exception {
+    for (var each : clusters.entrySet()) {
+      add(TRANSFER, each.getKey(), each.getValue().transfer());
+      add(STOP, each.getKey(), each.getValue().failOverAndRecover("STOP"));
+      add(KILL, each.getKey(), each.getValue().failOver("KILL"));
+    }
+    for (LoggedCluster cluster : clusters.values()) {
+      cluster.restartKilled();
+    }
+    for (LoggedCluster cluster : clusters.values()) {
+      cluster.settle();
     }
   }
 
@@ -145,7 +171,7 @@ final class BesideEtcdBenchmark {
   }
 
   private static String cell(String row, Samples samples, @Nullable Samples etcd) {
-    String format = row.contains("%") ? "%.1f" : samples.count() == 1 ? "%,.0f" : "%,.0f (%,.0f)";
+    String format = row.contains("%") ? "%.2f" : samples.count() == 1 ? "%,.0f" : "%,.0f (%,.0f)";
     String figure = Markdown.format(format, samples.median(), samples.quantile(1));
     return etcd == null || etcd.equals(samples) || etcd.median() <= 0
         ? figure

@@ -20,6 +20,7 @@ final class LoggedCluster implements AutoCloseable {
   private final Random random;
   private final long[] ticks = new long[ProcessCluster.NODES.size() + 1];
   private int leader = 1;
+  private int signalled;
 
   /**
    * @param random decides where between two heartbeats a fault comes
@@ -42,6 +43,7 @@ final class LoggedCluster implements AutoCloseable {
   /** Sends a signal to the leader, and returns the milliseconds until another led. */
   double failOver(String signal) throws Exception {
     findLeader();
+    signalled = leader;
     Instant begin = Instant.now();
     cluster.signal(signal, leader);
     return awaitLeader(begin);
@@ -49,16 +51,18 @@ final class LoggedCluster implements AutoCloseable {
 
   /** The same for KILL or STOP, after which the node comes back. */
   double failOverAndRecover(String signal) throws Exception {
-    findLeader();
-    int former = leader;
     double millis = failOver(signal);
     if (signal.equals("KILL")) {
-      cluster.start(former);
+      restartKilled();
     } else {
-      cluster.signal("CONT", former);
+      cluster.signal("CONT", signalled);
     }
     settle();
     return millis;
+  }
+
+  void restartKilled() throws IOException {
+    cluster.start(signalled);
   }
 
   /** Transfers the leadership, and returns the milliseconds in which nobody led. */
@@ -104,6 +108,11 @@ final class LoggedCluster implements AutoCloseable {
   Map<String, Double> endRest(double seconds) throws IOException {
     findLeader();
     Map<String, Double> figures = new LinkedHashMap<>();
+    long allTicks = 0;
+    for (int node : ProcessCluster.NODES) {
+      allTicks += Readings.ticks(cluster.pid(node)) - ticks[node];
+    }
+    figures.put("idle, processor of all three (% of a core)", allTicks / seconds);
     for (int node : List.of(leader, ProcessCluster.after(leader))) {
       String role = node == leader ? "idle leader" : "idle follower";
       long pid = cluster.pid(node);
@@ -142,7 +151,8 @@ final class LoggedCluster implements AutoCloseable {
     return (double) Duration.between(since, led(leader)).toMillis();
   }
 
-  private void settle() throws Exception {
+  /** Waits until two nodes follow, and for longer than a restarted node may not vote. */
+  void settle() throws Exception {
     cluster.awaitAny(
         "two nodes follow",
         List.of(leader),
@@ -152,7 +162,7 @@ final class LoggedCluster implements AutoCloseable {
           return ProcessCluster.beside(leader).stream()
               .allMatch(node -> contender.follows().test(cluster, node));
         });
-    Thread.sleep(1_000 + random.nextInt(100));
+    Thread.sleep(600 + random.nextInt(100));
   }
 
   @Override

@@ -255,6 +255,11 @@ public final class StreamTransport implements PeerTransport {
   }
 
   @Override
+  public boolean sharesThreads() {
+    return true;
+  }
+
+  @Override
   public void close() {
     isClosed = true;
     links.values().forEach(PeerLink::close);

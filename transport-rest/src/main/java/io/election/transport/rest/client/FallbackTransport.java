@@ -112,9 +112,7 @@ final class FallbackTransport implements PeerTransport {
   }
 
   private synchronized void keepExceptionsConnected() {
-    if (!prefersStream) {
-      stream.membersChanged(List.copyOf(exceptions));
-    }
+    transport(!prefersStream).membersChanged(List.copyOf(exceptions));
   }
 
   private static Member place(Member peer) {
@@ -130,10 +128,7 @@ final class FallbackTransport implements PeerTransport {
   @Override
   public void membersChanged(List<Member> members) {
     exceptions.retainAll(members.stream().map(FallbackTransport::place).toList());
-    rest.membersChanged(members);
-    if (prefersStream) {
-      stream.membersChanged(members);
-    }
+    transport(prefersStream).membersChanged(members);
     keepExceptionsConnected();
   }
 
@@ -153,6 +148,11 @@ final class FallbackTransport implements PeerTransport {
   @Override
   public CompletionStage<Void> bequeath(@Nullable Bequest bequest) {
     return rest.bequeath(bequest);
+  }
+
+  @Override
+  public boolean sharesThreads() {
+    return prefersStream;
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.election.transport.rest.client;
 
+import io.election.api.Configuration;
 import io.election.api.Member;
 import io.election.api.transport.HeartbeatRequest;
+import io.election.api.transport.Incarnation;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.Refusal;
+import io.election.api.transport.Sender;
 import io.election.api.transport.TableRequest;
 import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.TransportSettings;
@@ -33,12 +36,17 @@ final class Peer implements AutoCloseable {
   /** Where a call may ask for nothing. */
   private static final String NOTHING = "/request-vote";
 
+  /** Never leaves this process: a call for nothing has no body. */
+  private static final Sender NOBODY =
+      new Sender(
+          "none", Sender.CURRENT_PROTOCOL_VERSION, 1, new Incarnation(0, 1, 0), Configuration.NONE);
+
   private final Vertx vertx;
   private final Member member;
   private final TransportSettings settings;
   private final MemberTls tls;
   private final PeerSignatures signatures;
-  private final FirstContact firstContact;
+  private final ConnectionKeeper connection;
   private final CallGuard votes;
   private final CallGuard heartbeats;
   private final CallGuard handOvers;
@@ -63,7 +71,7 @@ final class Peer implements AutoCloseable {
     int id = member.id();
     signatures = new PeerSignatures(member, settings);
     client = connect();
-    firstContact = new FirstContact(this::askForNothing, settings.heartbeatInterval());
+    connection = new ConnectionKeeper(this::callForNothing, settings.heartbeatInterval());
     votes = guards.apply("peer " + id + " request-vote");
     heartbeats = guards.apply("peer " + id + " append-entries");
     handOvers = guards.apply("peer " + id + " timeout-now");
@@ -100,18 +108,17 @@ final class Peer implements AutoCloseable {
         .execute(old::close);
   }
 
-  void prepare() {
-    firstContact.make();
+  void keepConnected(boolean wanted) {
+    if (wanted) {
+      connection.start();
+    } else {
+      connection.stop();
+    }
   }
 
   /** Runs the code of an election's calls, and changes nothing at the peer. */
   CompletionStage<PeerResponse> callForNothing() {
-    return firstContact.call();
-  }
-
-  /** Completes with nothing that means anything. */
-  private CompletionStage<PeerResponse> askForNothing() {
-    VoteResponse nothing = new VoteResponse(FirstContact.NOBODY, 0, false, 0);
+    VoteResponse nothing = new VoteResponse(NOBODY, 0, false, 0);
     // Loads the classes that sign.
     signatures.sign("", NO_BODY);
     return options.call(result -> client.options(path(NOTHING), result).map(answer -> nothing));
@@ -209,7 +216,7 @@ final class Peer implements AutoCloseable {
 
   @Override
   public void close() {
-    firstContact.close();
+    connection.stop();
     client.close();
   }
 }

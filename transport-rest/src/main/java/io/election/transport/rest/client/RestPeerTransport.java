@@ -5,6 +5,7 @@ import io.election.api.transport.Bequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
+import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.TransportSettings;
 import io.election.transport.rest.lastwords.BequestKeeper;
 import io.vertx.core.Promise;
@@ -12,6 +13,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxInternal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +45,8 @@ final class RestPeerTransport implements PeerTransport {
   private final Map<String, CallGuard> guards = new ConcurrentHashMap<>();
 
   private final BequestKeeper bequests;
+  private volatile List<Member> members;
+  private volatile boolean isPrepared;
 
   /**
    * Where a member is called. A silent one is called at two addresses in turn, so both are kept;
@@ -62,6 +66,7 @@ final class RestPeerTransport implements PeerTransport {
     this.vertx = vertx;
     this.settings = settings;
     this.tls = tls;
+    members = settings.peers();
     for (Member member : settings.peers()) {
       peers.put(Place.of(member), CompletableFuture.completedFuture(connect(member)));
     }
@@ -84,10 +89,12 @@ final class RestPeerTransport implements PeerTransport {
   /** Who sends is not held up by making the client of a member that is new, or has moved. */
   @Override
   public CompletionStage<PeerResponse> send(Member member, PeerRequest request) {
-    return peers
-        .computeIfAbsent(
-            Place.of(member), place -> CompletableFuture.supplyAsync(() -> connect(member)))
-        .thenCompose(peer -> peer.send(request));
+    return peer(member).thenCompose(peer -> peer.send(request));
+  }
+
+  private CompletableFuture<Peer> peer(Member member) {
+    return peers.computeIfAbsent(
+        Place.of(member), place -> CompletableFuture.supplyAsync(() -> connect(member)));
   }
 
   /** Blocks while Vert.x looks a name up, so both transports see an address change equally soon. */
@@ -111,20 +118,36 @@ final class RestPeerTransport implements PeerTransport {
 
   @Override
   public void prepare() {
-    forEach(Peer::prepare);
-    new WarmUp(
-            () -> peers.values().stream().map(RestPeerTransport::callForNothing).toList(),
-            (pause, task) -> vertx.setTimer(pause.toMillis(), timer -> task.run()))
-        .begin();
-  }
-
-  private static WarmUp.CallForNothing callForNothing(CompletableFuture<Peer> peer) {
-    return () -> peer.thenCompose(Peer::callForNothing);
+    isPrepared = true;
+    keepMembersConnected();
   }
 
   @Override
+  public void membersChanged(List<Member> changed) {
+    members = changed.stream().filter(member -> member.id() != settings.nodeId()).toList();
+    if (isPrepared) {
+      keepMembersConnected();
+    }
+  }
+
+  private void keepMembersConnected() {
+    members.forEach(this::peer);
+    peers.forEach((place, peer) -> peer.thenAccept(made -> made.keepConnected(isWanted(place))));
+  }
+
+  private boolean isWanted(Place place) {
+    return isPrepared && members.stream().map(Place::of).anyMatch(place::equals);
+  }
+
+  /** Most of a call is the HTTP client's code, so each rehearsed hand-over also calls a peer. */
+  @Override
   public CompletionStage<PeerResponse> rehearse(
       PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
+    List<Member> callable = members;
+    if (request instanceof TimeoutNowRequest word && !callable.isEmpty()) {
+      peer(callable.get(Math.floorMod(word.term(), callable.size())))
+          .thenCompose(Peer::callForNothing);
+    }
     return recipient.apply(CodecRoundTrip.of(request)).thenApply(CodecRoundTrip::of);
   }
 
@@ -135,6 +158,7 @@ final class RestPeerTransport implements PeerTransport {
 
   @Override
   public void close() {
+    isPrepared = false;
     bequests.close();
     forEach(Peer::close);
     vertx.close();
