@@ -62,7 +62,7 @@ class RunningElectionContractTest extends ElectionContract {
           ElectionMeter.NONE,
           new SplittableRandom(1),
           Container.NONE,
-          clock::get);
+          LoopEnvironment.of(1, clock::get));
 
   @Override
   protected Subject start() {

@@ -6,7 +6,7 @@
 #
 # $1: the node's process. Only what every sh has; what is secret stands in no argument and no file.
 
-trap '' INT TERM HUP
+trap '' INT TERM HUP PIPE
 set -f
 # Keeps no file system busy.
 cd /
@@ -40,6 +40,41 @@ await_death() {
   done
 }
 
+# Replaces a subshell, and takes the message and the URL from standard input.
+call() {
+  exec curl -q -s -f -g -k --noproxy '*' -o /dev/null -H 'Content-Type: application/json' -K -
+}
+
+# Starts the first call ahead, since curl needs several milliseconds to load. It waits for descriptor 4.
+# A here-document is a pipe in most shells, and /proc opens its other end.
+start_call() {
+  exec 3<<END
+#
+END
+  if [ -p "/proc/$$/fd/3" ] && command exec 4>"/proc/$$/fd/3"; then
+    call <&3 4>&- &
+    waiting=$!
+    trap 'exec 4>&-; wait' EXIT
+  fi
+  exec 3<&-
+}
+
+request() {
+  printf 'max-time = %s\ndata-binary = %s\nurl = %s\n' "$patience" "$message" "$1"
+}
+
+tell() {
+  if [ -n "$waiting" ]; then
+    request "$1" >&4
+    exec 4>&-
+    set -- "$waiting"
+    waiting=
+    wait "$1"
+  else
+    request "$1" | call
+  fi
+}
+
 refuse() {
   echo "$1"
   exit 1
@@ -59,6 +94,9 @@ born=$start
 echo "started $born"
 exec >/dev/null 2>&1
 
+waiting=
+start_call
+
 will=
 while IFS= read -r line; do
   will=$line
@@ -73,7 +111,5 @@ shift 3
 unset IFS
 await_death "$node" "$born" "$looks" || exit 1
 for heir; do
-  printf %s "$message" |
-    curl -q -s -f -g -k --noproxy '*' --max-time "$patience" -o /dev/null \
-      -H 'Content-Type: application/json' --data-binary @- "$heir" && exit 0
+  tell "$heir" && exit 0
 done
