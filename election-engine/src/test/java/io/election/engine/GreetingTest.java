@@ -55,7 +55,7 @@ class GreetingTest {
   }
 
   @Test
-  void followerGreetsSoonAfterAChangeOfLeaderAndThenNowAndThen() {
+  void followerThatIsNoLongerQuietGreetsNobody() {
     Node node = Node.following(NODE_2, 4);
     node.greeted();
     List<Integer> seconds = new ArrayList<>();
@@ -67,7 +67,7 @@ class GreetingTest {
       }
     }
 
-    assertThat(seconds).containsExactly(1, 21, 41);
+    assertThat(seconds).isEmpty();
   }
 
   @Test
