@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
+import io.election.api.Elections;
 import io.election.api.LeaderOnly;
+import io.election.api.LeadershipAcquired;
 import io.election.layers.ContractWork;
 import io.election.layers.DrainContract;
 import io.election.layers.FrameworkContract;
+import io.election.layers.ReentryContract;
 import io.election.layers.RefusedUse;
 import io.election.layers.WholeClassWork;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,9 +20,12 @@ import jakarta.enterprise.concurrent.Schedule;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -136,5 +142,28 @@ class CdiContractTest extends FrameworkContract {
     real.close();
 
     DrainContract.check();
+  }
+
+  @Singleton
+  static class Billing {
+    final BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
+
+    void acquired(@Observes @Named(ReentryContract.NAME) LeadershipAcquired event) {
+      tokens.add(event.term());
+    }
+  }
+
+  @Test
+  void nameThatIsEnteredAgainLeadsAgain() throws Exception {
+    SeContainer real =
+        deployments.start(
+            List.of(ReentryContract.class, Billing.class, ReplicasTest.Database.class),
+            "election.engine=jdbc");
+
+    ReentryContract.check(
+        real.select(ReentryContract.class).get(), real.select(Elections.class).get());
+
+    BlockingQueue<Long> heard = real.select(Billing.class).get().tokens;
+    assertThat(heard.take()).isLessThan(heard.take());
   }
 }

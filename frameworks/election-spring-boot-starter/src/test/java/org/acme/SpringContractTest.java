@@ -2,10 +2,12 @@ package org.acme;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
+import io.election.api.Elections;
 import io.election.api.LeaderOnly;
 import io.election.layers.ContractWork;
 import io.election.layers.DrainContract;
 import io.election.layers.IntervalJobContract;
+import io.election.layers.ReentryContract;
 import io.election.layers.RefusedUse;
 import io.election.layers.WholeClassWork;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -127,5 +129,16 @@ class SpringContractTest extends IntervalJobContract {
     real.close();
 
     DrainContract.check();
+  }
+
+  @Test
+  void nameThatIsEnteredAgainLeadsAgain() throws Exception {
+    ConfigurableApplicationContext real =
+        contexts.start(
+            List.of(Contexts.Real.class, LifecycleTest.Database.class, ReentryContract.class),
+            "url=jdbc:h2:mem:reentry;DB_CLOSE_DELAY=-1",
+            "election.engine=jdbc");
+
+    ReentryContract.check(real.getBean(ReentryContract.class), real.getBean(Elections.class));
   }
 }

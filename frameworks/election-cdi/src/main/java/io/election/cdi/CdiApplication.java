@@ -140,8 +140,9 @@ final class CdiApplication {
     if (found.hasOwn(written)) {
       return beans.createInstance().select(Election.class, NamedLiteral.of(written)).get();
     }
-    Elections all = found.hasOwn(Elections.class) ? bean(Elections.class) : runtime().elections();
-    return all.election(expanded(written));
+    return found.hasOwn(Elections.class)
+        ? bean(Elections.class).election(expanded(written))
+        : runtime().declaredElection(expanded(written));
   }
 
   private <T> T bean(Class<T> type) {

@@ -91,6 +91,15 @@ public final class ElectionRuntime {
     return elections;
   }
 
+  /**
+   * Returns the election of a name that stands in an annotation, and enters it at the first call.
+   * After {@link Elections#leave} it does not lead. When {@link Elections#election} enters the name
+   * again, it follows that election, with its tasks and listeners.
+   */
+  public Election declaredElection(String name) {
+    return elections.declared(name);
+  }
+
   /** Returns the monitor of the default election. */
   public ElectionMonitor monitor() {
     return monitor;

@@ -8,6 +8,7 @@ import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.engine.loop.Container;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class RestartableElections implements Elections {
 
   // Guarded by this.
   private final Map<String, RestartableElection> entered = new LinkedHashMap<>();
+  private final Map<String, RestartableElection> declared = new HashMap<>();
   private final Map<String, RestartablePartitions> groups = new LinkedHashMap<>();
   private final List<Consumer<? super Partitions>> observers = new ArrayList<>();
   private @Nullable Supplier<Elections> real;
@@ -61,8 +63,26 @@ final class RestartableElections implements Elections {
         election.stopWaiting();
       }
       entered.put(name, election);
+      RestartableElection lasting = declared.get(name);
+      if (lasting != null) {
+        lasting.attach(election);
+      }
     }
     return election;
+  }
+
+  /**
+   * See {@link ElectionRuntime#declaredElection}. It is an object of its own, since the tasks that
+   * were given to {@link #election} must end with {@link #leave}: their owner registers them again.
+   */
+  synchronized Election declared(String name) {
+    RestartableElection lasting = declared.get(name);
+    if (lasting == null) {
+      lasting = new RestartableElection(container);
+      lasting.attach(election(name));
+      declared.put(name, lasting);
+    }
+    return lasting;
   }
 
   @Override

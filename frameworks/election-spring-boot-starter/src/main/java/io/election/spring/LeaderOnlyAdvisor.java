@@ -69,9 +69,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
   /** Returns the election that guards a method. This replica takes part in it from then on. */
   Election election(Use use) {
     try {
-      return use.election().isEmpty()
-          ? beans.getBean(Election.class)
-          : beans.getBean(Elections.class).election(use.election());
+      return use.election().isEmpty() ? beans.getBean(Election.class) : named(use.election());
     } catch (NoUniqueBeanDefinitionException several) {
       throw GuardedMethods.refusal(
           use.description(),
@@ -79,6 +77,16 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
               + several.getBeanNamesFound()
               + " could decide who runs it; mark one @Primary");
     }
+  }
+
+  private Election named(String name) {
+    Elections all = beans.getBean(Elections.class);
+    return beans
+        .getBean(RuntimeHolder.class)
+        .existing()
+        .filter(runtime -> runtime.elections() == all)
+        .map(runtime -> runtime.declaredElection(name))
+        .orElseGet(() -> all.election(name));
   }
 
   private @Nullable Object intercept(MethodInvocation call) throws Exception {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
  * <ul>
  *   <li>Quarkus follows a {@code Uni}, and Spring a {@code Mono} or {@code Flux}. CDI refuses all.
  *   <li>Quarkus and CDI observe named elections with {@code @Named}. Spring subscribes.
+ *   <li>Quarkus does not follow a name that is left and entered again; see {@link ReentryContract}.
  *   <li>CDI has no interval jobs; see {@link IntervalJobContract}.
  * </ul>
  */
