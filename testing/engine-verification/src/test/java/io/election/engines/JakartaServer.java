@@ -21,13 +21,15 @@ final class JakartaServer implements AutoCloseable {
 
   private static final Pattern RUN = Pattern.compile("job ran with token ([1-9][0-9]*)");
 
-  /** Without the last flag, soft references keep class loaders that have not leaked. */
   private static final List<String> FLAGS =
       List.of(
           "-Xms400m",
           "-Xmx800m",
           "-XX:MetaspaceSize=400m",
           "-Djava.net.preferIPv4Stack=true",
+          // Each undeployment waits for this long, and both servers have one clock.
+          "-Delection.schedule.max-clock-skew=1s",
+          // Soft references would keep class loaders that have not leaked.
           "-XX:SoftRefLRUPolicyMSPerMB=0");
 
   private final Process process;
@@ -46,7 +48,7 @@ final class JakartaServer implements AutoCloseable {
     this.healthPort = healthPort;
   }
 
-  /** Starts WildFly with this database as its default one, so the application needs no key. */
+  /** Starts WildFly with this database as its default one, so no key needs to name it. */
   static JakartaServer wildFly(Path war, String database) throws IOException {
     Path target = war.getParent();
     Path home = unzip(target.resolve("wildfly-dist.zip"), target.resolve("wildfly"));

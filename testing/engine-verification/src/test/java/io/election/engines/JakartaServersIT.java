@@ -74,7 +74,10 @@ class JakartaServersIT {
         assertThat(server.count("lost leadership")).isGreaterThanOrEqualTo(REDEPLOYMENTS);
         // Besides the present one, two may stay, however many there were: caches and threads of the
         // JDK, the server and H2 keep the first or the last one that they saw.
-        assertThat(server.classLoaders()).isBetween(1L, 3L);
+        long loaders = server.classLoaders();
+        System.out.println(
+            loaders + " class loaders remain after " + REDEPLOYMENTS + " redeployments");
+        assertThat(loaders).isBetween(1L, 3L);
       }
 
       wildFly.kill();
