@@ -50,7 +50,7 @@
       <artifactId>mariadb-java-client</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The application in src/test/war needs this jar. -->
+    <!-- The applications in src/test/war and src/test/weld need this jar. -->
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-cdi</artifactId>
