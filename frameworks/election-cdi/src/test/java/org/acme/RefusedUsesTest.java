@@ -16,6 +16,7 @@ import jakarta.enterprise.inject.Produces;
 import java.util.List;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -106,6 +107,49 @@ class RefusedUsesTest {
     final void work() {}
   }
 
+  static class SelfCall extends Product {
+    void tick() {
+      work();
+    }
+  }
+
+  static class SelfCallOfPrivateTimer extends Product {
+    @Schedule(persistent = false)
+    private void tick() {
+      work();
+    }
+  }
+
+  static class SelfCallOfPrivateObserver extends Product {
+    private void hear(@Observes String event) {
+      work();
+    }
+  }
+
+  static class SelfCallOfPrivateCallback extends Product {
+    @PostConstruct
+    private void prepare() {
+      work();
+    }
+  }
+
+  static class GuardedCaller extends Product {
+    @Schedule(persistent = false)
+    @LeaderOnly
+    void tick() {
+      helper();
+    }
+
+    private void helper() {
+      work();
+    }
+  }
+
+  @Test
+  void selfCallOfAGuardedMethodIsAccepted() {
+    assertThat(deployments.startWithFakes(List.of(GuardedCaller.class)).isRunning()).isTrue();
+  }
+
   static Stream<Arguments> uses() {
     return Stream.of(
         arguments(Private.class, "Private.work()", "remove private"),
@@ -120,6 +164,10 @@ class RefusedUsesTest {
         arguments(Lazy.class, "Lazy.work()", "return a CompletionStage"),
         arguments(ThrowingSchedule.class, "ThrowingSchedule.work()", "end its runAt schedule"),
         arguments(Factory.class, "Product.work()", "Factory.make() produces its object"),
+        arguments(SelfCall.class, "SelfCall.work()", "tick() calls it"),
+        arguments(SelfCallOfPrivateTimer.class, "PrivateTimer.work()", "tick() calls it"),
+        arguments(SelfCallOfPrivateObserver.class, "PrivateObserver.work()", "hear() calls it"),
+        arguments(SelfCallOfPrivateCallback.class, "PrivateCallback.work()", "prepare() calls it"),
         arguments(MissingKey.class, "MissingKey.work()", "region is not set"));
   }
 

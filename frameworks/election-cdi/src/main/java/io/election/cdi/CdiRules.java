@@ -19,7 +19,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import io.election.framework.calls.SelfCalls;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +66,22 @@ final class CdiRules {
                     "an implementation does not inherit the annotation; annotate the method in "
                         + bean.getName()))
         .forEach(problems::add);
+    selfCall(type, uses).ifPresent(problems::add);
     return problems;
+  }
+
+  private static Optional<String> selfCall(AnnotatedType<?> type, List<GuardedUse> uses) {
+    if (uses.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<Method, String> elections = new HashMap<>();
+    uses.forEach(use -> elections.put(use.method(), use.annotation().value()));
+    List<Method> callbacks =
+        type.getMethods().stream()
+            .filter(GuardedUse::isCalledByContainer)
+            .map(AnnotatedMethod::getJavaMember)
+            .toList();
+    return SelfCalls.problem(type.getJavaClass(), elections, callbacks);
   }
 
   private static boolean hasSameName(GuardedUse use, Method method) {

@@ -2,6 +2,8 @@ package io.election.cdi;
 
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyRules;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -30,6 +32,9 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
           "jakarta.ejb.PrePassivate",
           "jakarta.interceptor.AroundInvoke",
           "jakarta.interceptor.AroundTimeout");
+
+  private static final List<String> TIMERS =
+      List.of("jakarta.ejb.Schedule", "jakarta.ejb.Schedules", "jakarta.ejb.Timeout");
 
   /** Finds the annotated methods, and the business methods and timers of an annotated class. */
   static List<GuardedUse> allOf(AnnotatedType<?> type, BeanManager beans) {
@@ -96,19 +101,32 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
   }
 
   boolean isCallback() {
-    return CALLBACKS.stream().anyMatch(name -> find(name).isPresent());
+    return hasAny(annotated, CALLBACKS);
   }
 
   /** Whether an EJB timer may call the method. */
   boolean isTimer() {
-    return method().getName().equals("ejbTimeout")
-        || Stream.of("jakarta.ejb.Schedule", "jakarta.ejb.Schedules", "jakarta.ejb.Timeout")
-            .anyMatch(name -> find(name).isPresent());
+    return method().getName().equals("ejbTimeout") || hasAny(annotated, TIMERS);
+  }
+
+  /** Whether the container calls a method even if it is private. */
+  static boolean isCalledByContainer(AnnotatedMethod<?> method) {
+    return hasAny(method, CALLBACKS)
+        || hasAny(method, TIMERS)
+        || method.getParameters().stream()
+            .anyMatch(
+                parameter ->
+                    parameter.isAnnotationPresent(Observes.class)
+                        || parameter.isAnnotationPresent(ObservesAsync.class));
+  }
+
+  private static boolean hasAny(AnnotatedMethod<?> method, List<String> annotations) {
+    return annotations.stream().anyMatch(name -> find(method, name).isPresent());
   }
 
   /** Whether it has {@code @Asynchronous(runAt = …)} of Jakarta EE 11, so each call is a firing. */
   boolean hasRunAt() {
-    Optional<Annotation> asynchronous = find("jakarta.enterprise.concurrent.Asynchronous");
+    Optional<Annotation> asynchronous = find(annotated, "jakarta.enterprise.concurrent.Asynchronous");
     try {
       return asynchronous.isPresent()
           && asynchronous.get().annotationType().getMethod("runAt").invoke(asynchronous.get())
@@ -120,8 +138,8 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
   }
 
   /** Finds an annotation by name, since the server may lack its API. */
-  private Optional<Annotation> find(String name) {
-    return annotated.getAnnotations().stream()
+  private static Optional<Annotation> find(AnnotatedMethod<?> method, String name) {
+    return method.getAnnotations().stream()
         .filter(annotation -> annotation.annotationType().getName().equals(name))
         .findFirst();
   }

@@ -4,6 +4,7 @@ import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.named.ElectionName;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.SelfCalls;
 import io.election.framework.calls.NameTemplate;
 import io.election.member.keys.StartRefusedException;
 import java.lang.reflect.Method;
@@ -112,7 +113,12 @@ final class GuardedMethods {
     annotated.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(Comparator.comparing(Method::toString)))
         .forEach(found -> uses.put(found.getKey(), use(bean, found.getKey(), found.getValue())));
-    SelfCalls.refuse(bean, uses);
+    Map<Method, String> elections = new LinkedHashMap<>();
+    uses.forEach((method, use) -> elections.put(method, use.election()));
+    Optional<String> selfCall = SelfCalls.problem(bean, elections, List.of());
+    if (selfCall.isPresent()) {
+      throw new StartRefusedException("%s", selfCall.get());
+    }
     return uses;
   }
 

@@ -1,7 +1,6 @@
-package io.election.spring;
+package io.election.framework.calls;
 
-import io.election.spring.GuardedMethods.Use;
-import io.election.spring.ThisCallReader.Call;
+import io.election.framework.calls.ThisCallReader.Call;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -15,20 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
-import org.springframework.asm.Type;
+import java.lang.invoke.MethodType;
+import java.util.Collection;
+import java.util.stream.Collectors;
 
 /**
  * Refuses a bean that calls its own {@code @LeaderOnly} method from a method that the same election
  * does not guard. Such a call passes the proxy, and would run on every replica. The class files of
  * the bean and of all its supertypes show the calls; {@link ThisCallReader} says which are found.
  */
-final class SelfCalls {
+public final class SelfCalls {
+
+  private static final int BRIDGE = 0x40;
+  private static final int SYNTHETIC = 0x1000;
+
+  private record Use(String description, String election) {}
 
   /**
    * The code of one method.
@@ -49,17 +49,20 @@ final class SelfCalls {
   private final List<Body> bodies = new ArrayList<>();
 
   private final Map<String, Use> guarded = new HashMap<>();
+  private final List<String> problems = new ArrayList<>();
 
-  private SelfCalls(Class<?> bean, Map<Method, Use> uses) {
+  private SelfCalls(Class<?> bean, Map<Method, String> elections) {
     this.types = hierarchy(bean);
     for (Class<?> type : types) {
-      bodies.addAll(read(type, Type.getInternalName(type)));
+      bodies.addAll(read(type, internalName(type)));
     }
-    uses.forEach(
-        (method, use) -> guarded.put(method.getName() + Type.getMethodDescriptor(method), use));
+    elections.forEach(
+        (method, election) ->
+            guarded.put(
+                signature(method), new Use(LeaderOnlyRules.describe(bean, method), election)));
     // The proxy treats a bridge like the method behind it.
     for (Body body : bodies) {
-      if ((body.access() & Opcodes.ACC_BRIDGE) != 0) {
+      if ((body.access() & BRIDGE) != 0) {
         for (Call call : body.calls()) {
           guarded.computeIfAbsent(body.signature(), bridge -> guarded.get(call.signature()));
         }
@@ -67,22 +70,42 @@ final class SelfCalls {
     }
   }
 
-  static void refuse(Class<?> bean, Map<Method, Use> uses) {
-    if (uses.isEmpty()) {
-      return;
+  /**
+   * Returns the line that refuses the first such call.
+   *
+   * @param elections the bean's guarded methods, each with the name of its election
+   * @param callbacks the methods that the container calls even if they are private
+   */
+  public static Optional<String> problem(
+      Class<?> bean, Map<Method, String> elections, Collection<Method> callbacks) {
+    if (elections.isEmpty()) {
+      return Optional.empty();
     }
-    SelfCalls found = new SelfCalls(bean, uses);
+    SelfCalls found = new SelfCalls(bean, elections);
+    Set<String> called = callbacks.stream().map(SelfCalls::signature).collect(Collectors.toSet());
     Set<String> overridden = new HashSet<>();
     for (Body body : found.bodies) {
-      boolean isInherited = body.owner() != bean;
-      if (!body.isPrivate()
-          && !(isInherited && body.signature().startsWith("<init>"))
-          && overridden.add(body.signature())
-          && (body.access() & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_BRIDGE))
-              != Opcodes.ACC_SYNTHETIC) {
+      boolean isEntry =
+          body.isPrivate()
+              ? called.contains(body.signature())
+              : (body.owner() == bean || !body.signature().startsWith("<init>"))
+                  && overridden.add(body.signature())
+                  && (body.access() & (SYNTHETIC | BRIDGE)) != SYNTHETIC;
+      if (isEntry) {
         found.follow(body.signature(), body, new HashSet<>());
       }
     }
+    return found.problems.stream().findFirst();
+  }
+
+  private static String signature(Method method) {
+    return method.getName()
+        + MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+            .toMethodDescriptorString();
+  }
+
+  private static String internalName(Class<?> type) {
+    return type.getName().replace('.', '/');
   }
 
   private static List<Class<?>> hierarchy(Class<?> bean) {
@@ -110,27 +133,20 @@ final class SelfCalls {
   /** Reads the instance methods in the file of a type, or in that of one of its inner classes. */
   private static List<Body> read(Class<?> type, String file) {
     List<Body> bodies = new ArrayList<>();
-    boolean isInner = !file.equals(Type.getInternalName(type));
-    ClassVisitor methods =
-        new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
-          @Override
-          public @Nullable MethodVisitor visitMethod(
-              int access, String name, String descriptor, String generic, String[] exceptions) {
-            if (Modifier.isStatic(access) || Modifier.isAbstract(access)) {
-              return null;
-            }
-            Body body = new Body(type, name + descriptor, access, new LinkedHashSet<>());
-            bodies.add(body);
-            return new ThisCallReader(file, isInner, body.calls()::add);
-          }
-        };
+    boolean isInner = !file.equals(internalName(type));
     try (InputStream bytes = type.getResourceAsStream("/" + file + ".class")) {
       // A generated class and a native image have no file.
       if (bytes != null) {
-        new ClassReader(bytes).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        ClassFile read = new ClassFile(bytes.readAllBytes());
+        for (ClassFile.Code method : read.methods()) {
+          if (!Modifier.isStatic(method.access())) {
+            Set<Call> calls = ThisCallReader.read(read, file, isInner, method.instructions());
+            bodies.add(new Body(type, method.name() + method.descriptor(), method.access(), calls));
+          }
+        }
       }
-    } catch (IOException | IllegalArgumentException unreadable) {
-      // The advice works all the same; only this check is lost.
+    } catch (IOException | RuntimeException unreadable) {
+      // The interceptor works all the same; only this check is lost.
     }
     return bodies;
   }
@@ -143,21 +159,21 @@ final class SelfCalls {
       if (call.kind() == Call.Kind.NEW_INNER) {
         read(caller.owner(), call.owner()).forEach(inner -> follow(entry, inner, seen));
       } else {
-        requireGuarded(entry, call.signature());
+        check(entry, call.signature());
         target(call).ifPresent(called -> follow(entry, called, seen));
       }
     }
   }
 
-  private void requireGuarded(String entry, String called) {
+  private void check(String entry, String called) {
     Use ofEntry = guarded.get(entry);
     Use use = guarded.get(called);
     if (use != null && (ofEntry == null || !ofEntry.election().equals(use.election()))) {
       String name = entry.substring(0, entry.indexOf('('));
-      throw GuardedMethods.refusal(
+      problems.add(LeaderOnlyRules.refusal(
           use.description(),
           (name.equals("<init>") ? "the constructor" : name + "()")
-              + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean");
+              + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean"));
     }
   }
 
@@ -165,7 +181,7 @@ final class SelfCalls {
   private Optional<Body> target(Call call) {
     Class<?> named =
         types.stream()
-            .filter(type -> Type.getInternalName(type).equals(call.owner()))
+            .filter(type -> internalName(type).equals(call.owner()))
             .findFirst()
             .orElse(Object.class);
     List<Body> candidates =
