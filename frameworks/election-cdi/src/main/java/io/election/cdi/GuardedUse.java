@@ -126,7 +126,8 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
 
   /** Whether it has {@code @Asynchronous(runAt = …)} of Jakarta EE 11, so each call is a firing. */
   boolean hasRunAt() {
-    Optional<Annotation> asynchronous = find(annotated, "jakarta.enterprise.concurrent.Asynchronous");
+    Optional<Annotation> asynchronous =
+        find(annotated, "jakarta.enterprise.concurrent.Asynchronous");
     try {
       return asynchronous.isPresent()
           && asynchronous.get().annotationType().getMethod("runAt").invoke(asynchronous.get())

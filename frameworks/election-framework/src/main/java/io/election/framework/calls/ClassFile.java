@@ -18,7 +18,9 @@ final class ClassFile {
   /** A method with a body, and its access flags. */
   record Code(int access, String name, String descriptor, ByteBuffer instructions) {}
 
-  /** A field or method that an instruction names. The owner has the form {@code org/acme/Billing}. */
+  /**
+   * A field or method that an instruction names. The owner has the form {@code org/acme/Billing}.
+   */
   record Member(String owner, String name, String descriptor) {}
 
   /** A method handle, and its kind (section 5.4.3.5). */

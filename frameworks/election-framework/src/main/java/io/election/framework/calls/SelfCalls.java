@@ -3,9 +3,11 @@ package io.election.framework.calls;
 import io.election.framework.calls.ThisCallReader.Call;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.lang.invoke.MethodType;
-import java.util.Collection;
 import java.util.stream.Collectors;
 
 /**
@@ -170,10 +170,11 @@ public final class SelfCalls {
     Use use = guarded.get(called);
     if (use != null && (ofEntry == null || !ofEntry.election().equals(use.election()))) {
       String name = entry.substring(0, entry.indexOf('('));
-      problems.add(LeaderOnlyRules.refusal(
-          use.description(),
-          (name.equals("<init>") ? "the constructor" : name + "()")
-              + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean"));
+      problems.add(
+          LeaderOnlyRules.refusal(
+              use.description(),
+              (name.equals("<init>") ? "the constructor" : name + "()")
+                  + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean"));
     }
   }
 
