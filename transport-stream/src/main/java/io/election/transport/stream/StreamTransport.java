@@ -9,6 +9,7 @@ import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.TableRequest;
+import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.TransportSettings;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -222,7 +223,20 @@ public final class StreamTransport implements PeerTransport {
       codec = new CodecRehearsal(settings.security().sharedSecret().isPresent());
       rehearsal = codec;
     }
+    if (request instanceof TimeoutNowRequest) {
+      pingConnectedMembers();
+    }
     return recipient.apply(codec.pass(request)).thenApply(codec::pass);
+  }
+
+  /** A follower sends nothing else, so its first vote request would run in the interpreter. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The link itself acts on a ping that times out.
+  private void pingConnectedMembers() {
+    for (Member member : members) {
+      if (isConnectedTo(member)) {
+        call(member, false, OpenCall.ping(), settings.rpcTimeout());
+      }
+    }
   }
 
   List<InboundConnection> inboundConnections() {
