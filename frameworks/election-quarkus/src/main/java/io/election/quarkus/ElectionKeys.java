@@ -125,8 +125,8 @@ public interface ElectionKeys {
   ConfigValue resignWhenUnhealthy();
 
   /**
-   * {@code true}: for half a minute after its start, the node practises hand-overs inside its
-   * process, so that real ones run compiled code. Tests and dev mode never do.
+   * {@code true}: shortly after its start, the node practises hand-overs inside its process, so
+   * that real ones run compiled code. Tests and dev mode never do.
    */
   @WithDefault("true")
   ConfigValue warmUp();
