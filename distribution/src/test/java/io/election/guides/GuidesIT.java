@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,8 +32,8 @@ class GuidesIT {
   /** With this, what a guide marks as long is done too, and all in a fresh checkout. */
   private static final boolean WHOLE = Boolean.getBoolean("guides.whole");
 
-  /** Part of the name of a page that is followed alone. */
-  private static final String ONLY = System.getProperty("guide", "");
+  /** Chooses the pages to follow, by a part of their names. */
+  private static final Pattern ONLY = Pattern.compile(System.getProperty("guide", ""));
 
   private static final String INSTALL = "mvn -DskipTests install";
 
@@ -54,7 +55,7 @@ class GuidesIT {
     }
     // A page with nothing to do in this run would count as passed.
     return guides.stream()
-        .filter(pages -> pages.toString().contains(ONLY) && !script(pages).isEmpty());
+        .filter(pages -> ONLY.matcher(pages.toString()).find() && !script(pages).isEmpty());
   }
 
   private static String script(List<String> pages) {
