@@ -33,6 +33,11 @@
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
+      <artifactId>election-spring-boot-starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
       <artifactId>engine-etcd</artifactId>
       <scope>test</scope>
     </dependency>

@@ -24,7 +24,7 @@ class ReleasedJavaApiTest {
   private static final Pattern STABLE =
       Pattern.compile(
           "io\\.election\\.("
-              + "(api|etcd|jdbc|kubernetes|test|contracts|storage\\.tck)\\..*"
+              + "(api|etcd|jdbc|kubernetes|test|contracts|storage\\.tck|spring\\.test)\\..*"
               + "|(client|member|quarkus|quarkus\\.runtime)\\.[A-Z].*"
               + "|client\\.lease\\.(RecordBackend|LeaseRecord).*"
               + "|engine\\.loop\\.Container)");
