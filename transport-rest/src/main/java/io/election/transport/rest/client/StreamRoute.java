@@ -30,6 +30,7 @@ class StreamRoute {
   /** Only {@link RequestWatch} comes earlier. */
   private static final int ORDER = Integer.MIN_VALUE + 1;
 
+  private final PeerLoop peers = new PeerLoop();
   private volatile @Nullable StreamTransport transport;
   private volatile String prefix = "";
   private volatile boolean isLocalOnly;
@@ -89,7 +90,7 @@ class StreamRoute {
    * Ends the response and then takes the channel. With {@code toNetSocket} the request would never
    * end, and a graceful shutdown of Quarkus would wait for it.
    */
-  private static void upgrade(RoutingContext context, StreamTransport stream, Channel channel) {
+  private void upgrade(RoutingContext context, StreamTransport stream, Channel channel) {
     HttpServerRequest request = context.request().resume();
     StreamUpgrade upgrade =
         stream.negotiate(
@@ -108,7 +109,7 @@ class StreamRoute {
         .putHeader("Upgrade", StreamTransport.PROTOCOL)
         .end();
     RequestWatch.release(channel);
-    ChannelWire.attach(channel, upgrade);
+    peers.adopt(channel, () -> ChannelWire.attach(channel, upgrade));
   }
 
   private static Optional<X509Certificate> certificate(@Nullable SSLSession session) {

@@ -9,12 +9,14 @@ import io.election.transport.rest.server.RecordingHandler;
 import io.election.transport.stream.StreamTransport;
 import io.election.transport.stream.UpgradeDeclinedException;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,7 @@ class StreamRouteTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
 
   @AfterEach
   void close() {
@@ -48,6 +50,27 @@ class StreamRouteTest {
           .failsWithin(PATIENCE)
           .withThrowableThat()
           .withCauseInstanceOf(UpgradeDeclinedException.class);
+    }
+  }
+
+  @Test
+  void memberIsAnsweredWhileTheHttpServerIsBusy() {
+    CompletableFuture<Void> isBusy = new CompletableFuture<>();
+    CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
+    try (StreamTransport node = open(1, "");
+        StreamTransport member = open(2, "")) {
+      Member address = serve(node, "", true);
+      assertThat(ask(member, address)).succeedsWithin(PATIENCE);
+      vertx.runOnContext(
+          now -> {
+            isBusy.complete(null);
+            mayGoOn.join();
+          });
+      isBusy.join();
+
+      assertThat(ask(member, address)).succeedsWithin(PATIENCE);
+    } finally {
+      mayGoOn.complete(null);
     }
   }
 
