@@ -616,7 +616,7 @@ paths:
       tags: [sessions]
       operationId: keepAlive
       summary: Renews all that a session leads, changes what it wants, and tells it what is new.
-      description: The answer waits until there is something new, for waitMs, and never longer than a third of the ttl.
+      description: The answer waits until there is something new, for up to waitMs, and never longer than a third of the ttl.
       parameters:
         - {$ref: "#/components/parameters/SessionId"}
       requestBody:
@@ -648,6 +648,7 @@ paths:
       summary: Opens a WebSocket for the keep-alives of a session.
       description: >-
         The client sends a KeepAlive without ops as one text frame of at most 1 KiB, and reads a KeptAlive before it sends the next.
+        Each answer also has the text `members`, which changes whenever the list of members does.
         The node closes the stream after a minute, at any other frame, and when it refuses a keep-alive.
         The client then sends that keep-alive as a request. A handshake that offers extensions is refused.
       parameters:

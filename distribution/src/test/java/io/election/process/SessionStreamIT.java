@@ -79,14 +79,18 @@ class SessionStreamIT {
     String incarnation = attach();
     WebSocket stream = open(as("ada"));
     stream.sendText(keepAlive(incarnation, 0, ""), true).join();
-    assertThat(next()).isEqualTo("{\"op\":0,\"event\":1,\"events\":[]}");
+    String first = next();
+    assertThat(first).matches("\\{\"op\":0,\"event\":1,\"events\":\\[],\"members\":\"[0-9.]+\"}");
+
+    stream.sendText(keepAlive(incarnation, 500, ""), true).join();
+    assertThat(next()).as("an answer that is repeated").startsWith(first.substring(0, 30));
 
     post("/keep-alive", keepAlive(incarnation, 0, wish("pushed")));
     String answer;
     do {
       stream.sendText(keepAlive(incarnation, 5_000, ""), true).join();
       answer = next();
-    } while (answer.endsWith("[]}"));
+    } while (answer.contains("[]"));
 
     assertThat(answer).contains("\"GRANTED\"", "\"pushed\"");
     stream.abort();

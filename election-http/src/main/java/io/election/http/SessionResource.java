@@ -36,7 +36,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +118,7 @@ public class SessionResource {
   @Path("/stream")
   public Uni<Response> stream(@PathParam("id") String id, @Context RoutingContext request) {
     return SessionStream.open(
-        request, inquiry.handler(), Applicant.of(request).principal(), session(id), config);
+        request, inquiry, Applicant.of(request).principal(), session(id), config);
   }
 
   /** The session is over, and leads nothing any more since before it said so. */
@@ -137,34 +136,42 @@ public class SessionResource {
    * 0.1.0 may send one: after a 403 it does without that name, and after a 400 it would lose all.
    */
   private static Optional<Response> refuseMalformed(JsonFields fields, String... arrays) {
-    Problem problem = new Problem(403, ElectionName.LONE_SURROGATE);
-    return Stream.of(arrays)
-        .flatMap(array -> fields.objects(array).stream())
-        .filter(entry -> !entry.textOrNothing("op").equals("RELEASE"))
-        .map(entry -> entry.textOrNothing("name"))
-        .filter(ElectionName::hasLoneSurrogate)
-        .findFirst()
-        .map(name -> problem.toResponse(problem.toJson().put("name", name)));
+    for (String array : arrays) {
+      for (JsonFields entry : fields.objects(array)) {
+        if (!entry.textOrNothing("op").equals("RELEASE")) {
+          String name = entry.textOrNothing("name");
+          if (ElectionName.hasLoneSurrogate(name)) {
+            return Optional.of(naming(name, new Problem(403, ElectionName.LONE_SURROGATE)));
+          }
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Names the first name that the client may not lead, so that it can do without. */
   private static Optional<Response> refuse(Applicant applicant, List<Operation> operations) {
-    return operations.stream()
-        .flatMap(SessionResource::nameToLead)
-        .flatMap(
-            name ->
-                applicant.refuse(name).stream()
-                    .map(problem -> problem.toResponse(problem.toJson().put("name", name))))
-        .findFirst();
+    for (Operation operation : operations) {
+      String name = nameToLead(operation);
+      if (name != null) {
+        Optional<Problem> refusal = applicant.refuse(name);
+        if (refusal.isPresent()) {
+          return Optional.of(naming(name, refusal.get()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
-  private static Stream<String> nameToLead(Operation operation) {
+  private static Response naming(String name, Problem problem) {
+    return problem.toResponse(problem.toJson().put("name", name));
+  }
+
+  private static @Nullable String nameToLead(Operation operation) {
     if (operation instanceof Operation.Want want) {
-      return Stream.of(want.wish().name());
+      return want.wish().name();
     }
-    return operation instanceof Operation.Reassert claim
-        ? Stream.of(claim.hold().name())
-        : Stream.of();
+    return operation instanceof Operation.Reassert claim ? claim.hold().name() : null;
   }
 
   private static JsonFields read(@Nullable String contentType, byte @Nullable [] body) {

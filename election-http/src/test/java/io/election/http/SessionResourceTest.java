@@ -248,6 +248,8 @@ class SessionResourceTest {
         "attach | {\"op\":1,\"wishes\":[{\"name\":\"a\"}]} | \\\"wishes[0].wish\\\" is missing",
         "attach | {\"op\":1,\"wishes\":[{\"wish\":1,\"name\":\"..\"}]} | which a URL path cannot hold",
         "keep-alive | {\"incarnation\":1} | in quotes",
+        "keep-alive | {\"incarnation\":\"01\"} | in quotes",
+        "keep-alive | {\"incarnation\":\"+1\"} | in quotes",
         "keep-alive | {\"incarnation\":\"9223372036854775808\"} | in quotes",
         "keep-alive | {\"incarnation\":\"1\",\"ops\":[{\"op\":\"GRAB\"}]} | an operation must be WISH",
         "keep-alive | {\"incarnation\":\"1\",\"ops\":[{\"op\":\"WITHDRAW\",\"wish\":1}]} | \\\"op\\\" is missing",

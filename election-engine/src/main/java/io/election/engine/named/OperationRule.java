@@ -4,8 +4,8 @@ import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
 import io.election.api.named.Operation;
 import io.election.api.named.Wish;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a session wants and gives back: in order, each once (rules N7, N10). */
@@ -32,14 +32,12 @@ final class OperationRule {
       return null;
     }
     List<Operation> fresh = operations.subList((int) known, operations.size());
-    List<String> wished =
-        fresh.stream()
-            .flatMap(
-                operation ->
-                    operation instanceof Operation.Want want
-                        ? Stream.of(want.wish().name())
-                        : Stream.empty())
-            .toList();
+    List<String> wished = new ArrayList<>();
+    for (Operation operation : fresh) {
+      if (operation instanceof Operation.Want want) {
+        wished.add(want.wish().name());
+      }
+    }
     NamedResponse refusal = refuse(session.names(), wished);
     if (refusal == null) {
       refusal = refuseClaims(fresh);

@@ -236,8 +236,9 @@ final class Session implements Comparable<Session> {
   }
 
   NamedResponse.KeptAlive news(int eventsAPage) {
-    return new NamedResponse.KeptAlive(
-        applied, acknowledged + 1, events.stream().limit(pageLength(eventsAPage)).toList());
+    List<SessionEvent> page =
+        events.isEmpty() ? List.of() : events.stream().limit(pageLength(eventsAPage)).toList();
+    return new NamedResponse.KeptAlive(applied, acknowledged + 1, page);
   }
 
   @Override

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** How long a session lives, and what becomes of what it leads (rules N3, N6, N22, N23). */
 final class SessionRule {
 
+  private static final int TICKS_IN_TTL = 100;
+  private static final int LEAST_TICKS_IN_WAIT = 10;
+
   private final Reign reign;
   private final GrantRule grantRule;
   private final OperationRule operationRule;
@@ -124,10 +127,22 @@ final class SessionRule {
     } else if (session.hasNews() || request.waitMillis() == 0) {
       reign.answer(exchange, reign.news(session));
     } else {
-      long waitNanos = Math.min(request.waitMillis() * 1_000_000, session.ttlNanos / 3);
-      session.poll = new Session.Poll(exchange, reign.now() + waitNanos);
+      session.poll = new Session.Poll(exchange, endOfWait(session, request.waitMillis()));
       reign.watch(session);
     }
+  }
+
+  /**
+   * A long wait ends a little early, at a tick that all sessions with this ttl share. Waking the
+   * threads costs more than an answer does, so they wake once for many answers.
+   */
+  private long endOfWait(Session session, long waitMillis) {
+    long waitNanos = Math.min(waitMillis * 1_000_000, session.ttlNanos / 3);
+    long tickNanos = session.ttlNanos / TICKS_IN_TTL;
+    long endNanos = reign.now() + waitNanos;
+    return waitNanos > tickNanos * LEAST_TICKS_IN_WAIT
+        ? endNanos - Math.floorMod(endNanos, tickNanos)
+        : endNanos;
   }
 
   /** The session ends, if it is this principal's and the request is not for another incarnation. */
@@ -237,6 +252,9 @@ final class SessionRule {
   }
 
   private void freeWhatLeft(Session session, Predicate<Session.Leaving> isGone) {
+    if (session.leaving.isEmpty()) {
+      return;
+    }
     session.leaving.stream()
         .filter(isGone)
         .toList()

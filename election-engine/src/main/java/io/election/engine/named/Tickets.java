@@ -57,7 +57,12 @@ final class Tickets {
   }
 
   boolean isGood(String ticket, Session asker, String name, long token) {
-    return macs().stream().anyMatch(mac -> sign(mac, asker, name, token).equals(ticket));
+    for (Mac mac : macs()) {
+      if (sign(mac, asker, name, token).equals(ticket)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static String sign(Mac mac, Session session, String name, long token) {

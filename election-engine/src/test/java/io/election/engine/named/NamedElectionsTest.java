@@ -216,6 +216,22 @@ class NamedElectionsTest {
   }
 
   @Test
+  void longWaitsEndTogetherAndNeverLate() {
+    leader.attach(ALICE);
+    leader.attach(BOB);
+    leader.answers.clear();
+    leader.after(995 - leader.nowMillis);
+    assertThat(leader.ask("", leader.keeping(ALICE, 0, 750))).isNull();
+    leader.after(20);
+    assertThat(leader.ask("", leader.keeping(BOB, 0, 750))).isNull();
+
+    leader.after(1_739 - leader.nowMillis);
+    assertThat(leader.answers).isEmpty();
+    leader.after(1);
+    assertThat(leader.answers).hasSize(2);
+  }
+
+  @Test
   void n10ReleaseEndsTheVeryGrantThatItNames() {
     Hold hold = leads(ALICE, "billing");
 

@@ -33,9 +33,10 @@ public record Applicant(String principal, Supplier<String> names) {
   /** Why the client may not lead this name; empty if it may. */
   public Optional<Problem> refuse(String name) {
     String allowed = names.get();
-    if (Stream.of(allowed.split(","))
-        .map(String::strip)
-        .anyMatch(pattern -> isLike(pattern, name))) {
+    if (allowed.equals(ALL_NAMES)
+        || Stream.of(allowed.split(","))
+            .map(String::strip)
+            .anyMatch(pattern -> isLike(pattern, name))) {
       return Optional.empty();
     }
     return Optional.of(

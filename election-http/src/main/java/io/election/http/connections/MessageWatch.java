@@ -5,9 +5,9 @@ import io.vertx.core.http.impl.Http1xServerConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the messages of an upgraded connection the deadline and the memory budget of requests. It
- * does nothing in an application, which bounds its HTTP server itself. For the connection's event
- * loop only.
+ * Gives the messages of an upgraded connection the limits of requests, but no timer: the caller
+ * bounds the life of the connection. It does nothing in an application, which bounds its HTTP
+ * server itself. For the connection's event loop only.
  */
 public final class MessageWatch {
 
@@ -25,12 +25,20 @@ public final class MessageWatch {
   /** A whole message has arrived, and the client waits for the answer. */
   public void received() {
     if (deadline != null) {
-      deadline.requestBegins(false);
+      deadline.waitsForClient(false);
     }
   }
 
   /** The node waits for the client again. */
   public void answered() {
+    if (deadline != null && meter != null) {
+      deadline.waitsForClient(true);
+      meter.answerEnds();
+    }
+  }
+
+  /** The node has said its last, and the client has the time of a request to close. */
+  public void ended() {
     if (deadline != null && meter != null) {
       deadline.answerEnds();
       meter.answerEnds();

@@ -81,6 +81,16 @@ public final class RequestDeadline extends ChannelInboundHandlerAdapter {
     next();
   }
 
+  /** Records whose turn it is on a connection that ends by a timer of its own. */
+  void waitsForClient(boolean waits) {
+    cancel();
+    if (waits && !closed) {
+      connections.waits(this);
+    } else {
+      connections.isAnswered(this);
+    }
+  }
+
   private void next() {
     if (reading) {
       return;

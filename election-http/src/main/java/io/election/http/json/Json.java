@@ -133,7 +133,9 @@ public final class Json {
         throw new UnreadableMessageException("the body must end after the JSON object");
       }
       // The parser lets overlong forms and encoded surrogates pass, which would be other names.
-      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body));
+      if (!isAscii(body)) {
+        StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body));
+      }
       return new JsonFields((ObjectNode) node);
     } catch (StreamConstraintsException e) {
       throw new UnreadableMessageException(
@@ -152,6 +154,14 @@ public final class Json {
       // Nothing is read from outside the array: these are bytes that are no text in any encoding.
       throw new UnreadableMessageException("the body is not valid JSON: it is not UTF-8");
     }
+  }
+
+  private static boolean isAscii(byte[] text) {
+    int all = 0;
+    for (byte letter : text) {
+      all |= letter;
+    }
+    return all >= 0;
   }
 
   /** Editors on Windows save one, and RFC 8259 §8.1 lets a reader ignore that of UTF-8. */

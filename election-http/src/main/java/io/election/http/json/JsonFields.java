@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.Configuration;
 import io.election.api.transport.ClusterId;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,8 +21,6 @@ public final class JsonFields {
 
   /** What may be shown of a stranger's words, in a log or on a terminal. */
   private static final Pattern HARMLESS = Pattern.compile("[ -~]{1,60}");
-
-  private static final Pattern DIGITS = Pattern.compile("[1-9][0-9]{0,18}");
 
   private final ObjectNode object;
   private final String path;
@@ -193,14 +190,25 @@ public final class JsonFields {
    * those above 2^53.
    */
   public long wholeInQuotes(String name) {
-    String digits = object.path(name).asText();
-    if (object.path(name).isTextual() && DIGITS.matcher(digits).matches()) {
-      BigInteger number = new BigInteger(digits);
-      if (number.bitLength() < Long.SIZE) {
-        return number.longValue();
-      }
+    JsonNode value = object.get(name);
+    long number = value != null && value.isTextual() ? positive(value.textValue()) : 0;
+    if (number == 0) {
+      throw wrong(name, value, "a whole number from 1 in quotes");
     }
-    throw wrong(name, object.get(name), "a whole number from 1 in quotes");
+    return number;
+  }
+
+  /** Returns 0 unless these are the digits of a positive long, without leading zeros. */
+  private static long positive(String digits) {
+    long number = 0;
+    for (int index = 0; index < digits.length(); index++) {
+      int digit = digits.charAt(index) - '0';
+      if (digit < (index == 0 ? 1 : 0) || digit > 9 || number > (Long.MAX_VALUE - digit) / 10) {
+        return 0;
+      }
+      number = number * 10 + digit;
+    }
+    return number;
   }
 
   /** Any number of 64 bits. */

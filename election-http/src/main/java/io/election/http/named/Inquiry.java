@@ -1,6 +1,7 @@
 package io.election.http.named;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.Configuration;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Leader;
@@ -31,11 +32,17 @@ public class Inquiry {
   /** About as long as it takes to elect a leader. */
   private static final long LEADERLESS_RETRY_MILLIS = 1_000;
 
+  /** A status costs too much to read one for each keep-alive. */
+  private static final long VERSION_NANOS = 1_000_000_000;
+
   private static final Problem NOT_HERE =
       new Problem(501, "this cluster does not support named elections");
 
   private final Instance<NamedRequestHandler> handler;
   private final ElectionMonitor monitor;
+  private volatile @Nullable Version version;
+
+  private record Version(String text, long readAtNanos) {}
 
   /**
    * @param handler missing where an application has an election of its own
@@ -46,11 +53,23 @@ public class Inquiry {
   }
 
   /** Returns the node, for a caller that asks it many times. */
-  public NamedRequestHandler handler() {
+  NamedRequestHandler handler() {
     if (!handler.isResolvable()) {
       throw new WebApplicationException(NOT_HERE.toResponse());
     }
     return handler.get();
+  }
+
+  /** Returns a text that changes within a second whenever the list of members does. */
+  String membersVersion() {
+    long now = System.nanoTime();
+    Version known = version;
+    if (known == null || now - known.readAtNanos() > VERSION_NANOS) {
+      Configuration members = monitor.status().configuration();
+      known = new Version(members.term() + "." + members.version(), now);
+      version = known;
+    }
+    return known.text();
   }
 
   /**

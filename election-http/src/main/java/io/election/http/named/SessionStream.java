@@ -3,23 +3,29 @@ package io.election.http.named;
 import io.election.api.named.NamedRequest.KeepAlive;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.named.NamedResponse;
+import io.election.api.named.NamedResponse.KeptAlive;
 import io.election.http.connections.MessageWatch;
 import io.election.http.json.Json;
 import io.election.http.json.Problem;
 import io.election.http.json.UnreadableMessageException;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
+import io.vertx.core.http.impl.Http1xServerConnection;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.core.Response;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +40,10 @@ public final class SessionStream {
   private static final Duration LIFETIME = Duration.ofMinutes(1);
 
   private static final int LONGEST_MESSAGE_BYTES = 1024;
+  private static final long LONG_WAIT_MILLIS = 500;
+  private static final long BATCH_NANOS = 10_000_000;
+  private static final int FINAL_TEXT_FRAME = 0x81;
+  private static final int LONGEST_SHORT_FRAME_BYTES = 125;
   private static final short NORMAL_CLOSURE = 1000;
   private static final short POLICY_VIOLATION = 1008;
 
@@ -48,22 +58,36 @@ public final class SessionStream {
       new Problem(400, "this node sets " + SHUTDOWN_TIMEOUT + ", so send keep-alives as requests");
 
   private final ServerWebSocket socket;
+  private final Channel channel;
   private final MessageWatch watch;
   private final NamedRequestHandler handler;
+  private final Inquiry inquiry;
   private final String principal;
   private final UUID session;
   private boolean isAnswering;
   private boolean hasEnded;
 
+  // A session at rest repeats one keep-alive and gets one answer, so neither needs JSON again.
+  private byte @Nullable [] lastText;
+  private @Nullable KeepAlive lastKeepAlive;
+  private @Nullable Answer lastAnswer;
+
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+  private record Answer(KeptAlive content, String members, byte[] frame) {}
+
   private SessionStream(
       ServerWebSocket socket,
+      Channel channel,
       MessageWatch watch,
       NamedRequestHandler handler,
+      Inquiry inquiry,
       String principal,
       UUID session) {
     this.socket = socket;
+    this.channel = channel;
     this.watch = watch;
     this.handler = handler;
+    this.inquiry = inquiry;
     this.principal = principal;
     this.session = session;
   }
@@ -74,13 +98,11 @@ public final class SessionStream {
    * @return completes with a refusal, or with null after the handshake
    */
   public static Uni<Response> open(
-      RoutingContext context,
-      NamedRequestHandler handler,
-      String principal,
-      UUID session,
-      Config config) {
+      RoutingContext context, Inquiry inquiry, String principal, UUID session, Config config) {
+    NamedRequestHandler handler = inquiry.handler();
     HttpServerRequest request = context.request();
     if (request.version() != HttpVersion.HTTP_1_1
+        || !(request.connection() instanceof Http1xServerConnection connection)
         || !"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))
         || !request.headers().contains("Sec-WebSocket-Key")
         || request.headers().contains("Sec-WebSocket-Extensions")) {
@@ -97,7 +119,14 @@ public final class SessionStream {
                     .toWebSocket()
                     .onComplete(
                         socket -> {
-                          new SessionStream(socket, watch, handler, principal, session)
+                          new SessionStream(
+                                  socket,
+                                  connection.channel(),
+                                  watch,
+                                  handler,
+                                  inquiry,
+                                  principal,
+                                  session)
                               .start(context.vertx());
                           done.complete(null);
                         },
@@ -128,21 +157,46 @@ public final class SessionStream {
     }
     isAnswering = true;
     watch.received();
-    Context loop = Vertx.currentContext();
+    askSoon(keepAlive, lastAnswer != null && keepAlive.waitMillis() >= LONG_WAIT_MILLIS);
+  }
+
+  /**
+   * The thread that decides wakes once for many keep-alives: for all that the loop reads in one
+   * round, and for those of sessions at rest that arrive within a few milliseconds.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The task reports its own outcome.
+  private void askSoon(KeepAlive keepAlive, boolean isAtRest) {
+    if (isAtRest) {
+      long delayNanos = BATCH_NANOS - Math.floorMod(System.nanoTime(), BATCH_NANOS);
+      channel.eventLoop().schedule(() -> ask(keepAlive), delayNanos, TimeUnit.NANOSECONDS);
+    } else {
+      channel.eventLoop().execute(() -> ask(keepAlive));
+    }
+  }
+
+  private void ask(KeepAlive keepAlive) {
     // The thread that decides elections writes no JSON.
     handler
         .handle(principal, keepAlive)
-        .whenComplete((response, failure) -> loop.runOnContext(now -> answer(response)));
+        .whenComplete((response, failure) -> channel.eventLoop().execute(() -> answer(response)));
   }
 
   private @Nullable KeepAlive read(WebSocketFrame frame) {
     if (!frame.isText() || !frame.isFinal()) {
       return null;
     }
+    byte[] text = frame.binaryData().getBytes();
+    if (!Arrays.equals(text, lastText)) {
+      lastKeepAlive = read(text);
+      lastText = lastKeepAlive == null ? null : text;
+    }
+    return lastKeepAlive;
+  }
+
+  private @Nullable KeepAlive read(byte[] text) {
     try {
       KeepAlive keepAlive =
-          RequestReader.keepAlive(
-              session, Json.read(frame.binaryData().getBytes(), LONGEST_MESSAGE_BYTES));
+          RequestReader.keepAlive(session, Json.read(text, LONGEST_MESSAGE_BYTES));
       return keepAlive.operations().isEmpty() ? keepAlive : null;
     } catch (UnreadableMessageException unreadable) {
       return null;
@@ -151,20 +205,45 @@ public final class SessionStream {
 
   private void answer(@Nullable NamedResponse response) {
     isAnswering = false;
-    if (!(response instanceof NamedResponse.KeptAlive keptAlive)) {
+    if (!(response instanceof KeptAlive keptAlive)) {
       end(NORMAL_CLOSURE, "refused; send it as a request to learn why");
     } else if (!hasEnded) {
-      socket.writeTextMessage(
-          new String(Json.write(AnswerWriter.keptAlive(keptAlive)), StandardCharsets.UTF_8));
+      write(keptAlive);
       watch.answered();
     }
+  }
+
+  /** K9: the version of the members spares the client a request for their list. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure reaches the exception handler.
+  private void write(KeptAlive content) {
+    String members = inquiry.membersVersion();
+    Answer last = lastAnswer;
+    if (last != null && last.content().equals(content) && last.members().equals(members)) {
+      channel.writeAndFlush(Unpooled.wrappedBuffer(last.frame()), channel.voidPromise());
+      return;
+    }
+    byte[] json = Json.write(AnswerWriter.keptAlive(content).put("members", members));
+    socket.writeTextMessage(new String(json, StandardCharsets.UTF_8));
+    lastAnswer =
+        content.events().isEmpty() && json.length <= LONGEST_SHORT_FRAME_BYTES
+            ? new Answer(content, members, frame(json))
+            : null;
+  }
+
+  /** RFC 6455 §5.2. */
+  private static byte[] frame(byte[] text) {
+    return ByteBuffer.allocate(2 + text.length)
+        .put((byte) FINAL_TEXT_FRAME)
+        .put((byte) text.length)
+        .put(text)
+        .array();
   }
 
   private void end(short status, String reason) {
     if (!hasEnded) {
       hasEnded = true;
       socket.close(status, reason);
-      watch.answered();
+      watch.ended();
     }
   }
 }
