@@ -1,5 +1,6 @@
 package io.election.client;
 
+import io.election.api.json.JsonValue;
 import io.election.api.named.NamedRequest.KeepAlive;
 import io.election.api.named.NamedResponse;
 import io.election.client.named.Polls;
@@ -25,6 +26,13 @@ final class KeepAliveStream implements AutoCloseable {
 
   /** A session's incarnation at one address. */
   private record Attachment(URI url, long incarnation) {}
+
+  /**
+   * The leader's answer.
+   *
+   * @param membersVersion changes whenever the list of members does; empty if it is not known
+   */
+  record Answer(NamedResponse response, String membersVersion) {}
 
   // Guarded by this.
   private @Nullable Attachment attachment;
@@ -64,13 +72,13 @@ final class KeepAliveStream implements AutoCloseable {
    * @return null if the keep-alive has to be sent as a request
    * @throws NodeException if the leader is silent
    */
-  @Nullable NamedResponse exchange(
+  @Nullable Answer exchange(
       URI url, NodeAccess access, KeepAlive keepAlive, long waitEndNanos, Duration patience)
       throws NodeException {
     TextSocket used = socket();
     boolean isNew = used == null;
     int requestsUntilRetry = REQUESTS_AFTER_FAILURE;
-    NamedResponse answer = null;
+    Answer answer = null;
     try {
       if (used == null) {
         // The handshake takes its time from the wait, so the answer is due as early as ever.
@@ -79,8 +87,8 @@ final class KeepAliveStream implements AutoCloseable {
       }
       long waitNanos = nanosUntil(waitEndNanos);
       String text = String.valueOf(SessionJson.write(Polls.copy(keepAlive, waitNanos)));
-      answer =
-          SessionJson.read(keepAlive, used.exchange(text, millis(waitNanos + patience.toNanos())));
+      JsonValue json = JsonValue.parse(used.exchange(text, millis(waitNanos + patience.toNanos())));
+      answer = new Answer(SessionJson.read(keepAlive, json), json.get("members").text());
     } catch (SocketTimeoutException silence) {
       if (used != null) {
         throw new NodeException(

@@ -58,8 +58,14 @@ final class SearchDriver {
    * An answer that ends the search.
    *
    * @param isOfLeader false for a refusal that any node would give
+   * @param membersVersion changes whenever the list of members does; empty if it is not known
    */
-  record Done<T>(T value, boolean isOfLeader) implements Outcome<T> {}
+  record Done<T>(T value, boolean isOfLeader, String membersVersion) implements Outcome<T> {
+
+    Done(T value, boolean isOfLeader) {
+      this(value, isOfLeader, "");
+    }
+  }
 
   /**
    * The node does not lead.
@@ -190,9 +196,10 @@ final class SearchDriver {
       } else {
         search.failed(attempt, now);
       }
-      URI source = finder.takeListSource();
+      String version = outcome instanceof Done<T> done ? done.membersVersion() : "";
+      URI source = finder.takeListSource(version);
       if (source != null && listAccess != null) {
-        start(source, () -> readMembers(source));
+        start(source, () -> readMembers(source, version));
       }
     }
   }
@@ -215,10 +222,13 @@ final class SearchDriver {
     }
   }
 
-  private void readMembers(URI url) {
+  private void readMembers(URI url, String version) {
     if (listAccess != null
         && new NodeClient(url, listAccess, patience).ask() instanceof NodeReply.Answered answered) {
-      learn(url, answered.status());
+      synchronized (finder) {
+        learn(url, answered.status());
+        finder.learnedVersion(version);
+      }
     }
   }
 

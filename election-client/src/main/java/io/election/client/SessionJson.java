@@ -118,7 +118,11 @@ final class SessionJson {
     if (request instanceof NamedRequest.Detach) {
       return new NamedResponse.Ended();
     }
-    JsonValue json = JsonValue.parse(body);
+    return read(request, JsonValue.parse(body));
+  }
+
+  /** The same for an attach or a keep-alive whose answer is parsed already. */
+  static NamedResponse read(NamedRequest request, JsonValue json) {
     if (request instanceof Attach) {
       return new NamedResponse.Attached(
           number(json, "incarnation"), number(json, "leaseMs"), number(json, "inheritingMs"));

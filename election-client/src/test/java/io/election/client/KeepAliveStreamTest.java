@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.named.NamedRequest.KeepAlive;
-import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.KeptAlive;
 import io.election.api.named.Operation;
+import io.election.client.KeepAliveStream.Answer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -75,7 +75,7 @@ class KeepAliveStreamTest {
 
   @Test
   void olderNodeIsAskedForAStreamRarely() throws Exception {
-    FutureTask<NamedResponse> call = exchange(LONG, LONG);
+    FutureTask<Answer> call = exchange(LONG, LONG);
     try (Socket node = server.accept()) {
       head(node);
       node.getOutputStream().write("HTTP/1.1 404 Not Found\r\n\r\n".getBytes(UTF_8));
@@ -96,10 +96,10 @@ class KeepAliveStreamTest {
   @ValueSource(
       strings = {"8800", "8900", "8180", "817f0000000000100001", "817fffffffffffffffff", "81017b"})
   void streamThatEndsIsOpenedAgainAfterOneRequest(String frame) throws Exception {
-    FutureTask<NamedResponse> call = exchange(LONG, LONG);
+    FutureTask<Answer> call = exchange(LONG, LONG);
     try (Socket node = upgrade()) {
       answer(node, ANSWER);
-      assertThat(call.get()).isEqualTo(new KeptAlive(0, 1, List.of()));
+      assertThat(call.get()).isEqualTo(new Answer(new KeptAlive(0, 1, List.of()), ""));
 
       call = exchange(LONG, LONG);
       answer(node, frame);
@@ -112,7 +112,7 @@ class KeepAliveStreamTest {
 
   @Test
   void silentStreamFailsLikeARequestAndIsNotUsedAgain() throws Exception {
-    FutureTask<NamedResponse> call = exchange(LONG, LONG);
+    FutureTask<Answer> call = exchange(LONG, LONG);
     try (Socket node = upgrade()) {
       answer(node, ANSWER);
       assertThat(call.get()).isNotNull();
@@ -126,7 +126,7 @@ class KeepAliveStreamTest {
 
   @Test
   void closingEndsTheConnection() throws Exception {
-    FutureTask<NamedResponse> call = exchange(LONG, LONG);
+    FutureTask<Answer> call = exchange(LONG, LONG);
     try (Socket node = upgrade()) {
       answer(node, ANSWER);
       assertThat(call.get()).isNotNull();
@@ -147,10 +147,10 @@ class KeepAliveStreamTest {
     return requests;
   }
 
-  private FutureTask<NamedResponse> exchange(Duration wait, Duration patience) {
+  private FutureTask<Answer> exchange(Duration wait, Duration patience) {
     requestsUntilReserved();
     long waitEnd = System.nanoTime() + wait.toNanos();
-    FutureTask<NamedResponse> call =
+    FutureTask<Answer> call =
         new FutureTask<>(
             () -> stream.exchange(url, NodeAccess.ANONYMOUS, PLAIN, waitEnd, patience));
     new Thread(call).start();

@@ -36,6 +36,8 @@ public final class LeaderFinder {
   private static final int PAUSES_IN_STEP = 20;
   private static final int PATIENCES_IN_TTL = 5;
   private static final int TTLS_BETWEEN_LISTS = 2;
+  private static final int PATIENCES_IN_CROWD = 3;
+  private static final int STEPS_IN_CROWD = 4;
   private static final Duration SHORTEST_PATIENCE = Duration.ofMillis(250);
 
   /** The cluster may grant a far shorter lease than the ttl that the patience follows from. */
@@ -63,8 +65,10 @@ public final class LeaderFinder {
   private @Nullable URI lastNamed;
   private long attempts;
   private long hurriesUntilNanos = Long.MIN_VALUE;
+  private long crowdedUntilNanos = Long.MIN_VALUE;
   private long listDueNanos = Long.MIN_VALUE;
   private @Nullable URI listSource;
+  private String learnedVersion = "";
 
   /**
    * Creates a finder that knows only the addresses that the user gave.
@@ -130,6 +134,21 @@ public final class LeaderFinder {
     URI source = listSource;
     listSource = null;
     return source;
+  }
+
+  /**
+   * The same, but null if the list is known in this version.
+   *
+   * @param version of the list, as the leader has just told it; empty if it has not
+   */
+  public @Nullable URI takeListSource(String version) {
+    URI source = takeListSource();
+    return !version.isEmpty() && version.equals(learnedVersion) ? null : source;
+  }
+
+  /** The list that was just learned is at least as new as this version. */
+  public void learnedVersion(String version) {
+    learnedVersion = version;
   }
 
   /** K9: these are the members now. Learned addresses that are not among them are forgotten. */
@@ -201,7 +220,10 @@ public final class LeaderFinder {
       // Not at once: all clients come to a new leader at the same time, and the list would take the
       // one connection to it that a balancer has given, which the next request needs.
       listDueNanos = nowNanos + patienceNanos;
-    } else if (nowNanos >= listDueNanos) {
+      if (!address.url.equals(lastLeader)) {
+        expectCrowd(nowNanos);
+      }
+    } else if (nowNanos >= listDueNanos && !isCrowded(address, nowNanos)) {
       listSource = address.url;
       listDueNanos = nowNanos + TTLS_BETWEEN_LISTS * PATIENCES_IN_TTL * patienceNanos;
     }
@@ -233,6 +255,24 @@ public final class LeaderFinder {
     if (address == leader) {
       leader = null;
     }
+  }
+
+  /**
+   * K13: the leader is gone, new or slow, so many clients may be asking at once. Their copies would
+   * multiply the work that delays the answers.
+   */
+  void expectCrowd(long nowNanos) {
+    crowdedUntilNanos = nowNanos + PATIENCES_IN_CROWD * patienceNanos;
+  }
+
+  /** A balancer may have chosen a frozen node, so its silence is never put down to a crowd. */
+  boolean isCrowded(Address address, long nowNanos) {
+    return nowNanos < crowdedUntilNanos && !mayBeBalancer(address.url);
+  }
+
+  /** An answer that is so late is overdue in a crowd. */
+  long crowdedStepNanos() {
+    return STEPS_IN_CROWD * stepNanos;
   }
 
   private void hurry(long nowNanos) {

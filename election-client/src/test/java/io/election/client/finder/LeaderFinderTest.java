@@ -36,6 +36,40 @@ class LeaderFinderTest {
   }
 
   @Test
+  void k13CopiesWaitLongerForAWhileAfterTheLeaderHasDied() {
+    LeaderFinder finder = finderLedByA(A, B, C);
+    finder.learn(List.of(A, B, C));
+    LeaderSearch search = finder.search(0, 0);
+    search.failed(search.next(0), 0);
+
+    Attempt second = search.next(0);
+    assertThat(second).returns(B, Attempt::url).returns(Duration.ofSeconds(2), Attempt::patience);
+    assertThat(search.next(799 * MILLI)).isNull();
+    assertThat(search.next(800 * MILLI).url()).isEqualTo(C);
+
+    search.answered(second, 900 * MILLI);
+    assertThat(firstPatienceAt(3_899, finder)).hasSeconds(2);
+    assertThat(firstPatienceAt(3_900, finder)).hasSeconds(1);
+  }
+
+  @Test
+  void k13LateAnswerMakesCopiesWaitUnlessABalancerMayHaveGivenIt() {
+    LeaderFinder finder = finderLedByA(A, B);
+    LeaderSearch search = finder.search(0, 0);
+    Attempt late = search.next(0);
+    search.next(200 * MILLI);
+    search.answered(late, 300 * MILLI);
+
+    assertThat(firstPatienceAt(300, finder)).hasSeconds(1);
+    finder.learn(List.of(A, B));
+    assertThat(firstPatienceAt(300, finder)).hasSeconds(2);
+  }
+
+  private static Duration firstPatienceAt(long millis, LeaderFinder finder) {
+    return finder.search(0, millis * MILLI).next(millis * MILLI).patience();
+  }
+
+  @Test
   void referralToASilentNodeIsFollowedOnlyAfterItsRest() {
     LeaderSearch search = finderLedByA(A, B).search(0, 0);
     search.next(0);
@@ -108,6 +142,25 @@ class LeaderFinderTest {
     search.answered(search.next(listIsDue + 200 * MILLI), listIsDue + 200 * MILLI);
 
     assertThat(finder.takeListSource()).isNull();
+  }
+
+  @Test
+  void listOfMembersIsReadAgainUnlessItsVersionIsKnown() {
+    LeaderFinder finder = finderLedByA(A);
+    assertThat(listSourceAfter(10, "", finder)).isEqualTo(A);
+    assertThat(listSourceAfter(20, "7.1", finder)).as("not learned yet").isEqualTo(A);
+    finder.learnedVersion("7.1");
+
+    assertThat(listSourceAfter(30, "7.1", finder)).isNull();
+    assertThat(listSourceAfter(40, "7.2", finder)).isEqualTo(A);
+    assertThat(listSourceAfter(50, "", finder)).isEqualTo(A);
+  }
+
+  private static URI listSourceAfter(long seconds, String version, LeaderFinder finder) {
+    long now = seconds * 1_000 * MILLI;
+    LeaderSearch search = finder.search(0, now);
+    search.answered(search.next(now), now);
+    return finder.takeListSource(version);
   }
 
   @Test
