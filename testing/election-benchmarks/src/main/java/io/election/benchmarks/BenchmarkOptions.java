@@ -39,6 +39,11 @@ final class BenchmarkOptions {
     return parse(name, text(name, String.valueOf(usual)), Math.min(usual, 1));
   }
 
+  /** A number that may be zero. */
+  int count(String name, int usual) {
+    return parse(name, text(name, String.valueOf(usual)), 0);
+  }
+
   List<Integer> numbers(String name, String usual) {
     return Stream.of(text(name, usual).split(",")).map(each -> parse(name, each, 1)).toList();
   }

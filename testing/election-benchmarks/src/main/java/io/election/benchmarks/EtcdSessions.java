@@ -114,6 +114,7 @@ final class EtcdSessions extends SessionLoad {
     /** Rises with each attempt to have a stream: what comes of an earlier one is passed over. */
     private int attempt;
 
+    private boolean isClosed;
     private long alarm = -1;
     private long renewedAtNanos = System.nanoTime();
 
@@ -164,7 +165,17 @@ final class EtcdSessions extends SessionLoad {
       }
     }
 
+    @Override
+    void close() {
+      isClosed = true;
+      attempt++;
+      connection.close();
+    }
+
     private void open() {
+      if (isClosed) {
+        return;
+      }
       int present = ++attempt;
       stream = null;
       awaitAnswer(present);

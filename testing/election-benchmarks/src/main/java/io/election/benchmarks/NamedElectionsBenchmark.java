@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /**
  * Measures named elections and etcd's leases in turns. With {@code --hold MINUTES} it only keeps
@@ -18,12 +20,21 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Both sides do the same: each of the sessions, which etcd calls leases, has a connection of its
  * own to the leader, renews itself as the side's own client library does, and leads an equal share
- * of the names. Ours sends HTTP requests, etcd's gRPC, with one stream for all keep-alives of a
- * lease. One thread of this program is the client of both.
+ * of the names. Ours sends keep-alives on a WebSocket and all else as HTTP requests; etcd's sends
+ * gRPC, with one stream for the keep-alives of a lease. One thread of this program is the client of
+ * both.
  */
 final class NamedElectionsBenchmark {
   /** The rest keeps the compiler of a young JVM out of the figures; etcd rests as long. */
   private static final Duration BEFORE_IDLE = Duration.ofSeconds(8);
+
+  /** Both sides renew at full speed for so long before anything is measured. */
+  private static final Duration PRACTICE = Duration.ofSeconds(4);
+
+  private static final Duration FULL_SPEED = Duration.ofSeconds(5);
+
+  /** Each of our sessions has read the members once on its stream by then. */
+  private static final Duration BEFORE_HOLDING = Duration.ofSeconds(8);
 
   /** So many names each session asks for one after the other, and the rest together. */
   private static final int ONE_BY_ONE = 10;
@@ -31,8 +42,13 @@ final class NamedElectionsBenchmark {
   /** etcd takes at most 128 in a transaction. */
   private static final int MOST_TOGETHER = 100;
 
-  /** The JVM flags of the systemd unit. */
-  private static final String FLAGS = "-Xms16m -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+  /** The JVM flags for so many clients: a heap that need not grow, in large pages. */
+  private static final String FLAGS =
+      "-Xms256m -Xmx256m -Xmn160m -XX:SurvivorRatio=3 -XX:+UseSerialGC -XX:TieredStopAtLevel=1"
+          + " -XX:+UseTransparentHugePages";
+
+  /** Vert.x logs each broken connection, and a kill breaks a thousand. */
+  private static final Logger VERTX_LOG = Logger.getLogger("io.vertx");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -41,7 +57,10 @@ final class NamedElectionsBenchmark {
   private final List<Integer> names;
   private final int sessions;
   private final int seconds;
-  private final int changes;
+  private final int handOvers;
+  private final int kills;
+  private final int killsOfEtcd;
+  private final String transport;
   private final int minutesToHold;
   private final List<String> contenders;
   private final List<String> flags;
@@ -55,16 +74,20 @@ final class NamedElectionsBenchmark {
     names = options.numbers("--names", "1000,10000,100000");
     sessions = options.number("--sessions", 1_000);
     seconds = options.number("--seconds", 10);
-    changes = options.number("--changes", 3);
+    handOvers = options.count("--hand-overs", 3);
+    kills = options.count("--kills", 3);
+    killsOfEtcd = options.count("--kills-of-etcd", kills);
+    transport = options.choices("--transport", "stream", "stream,rest").get(0);
     minutesToHold = options.number("--hold", 0);
     contenders = options.choices("--contenders", "election,etcd", "election,etcd");
     flags = List.of(options.text("--flags", FLAGS).split(" "));
     options.check();
+    VERTX_LOG.setLevel(Level.OFF);
   }
 
   void run() throws Exception {
     if (minutesToHold > 0) {
-      try (SessionLoad nodes = new NodeSessions(flags, vertx, sessions)) {
+      try (SessionLoad nodes = new NodeSessions(flags, transport, vertx, sessions)) {
         hold(nodes, names.get(names.size() - 1), minutesToHold);
       }
       return;
@@ -77,7 +100,7 @@ final class NamedElectionsBenchmark {
         try (SessionLoad cluster =
             contender.equals("etcd")
                 ? new EtcdSessions(vertx, sessions)
-                : new NodeSessions(flags, vertx, sessions)) {
+                : new NodeSessions(flags, transport, vertx, sessions)) {
           measure(cluster, count);
           own += cluster.end();
         }
@@ -105,8 +128,9 @@ final class NamedElectionsBenchmark {
 
   private void describe(double elapsed, double others) throws Exception {
     Markdown.line(
-        "%s, node.jar with %s, %s; data on %s.",
+        "%s, node.jar on %s with %s, %s; data on %s.",
         Readings.machine(),
+        transport,
         String.join(" ", flags),
         contenders.contains("etcd") ? Programs.output("etcd", "--version").get(0) : "no etcd",
         Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir"))).type());
@@ -125,14 +149,20 @@ final class NamedElectionsBenchmark {
     cluster.attach(leader);
     cluster.lead(1, 1);
     cluster.hurry(true);
-    Thread.sleep(seconds * 500L);
+    Thread.sleep(PRACTICE.toMillis());
     cluster.hurry(false);
 
+    if (cluster.awaitSettled() != leader) {
+      progress(cluster, "the leader has changed unasked");
+      leader = cluster.awaitSettled();
+    }
     int each = count / sessions;
     ask(cluster, Math.min(each, ONE_BY_ONE), 1, leader);
     ask(cluster, each, MOST_TOGETHER, leader);
 
-    Thread.sleep(2_000);
+    leader = cluster.awaitSettled();
+    Thread.sleep(BEFORE_HOLDING.toMillis());
+    progress(cluster, "holding, with the leader in process " + cluster.processes.pid(leader));
     Observation holding = new Observation(cluster, leader);
     Thread.sleep(seconds * 1_000L);
     holding.end();
@@ -147,9 +177,11 @@ final class NamedElectionsBenchmark {
             idle));
 
     cluster.hurry(true);
-    Thread.sleep(1_000);
+    // Each session begins to hurry with its next keep-alive.
+    Thread.sleep(SessionLoad.TTL_MILLIS * 2 / 5);
     Observation hurrying = new Observation(cluster, leader);
-    Thread.sleep(seconds * 500L);
+    progress(cluster, "full speed");
+    Thread.sleep(FULL_SPEED.toMillis());
     hurrying.end();
     cluster.hurry(false);
     hurry.add(
@@ -162,8 +194,10 @@ final class NamedElectionsBenchmark {
             hurrying.cpu(),
             hurrying.keepAlives() / hurrying.cpu() * 100));
 
-    for (int i = 0; i < changes; i++) {
+    for (int i = 0; i < handOvers; i++) {
       change(cluster, count, "hand-over");
+    }
+    for (int i = 0; i < (cluster instanceof EtcdSessions ? killsOfEtcd : kills); i++) {
       change(cluster, count, "SIGKILL");
     }
   }
@@ -245,7 +279,13 @@ final class NamedElectionsBenchmark {
     double led = Samples.millisSince(begin);
     cluster.await("all names are renewed", () -> cluster.isRenewedAfter(term));
     double renewed = Samples.millisSince(begin);
-    progress(cluster, Markdown.format("%s: node %d leads", how, next));
+    // A holder that was too late learns so only when its lease is over.
+    Thread.sleep(Math.max(0, SessionLoad.TTL_MILLIS - (long) renewed));
+    progress(
+        cluster,
+        Markdown.format(
+            "%s: node %d leads, renewed after %.0f ms, %d lost",
+            how, next, renewed, cluster.lost - lostBefore));
     afterwards.add(
         Markdown.format(
             "%,d | %s | %s | %.0f ms | %.0f ms | %d",

@@ -1,32 +1,25 @@
 package io.election.benchmarks;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.named.Client;
-import io.election.api.named.Hold;
-import io.election.api.named.NamedRequest;
-import io.election.api.named.NamedRequest.KeepAlive;
 import io.election.api.named.NamedResponse;
-import io.election.api.named.NamedResponse.Reason;
-import io.election.api.named.Operation;
-import io.election.api.named.SessionEvent;
 import io.election.client.named.Change;
 import io.election.client.named.ClientSession;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.WebSocketClient;
+import io.vertx.core.http.WebSocketClientOptions;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.net.URI;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sessions on our nodes. */
@@ -35,20 +28,16 @@ final class NodeSessions extends SessionLoad {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http =
-      vertx.createHttpClient(new HttpClientOptions().setMaxPoolSize(10_000));
+  private final HttpClient http = vertx.createHttpClient();
+  private final WebSocketClient sockets =
+      vertx.createWebSocketClient(new WebSocketClientOptions().setMaxConnections(100_000));
 
   private int leader;
   private long reigns;
 
-  NodeSessions(List<String> flags, Vertx vertx, int sessions) throws IOException {
+  NodeSessions(List<String> flags, String transport, Vertx vertx, int sessions) throws IOException {
     super(
-        Programs.node(
-            Programs.JAR,
-            Stream.concat(
-                    flags.stream(), Stream.of("-XX:SharedArchiveFile=" + Programs.CLASS_ARCHIVE))
-                .toList(),
-            List.of()),
+        Programs.node(Programs.JAR, flags, List.of("election.transport=" + transport)),
         vertx,
         sessions);
   }
@@ -119,7 +108,11 @@ final class NodeSessions extends SessionLoad {
    */
   private final class Session extends Candidate {
 
-    private final UUID id = UUID.randomUUID();
+    private final NodeLine line =
+        new NodeLine(
+            vertx,
+            sockets,
+            ProcessCluster.NODES.stream().map(node -> URI.create(processes.url(node))).toList());
     private final ClientSession session;
     private long timer = -1;
 
@@ -129,7 +122,8 @@ final class NodeSessions extends SessionLoad {
     private int introduction;
 
     Session(int number) {
-      this.session = new ClientSession(id, new Client("client-" + number, ""), TTL_MILLIS);
+      this.session =
+          new ClientSession(UUID.randomUUID(), new Client("client-" + number, ""), TTL_MILLIS);
     }
 
     @Override
@@ -180,133 +174,34 @@ final class NodeSessions extends SessionLoad {
     }
 
     private void send(ClientSession.Sent sent) {
-      NamedRequest request = sent.request();
-      long wait = request instanceof KeepAlive keepAlive && !isHurried ? keepAlive.waitMillis() : 0;
-      int asked = node;
-      NodeSessions.this
-          .send(asked, HttpMethod.POST, path(request), write(request, wait), PATIENCE_MILLIS + wait)
-          .compose(response -> response.body().map(body -> read(response.statusCode(), body)))
+      line.ask(sent.request(), isHurried)
           .onComplete(
-              answer -> {
-                if (answer.failed()) {
-                  turnFrom(asked);
+              reply -> {
+                if (reply.failed()) {
                   session.failed(sent, System.nanoTime());
-                  turn();
                 } else {
-                  answered(sent, asked, answer.result());
+                  count(reply.result());
+                  session.answered(sent, reply.result().response(), System.nanoTime());
                 }
+                turn();
               });
     }
 
-    private void turnFrom(int asked) {
-      if (node == asked) {
-        node = ProcessCluster.after(asked);
-      }
-    }
-
-    private JsonNode read(int status, Buffer body) {
-      try {
-        return ((ObjectNode) JSON.readTree(body.getBytes())).put("httpStatus", status);
-      } catch (IOException noJson) {
-        throw new IllegalStateException(noJson);
-      }
-    }
-
-    private void answered(ClientSession.Sent sent, int asked, JsonNode answer) {
-      if (answer.path("httpStatus").asInt() == 200) {
-        session.answered(sent, response(sent.request(), asked, answer), System.nanoTime());
-      } else if (answer.hasNonNull("leaderAddress")) {
-        node =
-            processes.nodeAt(
-                Integer.parseInt(answer.get("leaderAddress").asText().replaceFirst(".*:", "")));
-        send(sent);
-        return;
-      } else {
-        Reason reason = Reason.valueOf(answer.path("reason").asText());
-        if (reason == Reason.NOT_LEADING) {
-          turnFrom(asked);
-        }
-        session.answered(
-            sent, new NamedResponse.Refused(reason, answer.toString(), 0, 0), System.nanoTime());
-      }
-      turn();
-    }
-
-    private NamedResponse response(NamedRequest request, int asked, JsonNode answer) {
-      if (request instanceof NamedRequest.Attach) {
-        long incarnation = answer.path("incarnation").asLong();
+    private void count(NodeLine.Reply reply) {
+      if (reply.response() instanceof NamedResponse.Attached) {
         introduction = names;
-        if (names == 0) {
-          term = reignOf(asked);
+      } else if (reply.response() instanceof NamedResponse.KeptAlive keptAlive) {
+        keepAlives++;
+        if (keptAlive.applied() >= introduction) {
+          term = reignOf(processes.nodeAt(reply.url().getPort()));
         }
-        return new NamedResponse.Attached(
-            incarnation, answer.path("leaseMs").asLong(), answer.path("inheritingMs").asLong());
       }
-      List<SessionEvent> events = new ArrayList<>();
-      for (JsonNode event : answer.path("events")) {
-        events.add(event(event));
-      }
-      keepAlives++;
-      if (answer.path("op").asLong() >= introduction) {
-        term = reignOf(asked);
-      }
-      return new NamedResponse.KeptAlive(
-          answer.path("op").asLong(), answer.path("event").asLong(), events);
     }
 
-    private SessionEvent event(JsonNode event) {
-      String name = event.path("name").asText();
-      long token = event.path("token").asLong();
-      if (event.path("event").asText().equals("GRANTED")) {
-        return new SessionEvent.Granted(
-            new Hold(name, event.path("wish").asLong(), token, event.path("ticket").asText()));
-      }
-      return event.path("event").asText().equals("KEPT")
-          ? new SessionEvent.Kept(name, token)
-          : new SessionEvent.Lost(name, token);
-    }
-
-    private String path(NamedRequest request) {
-      return "/named/v1/sessions/"
-          + id
-          + (request instanceof KeepAlive ? "/keep-alive" : "/attach");
-    }
-
-    private ObjectNode write(NamedRequest request, long waitMillis) {
-      ObjectNode json = JSON.createObjectNode();
-      if (request instanceof NamedRequest.Attach attach) {
-        json.put("op", attach.number()).put("ttlMs", attach.ttlMillis());
-        json.putObject("client").put("name", attach.client().name());
-        return json;
-      }
-      KeepAlive keepAlive = (KeepAlive) request;
-      json.put("incarnation", String.valueOf(keepAlive.incarnation()))
-          .put("op", keepAlive.firstOperation())
-          .put("ackEvent", keepAlive.acknowledged())
-          .put("waitMs", waitMillis);
-      for (Operation operation : keepAlive.operations()) {
-        write(operation, json.withArray("ops").addObject());
-      }
-      return json;
-    }
-
-    private void write(Operation operation, ObjectNode json) {
-      if (operation instanceof Operation.Want want) {
-        json.put("op", "WISH").put("wish", want.wish().number()).put("name", want.wish().name());
-      } else if (operation instanceof Operation.Reassert reassert) {
-        Hold hold = reassert.hold();
-        json.put("op", "REASSERT")
-            .put("name", hold.name())
-            .put("wish", hold.wish())
-            .put("token", String.valueOf(hold.token()))
-            .put("ticket", hold.ticket());
-      } else if (operation instanceof Operation.Release release) {
-        json.put("op", "RELEASE")
-            .put("name", release.name())
-            .put("token", String.valueOf(release.token()));
-      } else {
-        json.put("op", "WITHDRAW").put("wish", ((Operation.Withdraw) operation).wish());
-      }
+    @Override
+    void close() {
+      vertx.cancelTimer(timer);
+      line.close();
     }
   }
 }

@@ -81,6 +81,8 @@ abstract class SessionLoad implements AutoCloseable {
 
   @Override
   public void close() {
+    // Otherwise they would go on searching for their nodes while the next cluster is measured.
+    onLoop(() -> candidates.forEach(Candidate::close));
     processes.close();
   }
 
@@ -191,6 +193,8 @@ abstract class SessionLoad implements AutoCloseable {
 
     /** Asks this node from now on. */
     abstract void turnTo(int node);
+
+    abstract void close();
 
     void want(List<String> names, int together) {
       wanted.addAll(names);
