@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each use that would run on every replica, or on none, fails the start and names the method. */
-@SuppressWarnings("UnusedMethod")
+@SuppressWarnings({"UnusedMethod", "UnusedVariable"})
 class RefusedUsesTest {
 
   @RegisterExtension final Deployments deployments = new Deployments();
