@@ -11,6 +11,7 @@ import io.election.api.Leader;
 import io.election.api.Member;
 import io.election.api.MembersChange;
 import io.election.api.MembersResult;
+import io.election.api.Partitions;
 import io.election.fixtures.servers.LocalHost;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.MicrometerInstruments;
@@ -109,6 +110,22 @@ class ElectionNodeTest {
     assertThat(second.isLeader()).isFalse();
     assertThat(third.awaitLeadership(LIMIT).orElseThrow().term()).isGreaterThan(token);
     assertThat(leader()).isNotSameAs(nodes.get(1));
+  }
+
+  @Test
+  void membersSharePartitionsAndTakeThoseOfALeaderThatCloses() {
+    IntStream.rangeClosed(1, 3).forEach(id -> start(builder(id, 3)));
+    List<Partitions> groups =
+        nodes.stream().map(node -> node.elections().partitions("orders", 6)).toList();
+    await("each owns two", () -> groups.stream().allMatch(group -> group.mine().size() == 2));
+
+    ElectionNode leader = leader();
+    leader.close();
+
+    List<Partitions> others = new ArrayList<>(groups);
+    assertThat(others.remove(nodes.indexOf(leader)).mine()).isEmpty();
+    await("each owns three", () -> others.stream().allMatch(group -> group.mine().size() == 3));
+    assertThat(others.get(0).mine()).doesNotContainAnyElementsOf(others.get(1).mine());
   }
 
   @Test

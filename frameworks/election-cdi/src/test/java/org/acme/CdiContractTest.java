@@ -10,6 +10,7 @@ import io.election.api.LeadershipAcquired;
 import io.election.layers.ContractWork;
 import io.election.layers.DrainContract;
 import io.election.layers.FrameworkContract;
+import io.election.layers.PartitionsContract;
 import io.election.layers.ReentryContract;
 import io.election.layers.RefusedUse;
 import io.election.layers.WholeClassWork;
@@ -165,5 +166,19 @@ class CdiContractTest extends FrameworkContract {
 
     BlockingQueue<Long> heard = real.select(Billing.class).get().tokens;
     assertThat(heard.take()).isLessThan(heard.take());
+  }
+
+  @Test
+  void partitionsRunAndAStopWaitsForTheirCheckpoints() {
+    SeContainer real =
+        deployments.start(
+            List.of(PartitionsContract.class, ReplicasTest.Database.class),
+            "election.engine=jdbc",
+            "election.drain-timeout=" + PartitionsContract.DRAIN_TIMEOUT);
+    real.select(PartitionsContract.class).get().begin();
+
+    real.close();
+
+    PartitionsContract.check();
   }
 }

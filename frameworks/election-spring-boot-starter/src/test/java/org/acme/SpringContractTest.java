@@ -7,6 +7,7 @@ import io.election.api.LeaderOnly;
 import io.election.layers.ContractWork;
 import io.election.layers.DrainContract;
 import io.election.layers.IntervalJobContract;
+import io.election.layers.PartitionsContract;
 import io.election.layers.ReentryContract;
 import io.election.layers.RefusedUse;
 import io.election.layers.WholeClassWork;
@@ -140,5 +141,20 @@ class SpringContractTest extends IntervalJobContract {
             "election.engine=jdbc");
 
     ReentryContract.check(real.getBean(ReentryContract.class), real.getBean(Elections.class));
+  }
+
+  @Test
+  void partitionsRunAndAStopWaitsForTheirCheckpoints() {
+    ConfigurableApplicationContext real =
+        contexts.start(
+            List.of(Contexts.Real.class, LifecycleTest.Database.class, PartitionsContract.class),
+            "url=jdbc:h2:mem:partitions;DB_CLOSE_DELAY=-1",
+            "election.engine=jdbc",
+            "election.drain-timeout=" + PartitionsContract.DRAIN_TIMEOUT);
+    real.getBean(PartitionsContract.class).begin();
+
+    real.close();
+
+    PartitionsContract.check();
   }
 }

@@ -32,7 +32,9 @@ public final class CandidateProcess {
   /** Takes the engine, the ttl, and the ports of the server. */
   public static void main(String... arguments) throws SQLException {
     List<Integer> ports = Stream.of(arguments).skip(2).map(Integer::valueOf).toList();
-    Election election = open(arguments[0], Duration.parse(arguments[1]), ports).election("billing");
+    String name = "candidate-" + ProcessHandle.current().pid();
+    Election election =
+        open(arguments[0], name, Duration.parse(arguments[1]), ports).election("billing");
     boolean knowsLeader = false;
     while (true) {
       long before = System.nanoTime();
@@ -47,14 +49,15 @@ public final class CandidateProcess {
     }
   }
 
-  static Elections open(String engine, Duration ttl, List<Integer> ports) throws SQLException {
+  static Elections open(String engine, String name, Duration ttl, List<Integer> ports)
+      throws SQLException {
     String urls = EtcdServers.addresses(ports);
     if (engine.equals("raft")) {
-      ElectionClient client = ElectionClient.connect(urls).ttl(ttl).open();
+      ElectionClient client = ElectionClient.connect(urls).name(name).ttl(ttl).open();
       Runtime.getRuntime().addShutdownHook(new Thread(client::close));
       return client;
     }
-    LeasedElections elections = on(engine, ports).ttl(ttl).open();
+    LeasedElections elections = on(engine, ports).name(name).ttl(ttl).open();
     Runtime.getRuntime().addShutdownHook(new Thread(elections::close));
     return elections;
   }

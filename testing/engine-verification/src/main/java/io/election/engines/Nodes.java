@@ -6,6 +6,7 @@ import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,7 +31,7 @@ final class Nodes implements Server {
 
   @Override
   public void start() {
-    processes = Stream.of(1, 2, 3).map(this::start).toList();
+    processes = new ArrayList<>(Stream.of(1, 2, 3).map(this::start).toList());
     LocalHost.await(() -> sum("election_leader\\{") == 1);
   }
 
@@ -48,15 +49,17 @@ final class Nodes implements Server {
     processes.forEach(process -> process.destroyForcibly().onExit().join());
   }
 
-  /** Ends the leader's process as in a crash. */
-  void killLeader() {
-    for (int node = 0; node < ports.size(); node++) {
-      if (LocalHost.sum(LocalHost.page(ports.get(node), "/q/metrics"), "election_leader\\{") == 1) {
-        processes.get(node).destroyForcibly().onExit().join();
-        return;
-      }
-    }
-    throw new IllegalStateException("no node leads");
+  /** Ends the leader's process as in a crash, and starts it again. */
+  void crashLeader() {
+    List<Integer> leaders = new ArrayList<>();
+    LocalHost.await(() -> leaders.addAll(ports.stream().filter(Nodes::leads).toList()));
+    int node = ports.indexOf(leaders.get(0));
+    processes.get(node).destroyForcibly().onExit().join();
+    processes.set(node, start(node + 1));
+  }
+
+  private static boolean leads(int port) {
+    return LocalHost.sum(LocalHost.page(port, "/q/metrics"), "election_leader\\{") == 1;
   }
 
   @Override

@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,23 +22,27 @@ final class PartitionWorkers implements AutoCloseable {
   private final String engine;
   private final Duration ttl;
   private final List<Integer> ports;
+  private final int workersInProcess;
   private final List<Process> processes = new ArrayList<>();
 
   /** For each partition, its ownerships by token. Guarded by this. */
-  private final List<NavigableMap<Long, Tenure>> tenures =
-      Stream.<NavigableMap<Long, Tenure>>generate(TreeMap::new)
-          .limit(PartitionWorker.COUNT)
-          .toList();
+  private final List<NavigableMap<Long, Tenure>> tenures;
 
   private boolean isTokenShared;
 
-  /** The worker owned the partition at the first time at the latest, and still at the second. */
-  private record Tenure(Process worker, long fromNanos, long untilNanos, boolean hasEnded) {}
+  private record Worker(Process process, int number) {}
 
-  PartitionWorkers(String engine, Duration ttl, List<Integer> ports) {
+  /** The worker owned the partition at the first time at the latest, and still at the second. */
+  private record Tenure(Worker worker, long fromNanos, long untilNanos, boolean hasEnded) {}
+
+  PartitionWorkers(
+      String engine, Duration ttl, List<Integer> ports, int partitions, int workersInProcess) {
     this.engine = engine;
     this.ttl = ttl;
     this.ports = ports;
+    this.workersInProcess = workersInProcess;
+    this.tenures =
+        Stream.<NavigableMap<Long, Tenure>>generate(TreeMap::new).limit(partitions).toList();
   }
 
   Process start() throws IOException {
@@ -46,7 +52,9 @@ final class PartitionWorkers implements AutoCloseable {
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
             PartitionWorker.class.getName(),
             engine,
-            ttl.toString());
+            ttl.toString(),
+            String.valueOf(tenures.size()),
+            String.valueOf(workersInProcess));
     ports.forEach(port -> command.add(port.toString()));
     Path log = Path.of("target", "partitions-" + engine + "-" + processes.size() + ".txt");
     Process process = new ProcessBuilder(command).redirectError(log.toFile()).start();
@@ -67,42 +75,44 @@ final class PartitionWorkers implements AutoCloseable {
     }
   }
 
-  private synchronized void add(Process worker, String[] words) {
-    NavigableMap<Long, Tenure> ofPartition = tenures.get(Integer.parseInt(words[0]));
-    long token = Long.parseLong(words[1]);
+  private synchronized void add(Process process, String[] words) {
+    Worker worker = new Worker(process, Integer.parseInt(words[0]));
+    NavigableMap<Long, Tenure> ofPartition = tenures.get(Integer.parseInt(words[1]));
+    long token = Long.parseLong(words[2]);
     Tenure known = ofPartition.get(token);
     isTokenShared |= known != null && !known.worker().equals(worker);
-    long fromNanos = known == null ? Long.parseLong(words[3]) : known.fromNanos();
+    long fromNanos = known == null ? Long.parseLong(words[4]) : known.fromNanos();
     ofPartition.put(
-        token, new Tenure(worker, fromNanos, Long.parseLong(words[2]), words[4].equals("ends")));
-    notifyAll();
+        token, new Tenure(worker, fromNanos, Long.parseLong(words[3]), words[5].equals("ends")));
   }
 
-  /** Waits until these workers run all partitions, in even shares. */
-  synchronized void awaitEven(List<Process> workers) throws InterruptedException {
-    long sinceNanos = System.nanoTime();
-    while (true) {
-      IntSummaryStatistics shares =
-          workers.stream().mapToInt(worker -> share(worker, sinceNanos)).summaryStatistics();
-      if (shares.getSum() == PartitionWorker.COUNT && shares.getMax() - shares.getMin() <= 1) {
-        return;
-      }
-      wait();
-    }
+  /** Waits until the workers of these processes run all partitions, in even shares. */
+  void awaitEven(List<Process> running) {
+    awaitEven(running, Duration.ZERO);
   }
 
-  private int share(Process worker, long sinceNanos) {
-    int share = 0;
+  /** The same, but only reports count that are made when this time has passed. */
+  void awaitEven(List<Process> running, Duration after) {
+    long sinceNanos = System.nanoTime() + after.toNanos();
+    LocalHost.await(() -> System.nanoTime() > sinceNanos && isEven(running, sinceNanos));
+  }
+
+  private synchronized boolean isEven(List<Process> running, long sinceNanos) {
+    Map<Worker, Integer> shares = new HashMap<>();
     for (NavigableMap<Long, Tenure> ofPartition : tenures) {
       Tenure last = ofPartition.isEmpty() ? null : ofPartition.lastEntry().getValue();
-      if (last != null
-          && last.worker().equals(worker)
-          && !last.hasEnded()
-          && last.untilNanos() > sinceNanos) {
-        share++;
+      if (last == null
+          || last.hasEnded()
+          || last.untilNanos() <= sinceNanos
+          || !running.contains(last.worker().process())) {
+        return false;
       }
+      shares.merge(last.worker(), 1, Integer::sum);
     }
-    return share;
+    IntSummaryStatistics sizes =
+        shares.values().stream().mapToInt(Integer::intValue).summaryStatistics();
+    return shares.size() == running.size() * workersInProcess
+        && sizes.getMax() - sizes.getMin() <= 1;
   }
 
   /** How many times a partition has got an owner. */
@@ -110,13 +120,15 @@ final class PartitionWorkers implements AutoCloseable {
     return tenures.stream().mapToInt(NavigableMap::size).sum();
   }
 
-  /** The longest time that a partition was without an owner after this worker had it. */
-  synchronized Duration longestGapAfter(Process worker, long sinceNanos) {
+  /** The longest time that a partition was without an owner after this process had it. */
+  synchronized Duration longestGapAfter(Process process, long sinceNanos) {
     long longest = 0;
     for (NavigableMap<Long, Tenure> ofPartition : tenures) {
       Tenure former = null;
       for (Tenure next : ofPartition.values()) {
-        if (former != null && former.worker().equals(worker) && next.fromNanos() > sinceNanos) {
+        if (former != null
+            && former.worker().process().equals(process)
+            && next.fromNanos() > sinceNanos) {
           longest = Math.max(longest, next.fromNanos() - former.untilNanos());
         }
         former = next;

@@ -1,0 +1,28 @@
+package io.election.quarkus.deployment;
+
+import io.election.layers.PartitionsContract;
+import io.quarkus.test.QuarkusUnitTest;
+import jakarta.inject.Inject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The part of the frameworks' contract that shares partitions. */
+class QuarkusPartitionsTest {
+
+  @RegisterExtension
+  static final QuarkusUnitTest APPLICATION =
+      new QuarkusUnitTest()
+          .withApplicationRoot(classes -> classes.addClasses(PartitionsContract.class))
+          .overrideConfigKey("quarkus.http.test-port", "0")
+          .overrideConfigKey("election.drain-timeout", PartitionsContract.DRAIN_TIMEOUT.toString())
+          .setAfterUndeployListener(PartitionsContract::check);
+
+  @Inject PartitionsContract worker;
+
+  @Test
+  @Timeout(120)
+  void partitionsRunAndAStopWaitsForTheirCheckpoints() {
+    worker.begin();
+  }
+}
