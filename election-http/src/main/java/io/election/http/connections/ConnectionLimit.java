@@ -19,7 +19,7 @@ public record ConnectionLimit(long heapBytes, long openFiles) {
   /** More than anybody has asked for. */
   private static final int MOST_WATCHERS = 20_000;
 
-  /** What a connection takes of the heap, at most; see docs/reference/performance.md. */
+  /** What a connection takes of the heap, at most. The benchmark `load` shows about 10 KiB. */
   private static final int BYTES_EACH = 16 * 1024;
 
   /** A stream of named elections also keeps a part of its list. */
