@@ -118,7 +118,12 @@ public class SessionResource {
   @Path("/stream")
   public Uni<Response> stream(@PathParam("id") String id, @Context RoutingContext request) {
     return SessionStream.open(
-        request, inquiry, Applicant.of(request).principal(), session(id), config);
+        request,
+        inquiry.handler(),
+        inquiry::membersVersion,
+        Applicant.of(request).principal(),
+        session(id),
+        config);
   }
 
   /** The session is over, and leads nothing any more since before it said so. */

@@ -53,7 +53,7 @@ public class Inquiry {
   }
 
   /** Returns the node, for a caller that asks it many times. */
-  NamedRequestHandler handler() {
+  public NamedRequestHandler handler() {
     if (!handler.isResolvable()) {
       throw new WebApplicationException(NOT_HERE.toResponse());
     }
@@ -61,7 +61,7 @@ public class Inquiry {
   }
 
   /** Returns a text that changes within a second whenever the list of members does. */
-  String membersVersion() {
+  public String membersVersion() {
     long now = System.nanoTime();
     Version known = version;
     if (known == null || now - known.readAtNanos() > VERSION_NANOS) {

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ public final class SessionStream {
   private final Channel channel;
   private final MessageWatch watch;
   private final NamedRequestHandler handler;
-  private final Inquiry inquiry;
+  private final Supplier<String> membersVersion;
   private final String principal;
   private final UUID session;
   private boolean isAnswering;
@@ -80,14 +81,14 @@ public final class SessionStream {
       Channel channel,
       MessageWatch watch,
       NamedRequestHandler handler,
-      Inquiry inquiry,
+      Supplier<String> membersVersion,
       String principal,
       UUID session) {
     this.socket = socket;
     this.channel = channel;
     this.watch = watch;
     this.handler = handler;
-    this.inquiry = inquiry;
+    this.membersVersion = membersVersion;
     this.principal = principal;
     this.session = session;
   }
@@ -98,8 +99,12 @@ public final class SessionStream {
    * @return completes with a refusal, or with null after the handshake
    */
   public static Uni<Response> open(
-      RoutingContext context, Inquiry inquiry, String principal, UUID session, Config config) {
-    NamedRequestHandler handler = inquiry.handler();
+      RoutingContext context,
+      NamedRequestHandler handler,
+      Supplier<String> membersVersion,
+      String principal,
+      UUID session,
+      Config config) {
     HttpServerRequest request = context.request();
     if (request.version() != HttpVersion.HTTP_1_1
         || !(request.connection() instanceof Http1xServerConnection connection)
@@ -124,7 +129,7 @@ public final class SessionStream {
                                   connection.channel(),
                                   watch,
                                   handler,
-                                  inquiry,
+                                  membersVersion,
                                   principal,
                                   session)
                               .start(context.vertx());
@@ -216,7 +221,7 @@ public final class SessionStream {
   /** K9: the version of the members spares the client a request for their list. */
   @SuppressWarnings("FutureReturnValueIgnored") // A failure reaches the exception handler.
   private void write(KeptAlive content) {
-    String members = inquiry.membersVersion();
+    String members = membersVersion.get();
     Answer last = lastAnswer;
     if (last != null && last.content().equals(content) && last.members().equals(members)) {
       channel.writeAndFlush(Unpooled.wrappedBuffer(last.frame()), channel.voidPromise());

@@ -93,7 +93,7 @@ class SessionStreamTest {
   }
 
   private static void open(RoutingContext context, Config config) {
-    SessionStream.open(context, new UnaskedNode(), "", UUID.randomUUID(), config)
+    SessionStream.open(context, new UnaskedNode(), () -> "1.1", "", UUID.randomUUID(), config)
         .subscribe()
         .with(
             refusal -> {
