@@ -15,7 +15,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the copies of one request of a session, over HTTP or on its stream. */
-record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream stream) {
+record SessionCall(
+    NamedRequest request, SearchDriver driver, Duration patience, KeepAliveStream stream) {
 
   /** A node's answer to the request, or its refusal of a name in it. */
   interface Reply {
@@ -35,7 +36,6 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
   Outcome<Reply> send(Attempt attempt, NodeAccess access) throws NodeException {
     URI url = attempt.url();
     long waitNanos = attempt.waitNanos();
-    Duration patience = attempt.patience();
     // Behind a balancer the stream could reach a follower, and would let the leader's connection
     // idle out.
     if (request instanceof KeepAlive keepAlive
@@ -50,11 +50,11 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
       }
       waitNanos = KeepAliveStream.nanosUntil(waitEndNanos);
     }
-    return sendAsRequest(url, access, waitNanos, patience);
+    return sendAsRequest(url, access, waitNanos);
   }
 
-  private Outcome<Reply> sendAsRequest(
-      URI url, NodeAccess access, long waitNanos, Duration patience) throws NodeException {
+  private Outcome<Reply> sendAsRequest(URI url, NodeAccess access, long waitNanos)
+      throws NodeException {
     String path = SessionJson.path(request);
     NodeClient.Answer answer =
         new NodeClient(url, access, patience, driver.mayBeBalancer(url))

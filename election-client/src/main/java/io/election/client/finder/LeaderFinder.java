@@ -36,8 +36,6 @@ public final class LeaderFinder {
   private static final int PAUSES_IN_STEP = 20;
   private static final int PATIENCES_IN_TTL = 5;
   private static final int TTLS_BETWEEN_LISTS = 2;
-  private static final int PATIENCES_IN_CROWD = 3;
-  private static final int STEPS_IN_CROWD = 4;
   private static final Duration SHORTEST_PATIENCE = Duration.ofMillis(250);
 
   /** The cluster may grant a far shorter lease than the ttl that the patience follows from. */
@@ -65,7 +63,6 @@ public final class LeaderFinder {
   private @Nullable URI lastNamed;
   private long attempts;
   private long hurriesUntilNanos = Long.MIN_VALUE;
-  private long crowdedUntilNanos = Long.MIN_VALUE;
   private long listDueNanos = Long.MIN_VALUE;
   private @Nullable URI listSource;
   private String learnedVersion = "";
@@ -220,10 +217,7 @@ public final class LeaderFinder {
       // Not at once: all clients come to a new leader at the same time, and the list would take the
       // one connection to it that a balancer has given, which the next request needs.
       listDueNanos = nowNanos + patienceNanos;
-      if (!address.url.equals(lastLeader)) {
-        expectCrowd(nowNanos);
-      }
-    } else if (nowNanos >= listDueNanos && !isCrowded(address, nowNanos)) {
+    } else if (nowNanos >= listDueNanos) {
       listSource = address.url;
       listDueNanos = nowNanos + TTLS_BETWEEN_LISTS * PATIENCES_IN_TTL * patienceNanos;
     }
@@ -255,24 +249,6 @@ public final class LeaderFinder {
     if (address == leader) {
       leader = null;
     }
-  }
-
-  /**
-   * K13: the leader is gone, new or slow, so many clients may be asking at once. Their copies would
-   * multiply the work that delays the answers.
-   */
-  void expectCrowd(long nowNanos) {
-    crowdedUntilNanos = nowNanos + PATIENCES_IN_CROWD * patienceNanos;
-  }
-
-  /** A balancer may have chosen a frozen node, so its silence is never put down to a crowd. */
-  boolean isCrowded(Address address, long nowNanos) {
-    return nowNanos < crowdedUntilNanos && !mayBeBalancer(address.url);
-  }
-
-  /** An answer that is so late is overdue in a crowd. */
-  long crowdedStepNanos() {
-    return STEPS_IN_CROWD * stepNanos;
   }
 
   private void hurry(long nowNanos) {

@@ -1,7 +1,6 @@
 package io.election.client.finder;
 
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -46,7 +45,6 @@ public final class LeaderSearch {
 
     private final Address address;
     private final long waitNanos;
-    private final long patienceNanos;
     private final long overdueAtNanos;
     private final long timeoutAtNanos;
 
@@ -58,13 +56,11 @@ public final class LeaderSearch {
     private Attempt(
         Address address,
         long waitNanos,
-        long patienceNanos,
         long overdueAtNanos,
         long timeoutAtNanos,
         boolean isAwaited) {
       this.address = address;
       this.waitNanos = waitNanos;
-      this.patienceNanos = patienceNanos;
       this.overdueAtNanos = overdueAtNanos;
       this.timeoutAtNanos = timeoutAtNanos;
       this.isAwaited = isAwaited;
@@ -78,11 +74,6 @@ public final class LeaderSearch {
     /** How long this copy allows the leader to hold its answer back. */
     public long waitNanos() {
       return waitNanos;
-    }
-
-    /** How long after its wait this copy times out. */
-    public Duration patience() {
-      return Duration.ofNanos(patienceNanos);
     }
   }
 
@@ -105,19 +96,12 @@ public final class LeaderSearch {
     boolean isRepeat = !asked.add(address);
     long waitNanos = address == mayWait ? Math.max(0, waitEndNanos - nowNanos) : 0;
     long stepNanos = isRepeat ? finder.waitForRepeatNanos(address, nowNanos) : finder.stepNanos;
-    long patienceNanos = finder.patienceNanos;
-    if (finder.isCrowded(address, nowNanos)) {
-      // An attach or a reassertion is work that no other node can take over.
-      stepNanos = (address == mayWait && waitNanos == 0 ? 2 : 1) * finder.crowdedStepNanos();
-      patienceNanos *= 2;
-    }
     Attempt attempt =
         new Attempt(
             address,
             waitNanos,
-            patienceNanos,
             nowNanos + waitNanos + stepNanos,
-            nowNanos + waitNanos + patienceNanos,
+            nowNanos + waitNanos + finder.patienceNanos,
             // K8: an address that may be unreachable delays no other.
             !address.isDoubtful || (isRepeat && address.isGiven && areAllDoubtful()));
     open.add(attempt);
@@ -190,9 +174,6 @@ public final class LeaderSearch {
   /** The leader has answered this attempt, which ends the search. */
   public void answered(Attempt attempt, long nowNanos) {
     end(attempt);
-    if (attempt.isOverdue) {
-      finder.expectCrowd(nowNanos);
-    }
     finder.led(attempt.address, nowNanos);
   }
 
@@ -203,7 +184,7 @@ public final class LeaderSearch {
    * @param leader the address of the leader that it names; null if it knows none
    */
   public void doesNotLead(Attempt attempt, @Nullable URI leader, long nowNanos) {
-    endUnanswered(attempt, nowNanos);
+    end(attempt);
     finder.doesNotLead(attempt.address, leader);
     if (leader == null) {
       referring.remove(attempt.address);
@@ -211,18 +192,13 @@ public final class LeaderSearch {
     } else {
       referring.add(attempt.address);
       named = finder.member(leader);
-      boolean isAsked = open.stream().anyMatch(other -> other.address == named);
-      repeatAtNanos =
-          nowNanos
-              + (isAsked && finder.isCrowded(attempt.address, nowNanos)
-                  ? finder.crowdedStepNanos()
-                  : finder.pauseAfterReferralNanos(attempt.address, nowNanos));
+      repeatAtNanos = nowNanos + finder.pauseAfterReferralNanos(attempt.address, nowNanos);
     }
   }
 
   /** The attempt has timed out, or has ended without an answer that is of use. */
   public void failed(Attempt attempt, long nowNanos) {
-    endUnanswered(attempt, nowNanos);
+    end(attempt);
     // An overdue one was counted then, and its address may have answered another since.
     if (!attempt.isOverdue) {
       referring.remove(attempt.address);
@@ -230,13 +206,6 @@ public final class LeaderSearch {
       if (attempt.isAwaited) {
         repeatAtNanos = Math.max(repeatAtNanos, nowNanos + finder.stepNanos / 4);
       }
-    }
-  }
-
-  private void endUnanswered(Attempt attempt, long nowNanos) {
-    end(attempt);
-    if (attempt.address == finder.leader()) {
-      finder.expectCrowd(nowNanos);
     }
   }
 

@@ -132,7 +132,7 @@ final class NodeLine {
 
     private Future<JsonNode> send(Attempt attempt) {
       URI url = attempt.url();
-      long patienceMillis = attempt.patience().toMillis();
+      long patienceMillis = SessionLoad.PATIENCE_MILLIS;
       long waitEndNanos = System.nanoTime() + (isHurried ? 0 : attempt.waitNanos());
       if (request instanceof KeepAlive keepAlive
           && attempt.waitNanos() > 0
