@@ -22,10 +22,10 @@ final class LoopThread {
   private final ReentrantLock turn = new ReentrantLock();
   private volatile Thread turning;
 
-  // Guarded by turn.
-  private long sleepsUntilNanos = Long.MIN_VALUE;
-  private boolean isDelivering;
-  private @Nullable Throwable fault;
+  // Written only during a turn.
+  private volatile long sleepsUntilNanos = Long.MIN_VALUE;
+  private volatile boolean isDelivering;
+  private volatile @Nullable Throwable fault;
 
   /**
    * Prepares the thread.
@@ -100,33 +100,35 @@ final class LoopThread {
   }
 
   private void run() {
-    turn.lock();
-    try {
-      driver.start();
-      while (fault == null && !driver.hasStopped()) {
-        driver.turn();
-        if (!driver.hasStopped()) {
-          sleep();
-        }
-      }
-    } catch (RuntimeException | Error broken) {
-      fault = broken;
-    } finally {
-      // The lock is kept for good, so no turn follows.
-      whenEnded.accept(fault);
-    }
-  }
-
-  private void sleep() {
-    long untilNanos = driver.wakeUpAtNanos();
-    sleepsUntilNanos = untilNanos;
-    turn.unlock();
-    try {
-      LockSupport.parkNanos(this, untilNanos - clock.getAsLong());
+    for (boolean goesOn = takeTurn(true); goesOn; goesOn = takeTurn(false)) {
+      LockSupport.parkNanos(this, sleepsUntilNanos - clock.getAsLong());
       // An interrupted thread would never park again.
       Thread.interrupted();
+    }
+    whenEnded.accept(fault);
+  }
+
+  /** Returns false after the last turn. The thread then counts as late, so nobody takes another. */
+  private boolean takeTurn(boolean isFirst) {
+    turn.lock();
+    try {
+      sleepsUntilNanos = Long.MIN_VALUE;
+      if (isFirst) {
+        driver.start();
+      }
+      if (fault == null) {
+        driver.turn();
+      }
+      if (fault != null || driver.hasStopped()) {
+        return false;
+      }
+      sleepsUntilNanos = driver.wakeUpAtNanos();
+      return true;
+    } catch (RuntimeException | Error broken) {
+      fault = broken;
+      return false;
     } finally {
-      turn.lock();
+      turn.unlock();
     }
   }
 

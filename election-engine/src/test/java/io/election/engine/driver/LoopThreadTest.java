@@ -62,7 +62,7 @@ class LoopThreadTest {
     own = loop.turning();
     loop.start();
     while (own.getState() != Thread.State.TIMED_WAITING) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
   }
 

@@ -24,6 +24,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -273,7 +274,7 @@ final class NodeLine {
             outcome -> {
               vertx.cancelTimer(timer);
               streamAnswer = null;
-              if (used != attachment) {
+              if (!Objects.equals(used, attachment)) {
                 drop(requestsLeft);
               } else if (outcome.failed()) {
                 drop(
