@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1800)
 class SpringBootStartTimeIT {
 
-  private static final int PAIRS = Integer.getInteger("starts", 9);
+  /** Single pairs scatter so widely that the median of nine is uncertain by several percent. */
+  private static final int PAIRS = Integer.getInteger("starts", 31);
 
   @ParameterizedTest
   @ValueSource(strings = {BootBuild.BOOT_3, BootBuild.BOOT_4})
