@@ -45,6 +45,13 @@ class NamedFaultIT {
   /** With the default of 5 s, these clients and a hand-over every few seconds fill two cores. */
   private static final Duration TTL = Duration.parse(System.getProperty("names.ttl", "PT10S"));
 
+  /** The log manager in {@code node.jar} would keep all lines until Quarkus starts. */
+  private static final List<String> LOGGING =
+      List.of(
+          "-Djava.util.logging.manager=java.util.logging.LogManager",
+          "-Djava.util.logging.config.file="
+              + Path.of("src/test/resources/candidates-logging.properties").toAbsolutePath());
+
   private static final String URLS =
       Cluster.ALL.stream()
           .map(node -> "http://" + Network.address(node))
@@ -117,14 +124,16 @@ class NamedFaultIT {
     return leader.node();
   }
 
-  /** They run on a host of their own. */
+  /** They run on a host of their own. The log of their clients shows why a name was lost. */
   private SandboxProcess startCandidates(int process) {
+    String redirected = "exec \"$@\" >\"$0\" 2>\"${0%.log}-clients.log\"";
     List<String> command =
-        new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >\"$0\"", output(process).toString()));
+        new ArrayList<>(List.of("sh", "-c", redirected, output(process).toString()));
     List<String> java =
         new ArrayList<>(
             Candidates.command(URLS, CLIENTS_OF_A_PROCESS, NAMES_OF_A_PROCESS, random.nextLong()));
     java.addAll(1, List.of("-Dttl=" + TTL, "-Dfirst.name=" + process * NAMES_OF_A_PROCESS % NAMES));
+    java.addAll(1, LOGGING);
     command.addAll(java);
     return SandboxProcess.startTalking(cluster.network().inNode(Cluster.SPARE, command));
   }
