@@ -261,6 +261,47 @@ class SessionResourceTest {
     assertThat(node.requests()).isEmpty();
   }
 
+  private ValidatableResponse refusedKeepAlive(long waitMillis) {
+    node.answerWith(new Refused(Reason.NOT_LEADING, "this node does not lead", 0, 0));
+    return post("keep-alive", "{\"incarnation\":\"1\",\"waitMs\":" + waitMillis + "}");
+  }
+
+  /** The first look after the refusal still finds no leader. */
+  private void hearSuccessorAfterTheRefusal() {
+    monitor.set(SettableMonitor.ALONE);
+    monitor.afterLook(
+        () -> {
+          if (!node.asked().isEmpty()) {
+            monitor.set(SettableMonitor.FOLLOWING);
+          }
+        });
+  }
+
+  @Test
+  void refusalOfAWaitingKeepAliveNamesTheSuccessor() {
+    hearSuccessorAfterTheRefusal();
+
+    refusedKeepAlive(30_000).statusCode(421).body("leaderAddress", equalTo("127.0.0.1:7102"));
+  }
+
+  @Test
+  void keepAliveWithoutAWaitIsRefusedAtOnce() {
+    hearSuccessorAfterTheRefusal();
+
+    refusedKeepAlive(0).statusCode(503);
+  }
+
+  @Test
+  void waitForASuccessorEnds() {
+    monitor.set(SettableMonitor.ALONE);
+
+    refusedKeepAlive(30_000).statusCode(503).body("reason", equalTo("NOT_LEADING"));
+
+    assertThat(monitor.looks.get())
+        .as("the guard's looks, and one in 20 ms for 250 ms")
+        .isLessThan(20);
+  }
+
   @Test
   void anAttachHasAThousandNamesAtMost() {
     String wish = "{\"wish\":1,\"name\":\"a\"}";

@@ -126,17 +126,26 @@ public class SettableMonitor implements ElectionMonitor {
 
   final AtomicInteger looks = new AtomicInteger();
   private volatile ElectionStatus status = ALONE;
+  private volatile Runnable afterLook = () -> {};
   private volatile List<ElectionEvent> history = List.of();
 
   public void set(ElectionStatus newStatus) {
     status = newStatus;
+    afterLook = () -> {};
     looks.set(0);
+  }
+
+  /** Runs the action after each look, until the status is set again. */
+  void afterLook(Runnable action) {
+    afterLook = action;
   }
 
   @Override
   public ElectionStatus status() {
     looks.incrementAndGet();
-    return status;
+    ElectionStatus shown = status;
+    afterLook.run();
+    return shown;
   }
 
   public void setHistory(List<ElectionEvent> newHistory) {

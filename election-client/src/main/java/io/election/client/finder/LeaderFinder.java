@@ -237,7 +237,7 @@ public final class LeaderFinder {
     answered(address);
     if (address == leader) {
       leader = null;
-      if (named == null || !named.equals(lastNamed)) {
+      if (named == null || !(named.equals(lastNamed) || given.contains(named))) {
         // A leader hands over before it is removed, and may be the last member that is known.
         listSource = address.url;
       }

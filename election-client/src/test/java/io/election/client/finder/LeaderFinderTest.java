@@ -240,6 +240,17 @@ class LeaderFinderTest {
     assertThat(listSourceAfter(10, "", finder)).isEqualTo(B);
   }
 
+  @ParameterizedTest
+  @CsvSource({"http://b,", "http://c, http://a", ", http://a"})
+  void listOfMembersIsReadFromTheOldLeaderUnlessItsSuccessorWasGiven(URI successor, URI source) {
+    LeaderFinder finder = finderWithSlowLeader(0);
+    LeaderSearch search = finder.search(0, 0);
+
+    search.doesNotLead(search.next(0), successor, 0);
+
+    assertThat(finder.takeListSource()).isEqualTo(source);
+  }
+
   @Test
   void listOfMembersIsReadAgainUnlessItsVersionIsKnown() {
     LeaderFinder finder = finderLedByA(A);

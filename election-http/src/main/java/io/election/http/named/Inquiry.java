@@ -82,9 +82,12 @@ public class Inquiry {
       return Uni.createFrom().failure(new WebApplicationException(NOT_HERE.toResponse()));
     }
     Context loop = Vertx.currentContext();
+    SuccessorWait wait =
+        new SuccessorWait(request, loop, () -> otherLeader(monitor.status()) != null);
     return Uni.createFrom()
         .completionStage(() -> handler.get().handle(principal, request))
-        .emitOn(task -> loop.runOnContext(now -> task.run()));
+        .emitOn(task -> loop.runOnContext(now -> task.run()))
+        .chain(wait::pass);
   }
 
   /**
