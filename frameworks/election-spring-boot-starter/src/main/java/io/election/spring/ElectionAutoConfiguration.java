@@ -110,6 +110,8 @@ public class ElectionAutoConfiguration {
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static GuardedMethods electionGuardedMethods(ConfigurableEnvironment environment) {
+    // Spring makes this bean with the post-processors, before the web server and all other beans.
+    Preloader.start();
     return new GuardedMethods(environment);
   }
 
