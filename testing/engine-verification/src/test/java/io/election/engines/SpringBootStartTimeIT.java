@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1800)
 class SpringBootStartTimeIT {
 
-  /** Single pairs scatter so widely that the median of nine is uncertain by several percent. */
+  /** Single pairs scatter so widely that the median of a few is uncertain by several percent. */
   private static final int PAIRS = Integer.getInteger("starts", 31);
 
   @ParameterizedTest
