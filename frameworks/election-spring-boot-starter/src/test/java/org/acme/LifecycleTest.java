@@ -34,6 +34,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -99,6 +100,32 @@ class LifecycleTest {
   void databaseOfOneProcessIsNoDefault() {
     assertThat(contexts.refusal(List.of(Contexts.Real.class, Database.class), "url=" + url))
         .contains("every replica would lead");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"election.jdbc.create-table=maybe", "election.jdbc.datasource=other"})
+  void keyOfTheTableFailsTheStartAlthoughTheClientOpensLater(String key) {
+    assertThat(
+            contexts.refusal(
+                List.of(Contexts.Real.class, Database.class),
+                "url=" + url,
+                "election.engine=jdbc",
+                key))
+        .startsWith(key.substring(0, key.indexOf('=')));
+  }
+
+  record BlockingListener(Election election) {
+    @EventListener(ContextRefreshedEvent.class)
+    void holdUpTheStart() {
+      await("the replica leads", election::isLeader);
+    }
+  }
+
+  @Test
+  void listenerThatHoldsUpTheStartGetsItsLeader() {
+    replica(BlockingListener.class);
+
+    assertThat(isHeld("orders")).isTrue();
   }
 
   @Test

@@ -29,6 +29,12 @@ public final class JdbcBackendProvider implements LeaseBackendProvider {
       ApplicationResources resources,
       LongSupplier clock,
       Duration ttl) {
+    return prepare(keys, resources).orElseThrow().apply(clock, ttl);
+  }
+
+  @Override
+  public Optional<BiFunction<LongSupplier, Duration, LeaseBackend>> prepare(
+      Function<String, Optional<String>> keys, ApplicationResources resources) {
     JdbcOptions options = options(keys);
     Optional<String> name = keys.apply("election.jdbc.datasource");
     DataSource database =
@@ -44,7 +50,8 @@ public final class JdbcBackendProvider implements LeaseBackendProvider {
                                         + "' names no DataSource of the application")
                             .orElse(
                                 "election.engine=jdbc needs a DataSource, and the application has none")));
-    return new RecordBackend(new LeaseTable(database, ttl, options), clock);
+    return Optional.of(
+        (clock, ttl) -> new RecordBackend(new LeaseTable(database, ttl, options), clock));
   }
 
   static JdbcOptions options(Function<String, Optional<String>> keys) {

@@ -2,6 +2,7 @@ package io.election.api.lease;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -28,4 +29,17 @@ public interface LeaseBackendProvider {
       ApplicationResources resources,
       LongSupplier clock,
       Duration ttl);
+
+  /**
+   * Makes all checks of {@link #open}, and opens nothing. A framework may then open the backend in
+   * the background, where a wrong setting could no longer fail the application's start.
+   *
+   * @return a function that takes the clock and the ttl, refuses nothing, and returns a backend
+   *     that accepts a floor for tokens; empty, by default, if only {@link #open} can check
+   * @throws IllegalArgumentException as {@link #open} does
+   */
+  default Optional<BiFunction<LongSupplier, Duration, LeaseBackend>> prepare(
+      Function<String, Optional<String>> keys, ApplicationResources resources) {
+    return Optional.empty();
+  }
 }

@@ -196,7 +196,7 @@ public final class ClientKeys {
     return new StartRefusedException("%s and %s belong together; set both, or none", one, other);
   }
 
-  private static <T> T refusing(String prefix, Supplier<T> step) {
+  static <T> T refusing(String prefix, Supplier<T> step) {
     try {
       return step.get();
     } catch (IllegalArgumentException unusable) {

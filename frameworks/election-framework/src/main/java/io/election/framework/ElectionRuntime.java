@@ -5,6 +5,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
 import io.election.api.lease.ApplicationResources;
+import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendProvider;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
@@ -20,11 +21,14 @@ import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.EngineMonitor;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -37,20 +41,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ElectionRuntime {
 
-  private final Supplier<Participant> opener;
-  private final Runnable firstStart;
+  private final Supplier<Opening> preparation;
+  private final Supplier<Instruments.Factory> replicaMetrics;
   private final RunningCalls running;
   private final RestartableElection election;
   private final RestartableElections elections;
   private final ElectionMonitor monitor;
   private volatile ElectionMonitor latestMonitor;
 
+  /** The part of the start that {@link #beginStart} has left. Written under this lock. */
+  private volatile @Nullable Runnable restOfStart;
+
   // Guarded by this.
   private @Nullable Participant participant;
   private @Nullable ShutdownDrain drain;
 
-  private ElectionRuntime(Builder builder, Supplier<Participant> opener, boolean isMember) {
-    this.opener = opener;
+  private ElectionRuntime(Builder builder, Supplier<Opening> preparation, boolean isMember) {
+    this.preparation = preparation;
     this.running = builder.running;
     this.election = new RestartableElection(builder.container);
     this.elections = new RestartableElections(builder.container);
@@ -61,10 +68,16 @@ public final class ElectionRuntime {
             builder.application,
             0,
             new RestartableElection(builder.container));
-    this.monitor = new RuntimeMonitor(() -> latestMonitor);
-    Supplier<Instruments.Factory> metrics = builder.metrics;
+    this.monitor = new RuntimeMonitor(this::startedMonitor);
     // A member registers its meters itself.
-    this.firstStart = isMember ? () -> {} : () -> show(metrics.get());
+    this.replicaMetrics = isMember ? () -> Instruments.Factory.NONE : builder.metrics;
+  }
+
+  private ElectionMonitor startedMonitor() {
+    if (restOfStart != null) {
+      finishStart();
+    }
+    return latestMonitor;
   }
 
   private void show(Instruments.Factory metrics) {
@@ -116,6 +129,19 @@ public final class ElectionRuntime {
    * @throws StartRefusedException if a key, the data source or a member's port cannot be used
    */
   public void start() {
+    beginStart();
+    finishStart();
+  }
+
+  /**
+   * Does the part of {@link #start} that can be refused. If the backend can be {@linkplain
+   * LeaseBackendProvider#prepare checked} without opening it, the rest is left to {@link
+   * #finishStart}, or to the first use of {@link #monitor} or {@link #transfer}.
+   *
+   * @return whether a part is left
+   * @throws StartRefusedException as {@link #start} does
+   */
+  public boolean beginStart() {
     ShutdownDrain earlier;
     synchronized (this) {
       earlier = drain;
@@ -123,19 +149,41 @@ public final class ElectionRuntime {
     if (earlier != null) {
       earlier.finish();
     }
-    open(earlier == null);
+    return prepare(earlier == null);
   }
 
-  private synchronized void open(boolean isFirst) {
-    if (participant == null) {
-      Participant opened = opener.get();
-      participant = opened;
-      latestMonitor = opened.monitor();
-      election.attach(opened.election());
-      elections.attach(opened.elections());
-      if (isFirst) {
-        firstStart.run();
+  private synchronized boolean prepare(boolean isFirst) {
+    if (participant == null && restOfStart == null) {
+      Opening opening = preparation.get();
+      // Not in the rest: the framework may take its own locks to find the metrics.
+      Instruments.Factory metrics = isFirst ? replicaMetrics.get() : null;
+      if (opening.isChecked()) {
+        restOfStart = () -> open(opening, metrics);
+      } else {
+        open(opening, metrics);
       }
+    }
+    return restOfStart != null;
+  }
+
+  /** Does the part that {@link #beginStart} has left, unless a stop came first. */
+  public synchronized void finishStart() {
+    Runnable rest = restOfStart;
+    if (rest != null) {
+      rest.run();
+    }
+  }
+
+  private synchronized void open(Opening opening, Instruments.@Nullable Factory metrics) {
+    Participant opened = opening.participant().get();
+    participant = opened;
+    latestMonitor = opened.monitor();
+    // Listeners and meters may ask the monitor from here on.
+    restOfStart = null;
+    election.attach(opened.election());
+    elections.attach(opened.elections());
+    if (metrics != null) {
+      show(metrics);
     }
   }
 
@@ -145,6 +193,7 @@ public final class ElectionRuntime {
    * {@code election.drain-timeout}.
    */
   public synchronized void beginStop() {
+    restOfStart = null;
     List<RestartableElection> all = new ArrayList<>(elections.detach());
     all.add(election);
     all.forEach(RestartableElection::stopWaiting);
@@ -181,6 +230,7 @@ public final class ElectionRuntime {
   public void transfer(String target) {
     Participant present;
     synchronized (this) {
+      finishStart();
       present = participant;
     }
     if (present == null) {
@@ -275,20 +325,20 @@ public final class ElectionRuntime {
       Settings settings = Settings.of(keys);
       ClientKeys client = new ClientKeys(settings);
       if (isInProcess) {
-        return new ElectionRuntime(this, inProcess(client), false);
+        return new ElectionRuntime(this, Opening.unchecked(inProcess(client)), false);
       }
       Mode mode = Mode.choose(keys, settings, hasDataSource);
       if (mode != Mode.MEMBER) {
         settings.warnings().forEach(warning -> QueuedLogger.create().log(Level.WARNING, warning));
       }
-      Supplier<Participant> opener =
+      Supplier<Opening> preparation =
           switch (mode) {
             case BACKEND -> onBackend(settings.otherEngine().orElseThrow(), settings, client);
             case DATABASE -> onSharedDatabase(onBackend("jdbc", settings, client), settings);
-            case CLIENT -> asClient(client);
-            case MEMBER -> this::asMember;
+            case CLIENT -> Opening.unchecked(asClient(client));
+            case MEMBER -> Opening.unchecked(this::asMember);
           };
-      return new ElectionRuntime(this, opener, mode == Mode.MEMBER);
+      return new ElectionRuntime(this, preparation, mode == Mode.MEMBER);
     }
 
     private String electionName() {
@@ -313,7 +363,7 @@ public final class ElectionRuntime {
               name);
     }
 
-    private Supplier<Participant> onBackend(String engine, Settings settings, ClientKeys client) {
+    private Supplier<Opening> onBackend(String engine, Settings settings, ClientKeys client) {
       String name = electionName();
       List<LeaseBackendProvider> providers = new ArrayList<>();
       ServiceLoader.load(LeaseBackendProvider.class, loader).forEach(providers::add);
@@ -325,15 +375,18 @@ public final class ElectionRuntime {
                   () ->
                       ClientKeys.unknownEngine(
                           engine, providers.stream().map(LeaseBackendProvider::name)));
-      return () ->
-          Participant.of(
-              client.open(
-                  (clock, ttl) -> provider.open(settings::text, resources, clock, ttl), container),
-              engine,
-              name);
+      return () -> {
+        Optional<BiFunction<LongSupplier, Duration, LeaseBackend>> prepared =
+            ClientKeys.refusing("", () -> provider.prepare(settings::text, resources));
+        BiFunction<LongSupplier, Duration, LeaseBackend> backend =
+            prepared.orElse((clock, ttl) -> provider.open(settings::text, resources, clock, ttl));
+        return new Opening(
+            () -> Participant.of(client.open(backend, container), engine, name),
+            prepared.isPresent());
+      };
     }
 
-    private Supplier<Participant> onSharedDatabase(Supplier<Participant> jdbc, Settings settings) {
+    private Supplier<Opening> onSharedDatabase(Supplier<Opening> jdbc, Settings settings) {
       return () -> {
         if (mayBeInMemory) {
           resources

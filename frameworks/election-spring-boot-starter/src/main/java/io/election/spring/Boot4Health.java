@@ -30,7 +30,7 @@ class Boot4Health {
   }
 
   @Bean
-  @ConditionalOnMissingBean
+  @ConditionalOnMissingBean(name = "electionApplicationHealth")
   ApplicationHealth electionApplicationHealth(ObjectProvider<HealthEndpoint> endpoint) {
     return () -> endpoint.stream().allMatch(all -> Status.UP.equals(all.health().getStatus()));
   }

@@ -3,14 +3,17 @@ package io.election.spring;
 import io.election.api.Election;
 import io.election.api.Registration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Starts last and stops first, so the application campaigns only while all of it runs. It also
  * publishes the events of the default election.
  */
-final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
+final class CampaignLifecycle
+    implements SmartLifecycle, ApplicationListener<ApplicationStartedEvent>, AutoCloseable {
 
   private final RuntimeHolder holder;
   private final @Nullable Election election;
@@ -38,6 +41,11 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
     }
     holder.start();
     isRunning = true;
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationStartedEvent started) {
+    holder.applicationStarted();
   }
 
   @Override

@@ -4,15 +4,7 @@ import io.election.api.LeaderOnly;
 import io.election.api.thread.DaemonThreads;
 import io.election.framework.ElectionRuntime;
 import io.election.member.keys.KeySource;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aot.AotDetector;
@@ -25,10 +17,6 @@ import org.springframework.core.env.StandardEnvironment;
  * background, it is switched off by {@code spring.backgroundpreinitializer.ignore}.
  */
 final class Preloader {
-
-  /** A client has threads and a log, so its classes are only loaded. */
-  private static final List<String> CLIENT =
-      List.of("io.election.jdbc.LeaseTable", "io.election.client.LeasedElections");
 
   private static final AtomicBoolean HAS_STARTED = new AtomicBoolean();
 
@@ -54,37 +42,14 @@ final class Preloader {
   private static void preloadQuietly() {
     try {
       preload();
-    } catch (ClassNotFoundException | LinkageError | RuntimeException absent) {
+    } catch (LinkageError | RuntimeException absent) {
       // The start loads what it needs, and reports what is missing.
     }
   }
 
-  /** Returns the classes that it has reached from those of the client. */
-  static Set<Class<?>> preload() throws ClassNotFoundException {
-    ClassLoader loader = Preloader.class.getClassLoader();
+  static void preload() {
     new GuardedMethods(new StandardEnvironment()).of(Sample.class);
-    new ProxyFactory(new Sample()).getProxy(loader);
+    new ProxyFactory(new Sample()).getProxy(Preloader.class.getClassLoader());
     ElectionRuntime.builder(KeySource.of(Map.of()), "sample").hasDataSource(true).build();
-    Set<Class<?>> seen = new HashSet<>();
-    for (String root : CLIENT) {
-      loadFrom(Class.forName(root, false, loader), seen);
-    }
-    return seen;
-  }
-
-  /** Follows the types of fields and methods. It runs no static initializer. */
-  private static void loadFrom(Class<?> root, Set<Class<?>> seen) {
-    Queue<Class<?>> next = new ArrayDeque<>(List.of(root));
-    for (Class<?> type = next.poll(); type != null; type = next.poll()) {
-      if (type.getName().startsWith("io.election.") && seen.add(type)) {
-        for (Field field : type.getDeclaredFields()) {
-          next.add(field.getType());
-        }
-        for (Method method : type.getDeclaredMethods()) {
-          next.add(method.getReturnType());
-          Collections.addAll(next, method.getParameterTypes());
-        }
-      }
-    }
   }
 }

@@ -34,6 +34,7 @@ final class RuntimeHolder implements AutoCloseable {
   private final ConfigurableEnvironment environment;
   private final ConfigurableListableBeanFactory beans;
   private final RunningCalls running = new RunningCalls();
+  private final BackgroundStart background = new BackgroundStart(BackgroundStart.LONGEST_WAIT);
   private final ClassLoader loader;
   private final SingletonSupplier<Duration> drainTimeout;
 
@@ -89,16 +90,30 @@ final class RuntimeHolder implements AutoCloseable {
   }
 
   void start() {
+    // A test expects a complete start, and no event reports the end of a later one.
+    boolean mayFinishLater = starting != null && !TestContexts.isTest(environment);
     starting = null;
-    setRunning(true).ifPresent(ElectionRuntime::start);
+    setRunning(true).ifPresent(mayFinishLater ? this::startInBackground : ElectionRuntime::start);
+  }
+
+  private void startInBackground(ElectionRuntime made) {
+    if (made.beginStart()) {
+      background.schedule(made::finishStart);
+    }
+  }
+
+  void applicationStarted() {
+    background.stopWaiting();
   }
 
   void beginStop() {
     setRunning(false).ifPresent(ElectionRuntime::beginStop);
+    background.stopWaiting();
   }
 
   void stop() {
-    setRunning(false).ifPresent(ElectionRuntime::stop);
+    beginStop();
+    existing().ifPresent(ElectionRuntime::stop);
   }
 
   /** A context whose refresh fails may destroy its beans without stopping them. */
@@ -168,6 +183,8 @@ final class RuntimeHolder implements AutoCloseable {
         throw new IllegalStateException(
             "awaitLeadership would wait in vain: the application campaigns only after its beans are ready; use whenLeader() or runAsLeader()");
       }
+      // The caller may hold up the application's start, as a listener does.
+      background.stopWaiting();
     }
   }
 }
