@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class BackgroundStart {
 
   /** A listener may block the start, and a context without Boot never reports it. */
-  static final Duration LONGEST_WAIT = Duration.ofMillis(500);
+  static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
   private final Duration longestWait;
   private final CountDownLatch due = new CountDownLatch(1);

@@ -18,10 +18,6 @@ import java.util.regex.Pattern;
 final class BootReplica implements AutoCloseable {
 
   private static final Pattern STEP = Pattern.compile("JOB (\\w+) (\\d+) (\\d+)\n");
-  private static final Pattern READY = Pattern.compile("READY after (\\d+) ms and (\\d+) ms");
-
-  /** The time from the JVM's start until the application was ready, and that of all its threads. */
-  record Start(long millis, long processorMillis) {}
 
   /**
    * One run of the job, in milliseconds of this machine's wall clock.
@@ -37,8 +33,13 @@ final class BootReplica implements AutoCloseable {
 
   /** Starts it with keys like {@code a=b}, and returns at once. */
   BootReplica(Path jar, Path directory, List<String> keys) throws IOException {
+    this(LocalHost.java("-Xmx160m"), jar, directory, keys);
+  }
+
+  /** The same with this command for the JVM. */
+  BootReplica(List<String> java, Path jar, Path directory, List<String> keys) throws IOException {
     this.log = Files.createTempFile(directory, "replica-", ".txt");
-    List<String> command = LocalHost.java("-Xmx160m");
+    List<String> command = new ArrayList<>(java);
     keys.forEach(key -> command.add("-D" + key));
     command.addAll(List.of("-jar", jar.toString()));
     this.process = LocalHost.start(command, log);
@@ -62,10 +63,14 @@ final class BootReplica implements AutoCloseable {
     assertThat(process.isAlive()).as(this::output).isTrue();
   }
 
-  Start awaitReady() {
-    await(() -> READY.matcher(output()).find());
-    MatchResult ready = READY.matcher(output()).results().findFirst().orElseThrow();
-    return new Start(Long.parseLong(ready.group(1)), Long.parseLong(ready.group(2)));
+  /** Fails with the output if the process has ended. */
+  boolean isReady() {
+    assertThat(process.isAlive()).as(this::output).isTrue();
+    return output().contains("READY\n");
+  }
+
+  void awaitReady() {
+    await(this::isReady);
   }
 
   /** Waits until a run begins that has not begun yet, and returns its token. */
