@@ -48,7 +48,7 @@ public class ElectionAutoConfiguration {
   @Bean
   RuntimeHolder electionRuntime(
       ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
-    return new RuntimeHolder(environment, beans);
+    return new RuntimeHolder(environment, beans, new BackgroundStart(BackgroundStart.LONGEST_WAIT));
   }
 
   @Bean

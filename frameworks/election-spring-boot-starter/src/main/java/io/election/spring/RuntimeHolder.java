@@ -34,7 +34,7 @@ final class RuntimeHolder implements AutoCloseable {
   private final ConfigurableEnvironment environment;
   private final ConfigurableListableBeanFactory beans;
   private final RunningCalls running = new RunningCalls();
-  private final BackgroundStart background = new BackgroundStart(BackgroundStart.LONGEST_WAIT);
+  private final BackgroundStart background;
   private final ClassLoader loader;
   private final SingletonSupplier<Duration> drainTimeout;
 
@@ -45,7 +45,11 @@ final class RuntimeHolder implements AutoCloseable {
   private @Nullable ElectionRuntime runtime;
   private boolean isRunning;
 
-  RuntimeHolder(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+  RuntimeHolder(
+      ConfigurableEnvironment environment,
+      ConfigurableListableBeanFactory beans,
+      BackgroundStart background) {
+    this.background = background;
     this.environment = environment;
     this.beans = beans;
     this.drainTimeout =
