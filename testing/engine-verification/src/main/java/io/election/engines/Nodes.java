@@ -13,15 +13,19 @@ import java.util.stream.Stream;
 /** A cluster of three of our nodes. */
 final class Nodes implements Server {
 
-  static final String JAR = "../../distribution/node.jar";
-
   private final Path directory = Files.createTempDirectory("election-nodes-");
   private final List<Integer> ports = LocalHost.freePorts(3);
   private List<Process> processes = List.of();
 
   Nodes() throws IOException {
-    assertThat(Path.of(JAR)).as("build it first: mvn -DskipTests package").exists();
     start();
+  }
+
+  /** Returns the path of node.jar, and fails if it is missing. This module does not build it. */
+  static String jar() {
+    Path jar = Path.of("../../distribution/node.jar");
+    assertThat(jar).as("build it first: mvn -DskipTests package").exists();
+    return jar.toString();
   }
 
   @Override
@@ -37,7 +41,7 @@ final class Nodes implements Server {
 
   private Process start(int id) {
     List<String> command =
-        LocalHost.java("-jar", JAR, "-Dnode.id=" + id, "-Delection.data-dir=" + directory);
+        LocalHost.java("-jar", jar(), "-Dnode.id=" + id, "-Delection.data-dir=" + directory);
     for (int member = 1; member <= ports.size(); member++) {
       command.add("-Delection.members." + member + "=127.0.0.1:" + ports.get(member - 1));
     }

@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** One process of a {@link BootBuild}'s jar, and the runs of its job as it has printed them. */
-final class BootReplica implements AutoCloseable {
+final class BootReplica extends LoggedProcess {
 
   private static final Pattern STEP = Pattern.compile("JOB (\\w+) (\\d+) (\\d+)\n");
 
@@ -27,8 +25,6 @@ final class BootReplica implements AutoCloseable {
    */
   record Run(long began, long until, long token, String outcome) {}
 
-  private final Path log;
-  private final Process process;
   private final List<Long> halts = new ArrayList<>();
 
   /** Starts it with keys like {@code a=b}, and returns at once. */
@@ -38,34 +34,19 @@ final class BootReplica implements AutoCloseable {
 
   /** The same with this command for the JVM. */
   BootReplica(List<String> java, Path jar, Path directory, List<String> keys) throws IOException {
-    this.log = Files.createTempFile(directory, "replica-", ".txt");
+    super(command(java, jar, keys), Files.createTempFile(directory, "replica-", ".txt"));
+  }
+
+  private static List<String> command(List<String> java, Path jar, List<String> keys) {
     List<String> command = new ArrayList<>(java);
     keys.forEach(key -> command.add("-D" + key));
     command.addAll(List.of("-jar", jar.toString()));
-    this.process = LocalHost.start(command, log);
-  }
-
-  String output() {
-    try {
-      return Files.readString(log);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
-  }
-
-  /** Waits until it is so, and fails with the output if the process or the test ends first. */
-  void await(BooleanSupplier condition) {
-    try {
-      LocalHost.await(() -> condition.getAsBoolean() || !process.isAlive());
-    } catch (AssertionError timeIsOver) {
-      throw new AssertionError(output(), timeIsOver);
-    }
-    assertThat(process.isAlive()).as(this::output).isTrue();
+    return command;
   }
 
   /** Fails with the output if the process has ended. */
   boolean isReady() {
-    assertThat(process.isAlive()).as(this::output).isTrue();
+    assertAlive();
     return output().contains("READY\n");
   }
 
@@ -120,25 +101,19 @@ final class BootReplica implements AutoCloseable {
     }
   }
 
-  /** Sends SIGTERM, and waits for the end. */
-  void stop() throws InterruptedException {
-    process.destroy();
-    process.waitFor();
-  }
-
   void freeze() throws IOException, InterruptedException {
-    LocalHost.signal("STOP", process.pid());
+    signal("STOP");
     halts.add(System.currentTimeMillis());
   }
 
   void thaw() throws IOException, InterruptedException {
-    LocalHost.signal("CONT", process.pid());
+    signal("CONT");
   }
 
   /** Kills it. */
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    super.close();
     halts.add(System.currentTimeMillis());
   }
 }

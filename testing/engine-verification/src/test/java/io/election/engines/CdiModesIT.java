@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LocalHost;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -50,22 +47,10 @@ class CdiModesIT {
             + Files.readString(project.resolve("target/class-path.txt"));
   }
 
-  private record Replica(Process process, Path log) implements AutoCloseable {
+  private static final class Replica extends LoggedProcess {
 
-    String output() {
-      try {
-        return Files.readString(log);
-      } catch (IOException unreadable) {
-        throw new UncheckedIOException(unreadable);
-      }
-    }
-
-    void await(BooleanSupplier condition) {
-      LocalHost.await(
-          () -> {
-            assertThat(process.isAlive()).as(this::output).isTrue();
-            return condition.getAsBoolean();
-          });
+    Replica(List<String> command, Path log) {
+      super(command, log);
     }
 
     /** Returns the highest token with which this job has run here, or 0. */
@@ -77,18 +62,12 @@ class CdiModesIT {
           .max()
           .orElse(0);
     }
-
-    @Override
-    public void close() {
-      process.destroyForcibly().onExit().join();
-    }
   }
 
   private Replica start(String name, String... keys) {
     List<String> command = LocalHost.java(keys);
     command.addAll(List.of("-Delection.client.name=" + name, "-cp", classPath, "org.acme.Replica"));
-    Path log = directory.resolve(name + ".txt");
-    return new Replica(LocalHost.start(command, log), log);
+    return new Replica(command, directory.resolve(name + ".txt"));
   }
 
   /** The first replica leads, and hands over to the second when it stops. */
@@ -101,8 +80,7 @@ class CdiModesIT {
         second.await(() -> second.output().lines().filter(follows::equals).count() >= 2);
         assertThat(second.output()).doesNotContain(" ran with token");
 
-        first.process().destroy();
-        first.process().waitFor();
+        first.stop();
 
         assertThat(first.output()).contains("lost leadership: STOPPED");
         for (String job : JOBS) {
@@ -115,21 +93,7 @@ class CdiModesIT {
 
   @Test
   void asClientsOfACluster() throws Exception {
-    int port = LocalHost.freePorts(1).get(0);
-    Process node =
-        LocalHost.start(
-            LocalHost.java(
-                "-Dnode.id=1",
-                "-Delection.members.1=127.0.0.1:" + port,
-                "-Delection.data-dir=" + directory.resolve("node"),
-                "-jar",
-                Nodes.JAR),
-            directory.resolve("node.txt"));
-    try {
-      handsOver("raft", "-Delection.client.urls=http://127.0.0.1:" + port);
-    } finally {
-      node.destroyForcibly().waitFor();
-    }
+    SingleNode.serve(directory, url -> handsOver("raft", "-Delection.client.urls=" + url));
   }
 
   @Test

@@ -143,7 +143,7 @@ class ExampleTest {
 
   private String election(int exitCode, String name, int node, String... more) throws Exception {
     List<String> command =
-        LocalHost.java("-jar", Nodes.JAR, name, "--url", "http://127.0.0.1:" + (basePort + node));
+        LocalHost.java("-jar", Nodes.jar(), name, "--url", "http://127.0.0.1:" + (basePort + node));
     command.addAll(List.of(more));
     Path printed = Files.createTempFile(directory, name, ".txt");
     assertThat(LocalHost.start(command, printed).waitFor())

@@ -110,21 +110,8 @@ class SpringBootModesIT {
 
   @Test
   void asClientsOfACluster() throws Exception {
-    int port = LocalHost.freePorts(1).get(0);
-    Process node =
-        LocalHost.start(
-            LocalHost.java(
-                "-Dnode.id=1",
-                "-Delection.members.1=127.0.0.1:" + port,
-                "-Delection.data-dir=" + directory.resolve("node"),
-                "-jar",
-                "../../distribution/node.jar"),
-            directory.resolve("node.txt"));
-    try {
-      handsOver(Kind.BARE, List.of("election.client.urls=http://127.0.0.1:" + port));
-    } finally {
-      node.destroyForcibly().waitFor();
-    }
+    SingleNode.serve(
+        directory, url -> handsOver(Kind.BARE, List.of("election.client.urls=" + url)));
   }
 
   @Test

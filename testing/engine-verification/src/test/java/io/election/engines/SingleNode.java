@@ -1,0 +1,36 @@
+package io.election.engines;
+
+import io.election.fixtures.servers.LocalHost;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A cluster of one node for the tests of clients. */
+final class SingleNode {
+
+  /** The part of a test that needs the node. */
+  @FunctionalInterface
+  interface Clients {
+    void use(String url) throws Exception;
+  }
+
+  private SingleNode() {}
+
+  /** Runs the clients without waiting for the node's start. A failure shows the node's output. */
+  static void serve(Path directory, Clients clients) throws Exception {
+    String address = "127.0.0.1:" + LocalHost.freePorts(1).get(0);
+    List<String> command =
+        LocalHost.java(
+            "-Dnode.id=1",
+            "-Delection.members.1=" + address,
+            "-Delection.data-dir=" + directory.resolve("node"),
+            "-jar",
+            Nodes.jar());
+    try (LoggedProcess node = new LoggedProcess(command, directory.resolve("node.txt"))) {
+      try {
+        clients.use("http://" + address);
+      } catch (AssertionError failure) {
+        throw new AssertionError(node.report(), failure);
+      }
+    }
+  }
+}
