@@ -5,32 +5,21 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
 import io.election.api.lease.ApplicationResources;
-import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendProvider;
 import io.election.api.log.QueuedLogger;
-import io.election.api.named.ElectionName;
-import io.election.client.ElectionClient;
-import io.election.client.NodeAccess;
-import io.election.client.lease.RecordBackend;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.RunningCalls;
-import io.election.member.ElectionNode;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.EngineMonitor;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -324,8 +313,9 @@ public final class ElectionRuntime {
     public ElectionRuntime build() {
       Settings settings = Settings.of(keys);
       ClientKeys client = new ClientKeys(settings);
+      Openings openings = new Openings(application, settings, client, container, loader);
       if (isInProcess) {
-        return new ElectionRuntime(this, Opening.unchecked(inProcess(client)), false);
+        return new ElectionRuntime(this, openings.inProcess(), false);
       }
       Mode mode = Mode.choose(keys, settings, hasDataSource);
       if (mode != Mode.MEMBER) {
@@ -333,88 +323,12 @@ public final class ElectionRuntime {
       }
       Supplier<Opening> preparation =
           switch (mode) {
-            case BACKEND -> onBackend(settings.otherEngine().orElseThrow(), settings, client);
-            case DATABASE -> onSharedDatabase(onBackend("jdbc", settings, client), settings);
-            case CLIENT -> Opening.unchecked(asClient(client));
-            case MEMBER -> Opening.unchecked(this::asMember);
+            case BACKEND -> openings.onBackend(settings.otherEngine().orElseThrow(), resources);
+            case DATABASE -> openings.onSharedDatabase(resources, mayBeInMemory);
+            case CLIENT -> openings.asClient();
+            case MEMBER -> openings.asMember(keys, metrics, healthCheck);
           };
       return new ElectionRuntime(this, preparation, mode == Mode.MEMBER);
-    }
-
-    private String electionName() {
-      try {
-        return ElectionName.check(ClientKeys.electionOf(application));
-      } catch (IllegalArgumentException unusable) {
-        throw new StartRefusedException(
-            unusable,
-            "the application's name '%s' cannot name its election: %s",
-            application,
-            unusable.getMessage());
-      }
-    }
-
-    private Supplier<Participant> inProcess(ClientKeys client) {
-      String name = electionName();
-      InProcessRecords records = new InProcessRecords();
-      return () ->
-          Participant.of(
-              client.open((clock, ttl) -> new RecordBackend(records, clock), container),
-              "in-process",
-              name);
-    }
-
-    private Supplier<Opening> onBackend(String engine, Settings settings, ClientKeys client) {
-      String name = electionName();
-      List<LeaseBackendProvider> providers = new ArrayList<>();
-      ServiceLoader.load(LeaseBackendProvider.class, loader).forEach(providers::add);
-      LeaseBackendProvider provider =
-          providers.stream()
-              .filter(each -> each.name().equals(engine))
-              .findFirst()
-              .orElseThrow(
-                  () ->
-                      ClientKeys.unknownEngine(
-                          engine, providers.stream().map(LeaseBackendProvider::name)));
-      return () -> {
-        Optional<BiFunction<LongSupplier, Duration, LeaseBackend>> prepared =
-            ClientKeys.refusing("", () -> provider.prepare(settings::text, resources));
-        BiFunction<LongSupplier, Duration, LeaseBackend> backend =
-            prepared.orElse((clock, ttl) -> provider.open(settings::text, resources, clock, ttl));
-        return new Opening(
-            () -> Participant.of(client.open(backend, container), engine, name),
-            prepared.isPresent());
-      };
-    }
-
-    private Supplier<Opening> onSharedDatabase(Supplier<Opening> jdbc, Settings settings) {
-      return () -> {
-        if (mayBeInMemory) {
-          resources
-              .find(DataSource.class, settings.text("election.jdbc.datasource"))
-              .ifPresent(SharedDatabaseCheck::require);
-        }
-        return jdbc.get();
-      };
-    }
-
-    private Supplier<Participant> asClient(ClientKeys client) {
-      String name = electionName();
-      client.checkForClient();
-      ElectionClient.Builder cluster = client.cluster().orElseThrow();
-      NodeAccess access = client.access(true);
-      return () -> Participant.of(client.open(cluster, access, container), name);
-    }
-
-    private Participant asMember() {
-      ElectionNode.Builder node =
-          ElectionNode.builder(keys)
-              .classLoader(loader)
-              .container(container)
-              .metrics(metrics.get());
-      if (healthCheck != null) {
-        node.healthCheck(healthCheck);
-      }
-      return Participant.of(node.start());
     }
   }
 }
