@@ -24,10 +24,10 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * Starts small applications, and closes them after each test. They use only what both Boots have.
  */
-final class Contexts implements AfterEachCallback {
+public final class Contexts implements AfterEachCallback {
 
   /** Limits how long a failure takes. */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  public static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @ImportAutoConfiguration({AopAutoConfiguration.class, ElectionAutoConfiguration.class})
   static class Real {}
@@ -39,7 +39,7 @@ final class Contexts implements AfterEachCallback {
   private final List<ConfigurableApplicationContext> started = new ArrayList<>();
 
   /** Starts an application of these beans, with keys like {@code a=b}. */
-  ConfigurableApplicationContext start(List<Class<?>> beans, String... keys) {
+  public ConfigurableApplicationContext start(List<Class<?>> beans, String... keys) {
     SpringApplication application = new SpringApplication(beans.toArray(Class<?>[]::new));
     application.setWebApplicationType(WebApplicationType.NONE);
     application.setBannerMode(Banner.Mode.OFF);

@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import static org.acme.Contexts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -7,8 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class BackgroundStartTest {
-
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final CompletableFuture<String> thread = new CompletableFuture<>();
 

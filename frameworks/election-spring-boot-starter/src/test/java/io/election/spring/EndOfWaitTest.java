@@ -1,17 +1,19 @@
 package io.election.spring;
 
+import static org.acme.Contexts.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.acme.Contexts;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.Banner;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -21,7 +23,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** The client opens without the time limit of its wait, which would hide a missing signal. */
 class EndOfWaitTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  @RegisterExtension final Contexts contexts = new Contexts();
 
   @ImportAutoConfiguration(ElectionAutoConfiguration.class)
   static class Application {
@@ -32,16 +34,21 @@ class EndOfWaitTest {
     }
   }
 
-  record LongWait(ConfigurableApplicationContext context) implements BeanPostProcessor {
+  static final class LongWait implements BeanPostProcessor {
+
+    private final RuntimeHolder holder;
+
+    LongWait(ConfigurableApplicationContext context) {
+      holder =
+          new RuntimeHolder(
+              context.getEnvironment(),
+              context.getBeanFactory(),
+              new BackgroundStart(Duration.ofDays(1)));
+    }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-      return bean instanceof RuntimeHolder
-          ? new RuntimeHolder(
-              context.getEnvironment(),
-              context.getBeanFactory(),
-              new BackgroundStart(Duration.ofDays(1)))
-          : bean;
+      return bean instanceof RuntimeHolder ? holder : bean;
     }
   }
 
@@ -53,27 +60,22 @@ class EndOfWaitTest {
     }
   }
 
-  private static ConfigurableApplicationContext start(Class<?>... beans) {
-    return new SpringApplicationBuilder(Application.class, LongWait.class)
-        .sources(beans)
-        .web(WebApplicationType.NONE)
-        .bannerMode(Banner.Mode.OFF)
-        .logStartupInfo(false)
-        .registerShutdownHook(false)
-        .run("--election.engine=jdbc");
+  private Election start(Class<?>... beans) {
+    List<Class<?>> all = new ArrayList<>(List.of(Application.class, LongWait.class));
+    all.addAll(List.of(beans));
+    ConfigurableApplicationContext context = contexts.start(all, "election.engine=jdbc");
+    assertThat(context.getBean(RuntimeHolder.class))
+        .isSameAs(context.getBean(LongWait.class).holder);
+    return context.getBean(Election.class);
   }
 
   @Test
   void startedApplicationEndsTheWait() {
-    try (ConfigurableApplicationContext context = start()) {
-      assertThat(context.getBean(Election.class).whenLeader()).succeedsWithin(PATIENCE);
-    }
+    assertThat(start().whenLeader()).succeedsWithin(PATIENCE);
   }
 
   @Test
   void awaitLeadershipEndsTheWaitDuringTheStart() {
-    try (ConfigurableApplicationContext context = start(WaitingListener.class)) {
-      assertThat(context.getBean(Election.class).isLeader()).isTrue();
-    }
+    assertThat(start(WaitingListener.class).isLeader()).isTrue();
   }
 }

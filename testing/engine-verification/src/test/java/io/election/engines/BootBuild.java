@@ -22,7 +22,7 @@ final class BootBuild {
 
   private static final Path SOURCES = Path.of("src", "test", "boot");
   private static final Path TESTS_OF_STARTER =
-      Path.of("../../frameworks/election-spring-boot-starter/src/test/java/org/acme");
+      Path.of("../../frameworks/election-spring-boot-starter/src/test/java");
 
   /** The kinds of application. All but the first have our starter. */
   enum Kind {
@@ -83,15 +83,8 @@ final class BootBuild {
     String job = variant.kind() == Kind.BASELINE ? "UnguardedJob.java" : "Job.java";
     copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
     if (variant.kind() == Kind.TESTS) {
-      try (Stream<Path> tests = Files.list(TESTS_OF_STARTER)) {
-        // The frameworks' contract is not published, and its test uses the health classes of Boot
-        // 3.
-        List<String> leftOut = List.of("package-info.java", "SpringContractTest.java");
-        for (Path test :
-            tests.filter(file -> leftOut.stream().noneMatch(file::endsWith)).toList()) {
-          copy(test, project.resolve("src/test/java/org/acme"));
-        }
-      }
+      copyTestsOfStarter("org/acme", project);
+      copyTestsOfStarter("io/election/spring", project);
     } else {
       copy(SOURCES.resolve(job), project.resolve("src/main/java/org/acme"));
       copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources"));
@@ -108,6 +101,16 @@ final class BootBuild {
                 dependencies(variant).stream()
                     .map(artifact -> element(artifact, ourVersion))
                     .collect(Collectors.joining("\n"))));
+  }
+
+  private static void copyTestsOfStarter(String folder, Path project) throws IOException {
+    // The frameworks' contract is not published, and its test uses the health classes of Boot 3.
+    List<String> leftOut = List.of("package-info.java", "SpringContractTest.java");
+    try (Stream<Path> tests = Files.list(TESTS_OF_STARTER.resolve(folder))) {
+      for (Path test : tests.filter(file -> leftOut.stream().noneMatch(file::endsWith)).toList()) {
+        copy(test, project.resolve("src/test/java").resolve(folder));
+      }
+    }
   }
 
   private static void copy(Path file, Path folder) throws IOException {

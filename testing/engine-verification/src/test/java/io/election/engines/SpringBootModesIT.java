@@ -157,6 +157,7 @@ class SpringBootModesIT {
     Path jar = new BootBuild(other, List.of(tests)).jar(tests);
 
     assertThat(jar.resolveSibling("surefire-reports"))
-        .isDirectoryContaining("glob:**AdviceTest.txt");
+        .isDirectoryContaining("glob:**AdviceTest.txt")
+        .isDirectoryContaining("glob:**EndOfWaitTest.txt");
   }
 }
