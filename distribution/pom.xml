@@ -272,10 +272,11 @@
               <excludedGroups>faults,${excluded.tests}</excludedGroups>
             </configuration>
           </execution>
-          <!-- First, while other modules are still built: these mostly wait, and their nodes go before all else. -->
+          <!-- Last, when the other modules have finished. These nodes have real-time priority, and can leave
+               other processes without a processor for a minute. -->
           <execution>
             <id>faults</id>
-            <phase>pre-integration-test</phase>
+            <phase>post-integration-test</phase>
             <goals>
               <goal>integration-test</goal>
             </goals>
