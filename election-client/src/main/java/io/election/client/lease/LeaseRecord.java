@@ -41,6 +41,11 @@ public record LeaseRecord(
     return wanted.isEmpty() || owner != null && wanted.equals(owner.name());
   }
 
+  /** Drops a transfer to the holder itself, which would reserve the name after its release. */
+  LeaseRecord renewed() {
+    return isWantedBy(holder) ? wantedBy("") : this;
+  }
+
   LeaseRecord released() {
     return new LeaseRecord(name, null, token, ttl, wanted);
   }

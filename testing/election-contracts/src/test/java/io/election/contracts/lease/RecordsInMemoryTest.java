@@ -6,6 +6,7 @@ import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
+import io.election.api.lease.Renewal;
 import io.election.client.lease.RecordBackend;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +51,17 @@ class RecordsInMemoryTest extends LeaseBackendContract {
     assertThat(acquire(other, BOB, SHORT)).isEmpty();
     clock.addAndGet(1);
     assertThat(acquire(other, BOB, SHORT)).hasSize(1);
+  }
+
+  @Test
+  void transferToTheHolderDoesNotDelayItsSuccessor() throws LeaseException {
+    List<Grant> grants = acquire(backend, ADA, LONG);
+    other.prefer("billing", "ada");
+    assertThat(backend.renew(grants)).containsValue(Renewal.RENEWED);
+
+    backend.release(grants);
+
+    assertThat(acquire(other, BOB, LONG)).hasSize(1);
   }
 
   @Test
