@@ -291,7 +291,9 @@ abstract class LeaseKeeper {
       nextRiskNanos = clock.getAsLong();
     } else if (effect instanceof ClientEffect.Ended<LeasedElection> ended) {
       String name = ended.election().name();
-      say(levelOfLeaderships(), "no longer leads " + ElectionName.shown(name));
+      say(
+          levelOfLeaderships(),
+          "no longer leads " + ElectionName.shown(name) + " (" + ended.reason() + ")");
       ended
           .election()
           .lost(ended.token(), ended.reason())
