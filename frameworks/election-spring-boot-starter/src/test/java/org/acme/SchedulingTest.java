@@ -4,6 +4,7 @@ import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.LeaderOnly;
+import io.election.api.log.LogQueue;
 import io.election.test.FakeElection;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -12,9 +13,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.TaskScheduler;
@@ -104,6 +108,24 @@ class SchedulingTest {
     runs.awaitTicks();
 
     assertThat(runs.names).containsExactlyInAnyOrder("rate", "reactive", "once");
+  }
+
+  static class Nightly {
+    @Scheduled(cron = "@midnight")
+    @LeaderOnly
+    void report() {}
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void jobWithoutSchedulingGetsAWarning(CapturedOutput output) {
+    contexts.start(List.of(Contexts.Fake.class, Runs.class, Nightly.class));
+    LogQueue.shared().flush(Contexts.PATIENCE);
+    assertThat(output).doesNotContain("@EnableScheduling");
+
+    contexts.start(List.of(Contexts.Fake.class, Nightly.class));
+    LogQueue.shared().flush(Contexts.PATIENCE);
+    assertThat(output).contains("report() runs on no replica", "add @EnableScheduling");
   }
 
   static class EachSecond {

@@ -1,6 +1,8 @@
 package io.election.spring;
 
+import io.election.api.log.QueuedLogger;
 import io.election.spring.GuardedMethods.Use;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 
 /**
  * Fails the start unless each {@code @LeaderOnly} method of each bean is behind the advice, and
@@ -99,6 +102,23 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     }
     LeaderOnlyAdvisor advisor = beans.getBean(LeaderOnlyAdvisor.class);
     uses.forEach(advisor::election);
+    warnWithoutScheduling(uses);
+  }
+
+  /** Such a replica may win the election, and then no replica runs the job. */
+  private void warnWithoutScheduling(List<Use> uses) {
+    if (beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+      return;
+    }
+    for (Use use : uses) {
+      if (GuardedMethods.isScheduled(use.method())) {
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                use.description()
+                    + " runs on no replica while this one leads, because scheduling is off here; add @EnableScheduling");
+      }
+    }
   }
 
   private List<Use> usesOfDeclaredType(String name) {
