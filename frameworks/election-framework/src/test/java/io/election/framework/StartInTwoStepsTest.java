@@ -31,6 +31,7 @@ class StartInTwoStepsTest {
   static final class Server implements ApplicationResources {
     boolean canPrepare = true;
     boolean isRefused;
+    boolean failsToOpen;
     int openings;
 
     @Override
@@ -53,7 +54,11 @@ class StartInTwoStepsTest {
         ApplicationResources resources,
         LongSupplier clock,
         Duration ttl) {
-      resources.find(Server.class, Optional.empty()).orElseThrow().openings++;
+      Server server = resources.find(Server.class, Optional.empty()).orElseThrow();
+      if (server.failsToOpen) {
+        throw new IllegalStateException("the backend is broken");
+      }
+      server.openings++;
       return new RecordBackend(new InProcessRecords(), clock);
     }
 
@@ -129,6 +134,20 @@ class StartInTwoStepsTest {
     runtime.beginStart();
 
     assertThat(runtime.monitor().engine().name()).isEqualTo("counted");
+  }
+
+  @Test
+  void failedSecondStepIsRepeatedAtTheNextUseOfTheMonitor() throws InterruptedException {
+    runtime.beginStart();
+    server.failsToOpen = true;
+
+    assertThatThrownBy(runtime::finishStart).hasMessageContaining("the backend is broken");
+    assertThat(runtime.election().isLeader()).isFalse();
+    assertThatThrownBy(runtime::health).hasMessageContaining("the backend is broken");
+
+    server.failsToOpen = false;
+    assertThat(runtime.monitor().engine().name()).isEqualTo("counted");
+    assertThat(runtime.election().awaitLeadership(Duration.ofMinutes(1))).isPresent();
   }
 
   @Test
