@@ -73,6 +73,11 @@ final class DatabaseCall {
       }
       try {
         return inAutoCommit(borrowed, own, work);
+      } catch (SQLException failure) {
+        if (SqlFailures.isOfConnection(failure)) {
+          DriverInternals.removeFromPool(borrowed);
+        }
+        throw failure;
       } finally {
         letGo(own);
       }

@@ -102,6 +102,20 @@ final class DriverInternals {
     }
   }
 
+  /**
+   * Removes a broken connection from the pool of Payara or GlassFish, which by default lends it
+   * again for ever. Other pools are left alone: after this call, Agroal would never get it back.
+   */
+  static void removeFromPool(Connection borrowed) {
+    if (borrowed.getClass().getName().startsWith("com.sun.gjc.")) {
+      try {
+        borrowed.abort(Runnable::run);
+      } catch (SQLException | RuntimeException failure) {
+        LOG.log(Level.DEBUG, "a broken connection could not be removed from its pool", failure);
+      }
+    }
+  }
+
   private static Object field(Object owner, String name) throws ReflectiveOperationException {
     Field field = owner.getClass().getDeclaredField(name);
     field.setAccessible(true);

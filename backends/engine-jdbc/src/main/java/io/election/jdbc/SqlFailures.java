@@ -15,6 +15,8 @@ final class SqlFailures {
   private static final String NO_ANSWER = "the database does not answer: ";
   private static final String EXHAUSTED =
       "; if the pool is exhausted, enlarge it, or give the election a data source of its own";
+  private static final String BROKEN =
+      "; if this lasts while the database runs, turn on the pool's validation of connections";
   private static final String LOCKED =
       " is locked by another transaction; commit it or roll it back";
 
@@ -61,13 +63,13 @@ final class SqlFailures {
     return Stream.of(statePrefixes).anyMatch(state::startsWith);
   }
 
-  private static boolean isOfConnection(SQLException failure) {
+  static boolean isOfConnection(SQLException failure) {
     return has(failure, "08", "57P", "90067", "90098", "90121");
   }
 
   static LeaseException of(SQLException failure) {
     if (isOfConnection(failure)) {
-      return new LeaseException(NO_ANSWER + words(failure), failure);
+      return new LeaseException(NO_ANSWER + words(failure) + BROKEN, failure);
     }
     return new LeaseException("the database refuses: " + words(failure) + remedy(failure), failure);
   }

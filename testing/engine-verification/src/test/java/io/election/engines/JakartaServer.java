@@ -1,6 +1,5 @@
 package io.election.engines;
 
-import static io.election.fixtures.servers.LocalHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LocalHost;
@@ -17,7 +16,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /** An application server on loopback that deploys the WAR of {@code src/test/war} from a folder. */
-final class JakartaServer implements AutoCloseable {
+final class JakartaServer extends LoggedProcess {
 
   private static final Pattern RUN = Pattern.compile("job ran with token ([1-9][0-9]*)");
 
@@ -32,20 +31,21 @@ final class JakartaServer implements AutoCloseable {
           // Soft references would keep class loaders that have not leaked.
           "-XX:SoftRefLRUPolicyMSPerMB=0");
 
-  private final Process process;
-  private final Path log;
   private final Path war;
   private final Path deployed;
   private final int healthPort;
 
   private JakartaServer(List<String> arguments, Path log, Path war, Path folder, int healthPort) {
-    List<String> command = LocalHost.java(FLAGS.toArray(String[]::new));
-    command.addAll(arguments);
-    this.process = LocalHost.start(command, log);
-    this.log = log;
+    super(command(arguments), log);
     this.war = war;
     this.deployed = folder.resolve(war.getFileName());
     this.healthPort = healthPort;
+  }
+
+  private static List<String> command(List<String> arguments) {
+    List<String> command = LocalHost.java(FLAGS.toArray(String[]::new));
+    command.addAll(arguments);
+    return command;
   }
 
   /** Starts WildFly with this database as its default one, so no key needs to name it. */
@@ -146,28 +146,16 @@ final class JakartaServer implements AutoCloseable {
 
   /** Waits until the log has this text so many times. */
   void awaitLines(String text, long times) {
-    await(
-        () -> {
-          assertThat(process.isAlive()).as("the server of %s runs", log).isTrue();
-          return count(text) >= times;
-        });
+    await(() -> count(text) >= times);
   }
 
   long count(String text) {
-    return log().lines().filter(line -> line.contains(text)).count();
-  }
-
-  String log() {
-    try {
-      return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return output().lines().filter(line -> line.contains(text)).count();
   }
 
   /** Returns the token of the job's latest run here, or 0. */
   long token() {
-    return RUN.matcher(log())
+    return RUN.matcher(output())
         .results()
         .mapToLong(run -> Long.parseLong(run.group(1)))
         .max()
@@ -214,21 +202,12 @@ final class JakartaServer implements AutoCloseable {
   private Stream<String> ask(String command) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     try {
-      Process asking = new ProcessBuilder(jcmd, Long.toString(process.pid()), command).start();
+      Process asking = new ProcessBuilder(jcmd, Long.toString(pid()), command).start();
       String answer = new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       assertThat(asking.onExit().join().exitValue()).as(answer).isZero();
       return answer.lines();
     } catch (IOException unusable) {
       throw new UncheckedIOException(unusable);
     }
-  }
-
-  void kill() {
-    process.destroyForcibly().onExit().join();
-  }
-
-  @Override
-  public void close() {
-    kill();
   }
 }

@@ -1,6 +1,5 @@
 package io.election.engines;
 
-import static io.election.fixtures.servers.LocalHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LocalHost;
@@ -49,13 +48,14 @@ class JakartaServersIT {
     Path war = buildWar();
     int port = LocalHost.freePorts(1).get(0);
     String url = "jdbc:h2:tcp://127.0.0.1:" + port + "/orders";
-    Process database = startDatabase(war.resolveSibling("h2.jar"), port);
-    try (JakartaServer wildFly = JakartaServer.wildFly(war, url);
+    try (LoggedProcess database = startDatabase(war.resolveSibling("h2.jar"), port);
+        JakartaServer wildFly = JakartaServer.wildFly(war, url);
         JakartaServer payara = JakartaServer.payara(war, url)) {
+      database.await(() -> database.output().contains("server running"));
       wildFly.awaitLines("WFLYSRV0025", 1);
       payara.awaitLines("ready in", 1);
       wildFly.deploy();
-      await(() -> wildFly.token() > 0);
+      wildFly.await(() -> wildFly.token() > 0);
       payara.deploy();
       assertThat(payara.count("job ran")).isZero();
       for (JakartaServer server : List.of(wildFly, payara)) {
@@ -81,23 +81,31 @@ class JakartaServersIT {
       }
 
       wildFly.kill();
-      await(() -> payara.token() > wildFly.token());
-    } finally {
-      database.destroyForcibly();
+      payara.await(() -> payara.token() > wildFly.token());
+
+      // Payara's pool does not validate its connections.
+      long losses = payara.count("lost leadership");
+      database.stop();
+      payara.awaitLines("lost leadership", losses + 1);
+      long token = payara.token();
+      try (LoggedProcess restarted = startDatabase(war.resolveSibling("h2.jar"), port)) {
+        restarted.await(() -> restarted.output().contains("server running"));
+        payara.await(() -> payara.token() > token);
+      }
     }
   }
 
   private static void redeploy(JakartaServer leader, JakartaServer follower) throws IOException {
     leader.undeploy();
-    await(() -> follower.token() > leader.token());
-    await(() -> leader.electionThreads().isEmpty());
+    follower.await(() -> follower.token() > leader.token());
+    leader.await(() -> leader.electionThreads().isEmpty());
     long runs = leader.count("job ran");
     leader.deploy();
     assertThat(leader.count("job ran")).as("the runs of a follower").isEqualTo(runs);
   }
 
-  private static Process startDatabase(Path jar, int port) {
-    return LocalHost.start(
+  private static LoggedProcess startDatabase(Path jar, int port) {
+    return new LoggedProcess(
         LocalHost.java(
             "-Dh2.bindAddress=127.0.0.1",
             "-cp",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,8 @@ class LoggedProcess implements AutoCloseable {
 
   String output() {
     try {
-      return Files.readString(log);
+      // The process may be in the middle of a character.
+      return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
@@ -50,8 +52,12 @@ class LoggedProcess implements AutoCloseable {
     assertAlive();
   }
 
+  long pid() {
+    return process.pid();
+  }
+
   void signal(String name) throws IOException, InterruptedException {
-    LocalHost.signal(name, process.pid());
+    LocalHost.signal(name, pid());
   }
 
   /** Sends SIGTERM, and waits for the end. */
@@ -60,9 +66,12 @@ class LoggedProcess implements AutoCloseable {
     process.waitFor();
   }
 
-  /** Kills it. */
+  void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    kill();
   }
 }
