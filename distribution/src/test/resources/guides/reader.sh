@@ -100,6 +100,30 @@ handsOver() {
   close
 }
 
+# A Jakarta EE application in a new directory, before it has Election. Its build fetches Payara Micro and H2.
+jakartaApplication() {
+  cd "$(mktemp -d -p /run)"
+  sed -z 's#<dependency>\s*<groupId>io.election<.*</dependency>##' "$CHECKOUT/examples/jakarta-ee/pom.xml" >pom.xml
+}
+
+# Of the last two programs only one prints this line, and the other one after that has stopped.
+takesOver() {
+  local first=/run/terminal-$((terminals - 1)) leader follower
+  eventually grep 'the leases are in' "$first"
+  eventually grep 'the leases are in' "$screen"
+  eventually grep "$1" "$first" "$screen"
+  if grep -q "$1" "$first"; then leader=$first follower=$screen; else leader=$screen follower=$first; fi
+  eventually printsTwice "$1" "$leader"
+  (($(grep -c "$1" "$follower") == 0))
+  kill "$(sed -n 's/.*client [^ ]*:\([0-9]*\): leads .*/\1/p' "$leader" | head -n 1)"
+  eventually grep "$1" "$follower"
+  close
+}
+
+printsTwice() {
+  (($(grep -c "$1" "$2") >= 2))
+}
+
 # One of the nodes on these ports leads.
 leads() {
   for port in ${*:-7101 7102 7103 7104 7105}; do
