@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -73,7 +74,8 @@ final class DatabaseCall {
       }
       try {
         return inAutoCommit(borrowed, own, work);
-      } catch (SQLException failure) {
+      } catch (SQLException | UndeclaredThrowableException wrapped) {
+        SQLException failure = SqlFailures.ofDriver(wrapped);
         if (SqlFailures.isOfConnection(failure)) {
           DriverInternals.removeFromPool(borrowed);
         }
@@ -107,7 +109,7 @@ final class DatabaseCall {
   private static Connection unwrapped(Connection borrowed) {
     try {
       return Objects.requireNonNullElse(borrowed.unwrap(Connection.class), borrowed);
-    } catch (SQLException noWrapper) {
+    } catch (SQLException | UndeclaredThrowableException noWrapper) {
       return borrowed;
     }
   }
@@ -134,7 +136,7 @@ final class DatabaseCall {
         if (usualMillis >= 0) {
           borrowed.setNetworkTimeout(Runnable::run, usualMillis);
         }
-      } catch (SQLException notAsItCame) {
+      } catch (SQLException | UndeclaredThrowableException notAsItCame) {
         abort(own);
       }
     }
@@ -198,6 +200,8 @@ final class DatabaseCall {
           running = null;
         }
       }
+    } catch (UndeclaredThrowableException wrapped) {
+      throw SqlFailures.ofDriver(wrapped);
     }
   }
 

@@ -33,6 +33,16 @@ final class SqlFailures {
 
   private SqlFailures() {}
 
+  /** Finds the driver's exception, which Payara's connections wrap in others without a state. */
+  static SQLException ofDriver(Exception wrapped) {
+    for (Throwable cause = wrapped; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SQLException failure && failure.getSQLState() != null) {
+        return failure;
+      }
+    }
+    return wrapped instanceof SQLException failure ? failure : new SQLException(wrapped);
+  }
+
   static boolean isMissingTable(SQLException failure) {
     return has(failure, "42P01", "42S02", "42S03", "42S04", "3F000", "90079");
   }

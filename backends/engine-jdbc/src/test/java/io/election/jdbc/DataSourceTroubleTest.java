@@ -63,6 +63,26 @@ class DataSourceTroubleTest extends DatabaseTestBase {
         .isEqualTo("the data source gave no connection: Wrong user name or password");
   }
 
+  /** As in Payara, a failure arrives in an {@code UndeclaredThrowableException}. */
+  @Test
+  void failuresAreUnderstoodBehindAProxyThatWrapsThem() throws Exception {
+    Connection real = closedLater(DriverManager.getConnection(url));
+    Connection wrapping =
+        proxy(
+            Connection.class,
+            (proxy, method, arguments) ->
+                method.getName().equals("close") ? null : method.invoke(real, arguments));
+    LeaseTable table =
+        table(answering(DataSource.class, Map.of("getConnection", wrapping)), PATIENT);
+
+    assertLeads(table);
+    Servers.execute(url, "SHUTDOWN");
+
+    assertThat(failure(() -> table.read(BILLING)))
+        .startsWith("the database does not answer: ")
+        .endsWith("turn on the pool's validation of connections");
+  }
+
   @Test
   void threadsAreBoundedWhileTheDataSourceHangs() throws Exception {
     CountDownLatch never = new CountDownLatch(1);

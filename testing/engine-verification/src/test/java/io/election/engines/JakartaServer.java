@@ -119,7 +119,7 @@ final class JakartaServer extends LoggedProcess {
     Path afterBoot =
         Files.writeString(
             target.resolve("database.txt"),
-            "create-jdbc-connection-pool --datasourceclassname org.h2.jdbcx.JdbcDataSource --restype javax.sql.DataSource --property user=sa:password=sa:URL="
+            "create-jdbc-connection-pool --idletimeout 0 --datasourceclassname org.h2.jdbcx.JdbcDataSource --restype javax.sql.DataSource --property user=sa:password=sa:URL="
                 + database.replace(":", "\\:")
                 + " orders\ncreate-jdbc-resource --connectionpoolid orders jdbc/orders\n");
     int port = LocalHost.freePorts(1).get(0);

@@ -83,7 +83,7 @@ class JakartaServersIT {
       wildFly.kill();
       payara.await(() -> payara.token() > wildFly.token());
 
-      // Payara's pool does not validate its connections.
+      // Payara's pool here neither validates its connections nor closes idle ones.
       long losses = payara.count("lost leadership");
       database.stop();
       payara.awaitLines("lost leadership", losses + 1);
