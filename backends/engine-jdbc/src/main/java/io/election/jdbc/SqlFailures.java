@@ -35,6 +35,10 @@ final class SqlFailures {
 
   /** Finds the driver's exception, which Payara's connections wrap in others without a state. */
   static SQLException ofDriver(Exception wrapped) {
+    if (wrapped instanceof SQLException explained && wrapped.getCause() instanceof SQLException) {
+      // It is ours, or the driver's, and says more than its cause.
+      return explained;
+    }
     for (Throwable cause = wrapped; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException failure && failure.getSQLState() != null) {
         return failure;
