@@ -104,7 +104,7 @@ final class DriverInternals {
 
   /**
    * Removes a broken connection from the pool of Payara or GlassFish, which by default lends it
-   * again for ever. Other pools are left alone: after this call, Agroal would never get it back.
+   * out for minutes. Other pools are left alone: after this call, Agroal would never get it back.
    */
   static void removeFromPool(Connection borrowed) {
     if (borrowed.getClass().getName().startsWith("com.sun.gjc.")) {
