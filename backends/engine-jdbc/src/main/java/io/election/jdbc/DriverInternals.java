@@ -103,8 +103,8 @@ final class DriverInternals {
   }
 
   /**
-   * Removes a broken connection from the pool of Payara or GlassFish, which by default lends it
-   * out for minutes. Other pools are left alone: after this call, Agroal would never get it back.
+   * Removes a broken connection from the pool of Payara or GlassFish, which by default lends it out
+   * for minutes. Other pools are left alone: after this call, Agroal would never get it back.
    */
   static void removeFromPool(Connection borrowed) {
     if (borrowed.getClass().getName().startsWith("com.sun.gjc.")) {
