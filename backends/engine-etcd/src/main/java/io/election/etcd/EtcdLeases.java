@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -178,10 +179,19 @@ public final class EtcdLeases implements LeaseBackend {
     return holders;
   }
 
-  /** Keeps the name for the candidate while the holder drains, and for up to a ttl after that. */
+  /**
+   * Keeps the name for the candidate while the holder drains, and for up to a ttl after that. A
+   * transfer to the holder counts only if it replaces another transfer.
+   */
   @Override
   public void prefer(String name, String candidate) throws LeaseException {
-    transact(EtcdKeys.of(name).want(candidate, holdings.newLease(ttl)));
+    Seen seen = Objects.requireNonNull(batches.look(List.of(name)).all().get(name));
+    KeyValue leader = seen.leader();
+    boolean leadsAlready =
+        seen.wanted() == null && leader != null && EtcdKeys.leader(leader).id().equals(candidate);
+    if (!leadsAlready) {
+      transact(EtcdKeys.of(name).want(candidate, holdings.newLease(ttl)));
+    }
   }
 
   @Override

@@ -32,6 +32,7 @@ class EtcdHoldingsTest {
   private static EtcdServers servers;
 
   private final Owner ada = new Owner("ada", "", "1");
+  private final Owner bob = new Owner("bob", "", "2");
   private final String prefix = UUID.randomUUID() + "/";
   private final FaultyEtcd etcd = new FaultyEtcd(servers);
   private final EtcdLeases leases = new EtcdLeases(etcd, TTL);
@@ -158,5 +159,27 @@ class EtcdHoldingsTest {
     leases.prefer(name(0), "bob");
 
     assertThat(renew(grants)).contains(key(0, 1).getLease());
+  }
+
+  @Test
+  void transferToTheHolderDoesNotDelayItsSuccessor() throws Exception {
+    List<Grant> grants = acquire(0, 1);
+    leases.prefer(name(0), "ada");
+
+    leases.release(grants);
+
+    assertThat(leases.acquire(List.of(name(0)), bob, TTL)).hasSize(1);
+  }
+
+  @Test
+  void transferBackToADrainingHolderCounts() throws Exception {
+    List<Grant> grants = acquire(0, 1);
+    leases.prefer(name(0), "bob");
+    leases.prefer(name(0), "ada");
+
+    leases.release(grants);
+
+    assertThat(leases.acquire(List.of(name(0)), bob, TTL)).isEmpty();
+    assertThat(acquire(0, 1)).hasSize(1);
   }
 }

@@ -41,16 +41,16 @@ public record LeaseRecord(
     return wanted.isEmpty() || owner != null && wanted.equals(owner.name());
   }
 
-  /** Drops a transfer to the holder itself, which would reserve the name after its release. */
-  LeaseRecord renewed() {
-    return isWantedBy(holder) ? wantedBy("") : this;
-  }
-
   LeaseRecord released() {
     return new LeaseRecord(name, null, token, ttl, wanted);
   }
 
+  /**
+   * A transfer to the holder would reserve the name after its release, so it counts only if it
+   * replaces another transfer.
+   */
   LeaseRecord wantedBy(String candidate) {
-    return new LeaseRecord(name, holder, token, ttl, candidate);
+    boolean leadsAlready = wanted.isEmpty() && holder != null && holder.name().equals(candidate);
+    return leadsAlready ? this : new LeaseRecord(name, holder, token, ttl, candidate);
   }
 }

@@ -180,7 +180,7 @@ public final class RecordBackend implements LeaseBackend {
 
   @Override
   public Map<Grant, Renewal> renew(Collection<Grant> grants) throws LeaseException {
-    RecordUpdate update = changeHeld(grants, LeaseRecord::renewed);
+    RecordUpdate update = changeHeld(grants, record -> record);
     Map<Grant, Renewal> renewals = new LinkedHashMap<>();
     for (Grant grant : grants) {
       if (update.failed.containsKey(grant.name())) {

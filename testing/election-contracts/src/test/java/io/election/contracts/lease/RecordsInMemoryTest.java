@@ -57,11 +57,24 @@ class RecordsInMemoryTest extends LeaseBackendContract {
   void transferToTheHolderDoesNotDelayItsSuccessor() throws LeaseException {
     List<Grant> grants = acquire(backend, ADA, LONG);
     other.prefer("billing", "ada");
-    assertThat(backend.renew(grants)).containsValue(Renewal.RENEWED);
 
     backend.release(grants);
 
     assertThat(acquire(other, BOB, LONG)).hasSize(1);
+  }
+
+  @Test
+  void transferBackToADrainingHolderCounts() throws LeaseException {
+    List<Grant> grants = acquire(backend, ADA, LONG);
+    other.prefer("billing", "bob");
+    assertThat(backend.renew(grants)).containsValue(Renewal.WANTED_ELSEWHERE);
+    other.prefer("billing", "ada");
+    assertThat(backend.renew(grants)).containsValue(Renewal.RENEWED);
+
+    backend.release(grants);
+
+    assertThat(acquire(other, BOB, LONG)).isEmpty();
+    assertThat(acquire(backend, ADA, LONG)).hasSize(1);
   }
 
   @Test
