@@ -148,8 +148,7 @@ final class DatabaseThreads {
       refusal = null;
       return result;
     } catch (SQLException failure) {
-      // A failure without a state is ours, or only says that the pool is exhausted.
-      refusal = call.hasConnected() || failure.getSQLState() == null ? null : failure;
+      refusal = !call.hasConnected() && SqlFailures.isRefusal(failure) ? failure : null;
       throw failure;
     } finally {
       calls.remove(call);

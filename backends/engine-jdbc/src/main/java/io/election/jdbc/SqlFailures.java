@@ -31,6 +31,9 @@ final class SqlFailures {
   private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
   private static final int MYSQL_CHECK_VIOLATED = 3819;
 
+  /** Causes may form a circle. */
+  private static final int MOST_CAUSES = 32;
+
   private SqlFailures() {}
 
   /** Finds the driver's exception, which Payara's connections wrap in others without a state. */
@@ -39,12 +42,11 @@ final class SqlFailures {
       // It is ours, or the driver's, and says more than its cause.
       return explained;
     }
-    for (Throwable cause = wrapped; cause != null; cause = cause.getCause()) {
-      if (cause instanceof SQLException failure && failure.getSQLState() != null) {
-        return failure;
-      }
-    }
-    return wrapped instanceof SQLException failure ? failure : new SQLException(wrapped);
+    return causes(wrapped)
+        .filter(cause -> cause.getSQLState() != null)
+        .findFirst()
+        .orElseGet(
+            () -> wrapped instanceof SQLException failure ? failure : new SQLException(wrapped));
   }
 
   static boolean isMissingTable(SQLException failure) {
@@ -171,9 +173,22 @@ final class SqlFailures {
         "the data source gave no connection: " + words(refusal) + remedy, failure);
   }
 
-  /** A pool wraps the driver's exception in its own. */
+  /** A failure without any state is ours, or only says that the pool is exhausted. */
+  static boolean isRefusal(SQLException ofDataSource) {
+    return causes(ofDataSource).anyMatch(cause -> cause.getSQLState() != null);
+  }
+
+  /** A pool wraps the driver's exception in its own, which need not be an {@link SQLException}. */
   private static Throwable innermost(Throwable failure) {
-    return failure.getCause() instanceof SQLException cause ? innermost(cause) : failure;
+    return causes(failure).map(Throwable.class::cast).reduce(failure, (outer, inner) -> inner);
+  }
+
+  /** Each {@link SQLException} among the failure and its causes, from the outermost one. */
+  private static Stream<SQLException> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MOST_CAUSES)
+        .filter(SQLException.class::isInstance)
+        .map(SQLException.class::cast);
   }
 
   static String words(Throwable failure) {

@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data sources that give no connection, or one to the wrong kind of database. */
 class DataSourceTroubleTest extends DatabaseTestBase {
@@ -61,6 +63,39 @@ class DataSourceTroubleTest extends DatabaseTestBase {
 
     assertThat(failure(() -> table.read(BILLING)))
         .isEqualTo("the data source gave no connection: Wrong user name or password");
+  }
+
+  /** The pools of WildFly and Payara put a {@code ResourceException} around the driver's. */
+  private static SQLException ofApplicationServer(Exception cause) {
+    return new SQLException("unable to get a connection", new Exception("pool", cause));
+  }
+
+  private static DataSource refusing(SQLException refusal) {
+    return proxy(
+        DataSource.class,
+        (proxy, method, arguments) -> {
+          throw refusal;
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "28P01, wrong password, the data source gave no connection: wrong password",
+    "08001, connection refused, the database does not answer: connection refused"
+  })
+  void driverIsQuotedBehindThePoolOfAnApplicationServer(String state, String words, String line)
+      throws Exception {
+    LeaseTable table =
+        table(refusing(ofApplicationServer(new SQLException(words, state))), PATIENT);
+
+    assertThat(failure(() -> table.read(BILLING))).isEqualTo(line);
+  }
+
+  @Test
+  void exhaustedPoolOfAnApplicationServerIsReported() throws Exception {
+    LeaseTable table = table(refusing(ofApplicationServer(new Exception("timed out"))), PATIENT);
+
+    assertThat(failure(() -> table.read(BILLING))).contains("the pool is exhausted");
   }
 
   /** As in Payara, a failure arrives in an {@code UndeclaredThrowableException}. */
@@ -128,16 +163,22 @@ class DataSourceTroubleTest extends DatabaseTestBase {
     }
   }
 
-  @Test
-  void reasonThatAPoolGivesLateIsToldWithTheNextDeadline() throws Exception {
+  static Stream<SQLException> lateRefusals() {
+    SQLException ofDriver = new SQLException("wrong password", "28P01");
+    return Stream.of(
+        new SQLException("request timed out", "28P01", ofDriver), ofApplicationServer(ofDriver));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lateRefusals")
+  void reasonThatAPoolGivesLateIsToldWithTheNextDeadline(SQLException refusal) throws Exception {
     Semaphore timeouts = new Semaphore(0, true);
     DataSource database =
         proxy(
             DataSource.class,
             (proxy, method, arguments) -> {
               timeouts.acquire();
-              throw new SQLException(
-                  "request timed out", "28P01", new SQLException("wrong password", "28P01"));
+              throw refusal;
             });
     LeaseTable table = table(database, Duration.ZERO);
     failure(() -> table.read(BILLING));

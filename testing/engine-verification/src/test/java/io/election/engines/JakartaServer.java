@@ -57,6 +57,9 @@ final class JakartaServer extends LoggedProcess {
         xml,
         Files.readString(xml)
             .replaceFirst("<connection-url>[^<]*", "<connection-url>" + database)
+            .replace(
+                "</datasource>",
+                "<validation><check-valid-connection-sql>SELECT 1</check-valid-connection-sql><validate-on-match>true</validate-on-match></validation></datasource>")
             .replace("scan-interval=\"5000\"", "scan-interval=\"300\"")
             .replace(
                 "<extensions>",

@@ -46,12 +46,9 @@ class JakartaServersIT {
   @Test
   void onlyTheLeaderRunsTheJobAndRedeploymentsLeakNothing() throws Exception {
     Path war = buildWar();
-    int port = LocalHost.freePorts(1).get(0);
-    String url = "jdbc:h2:tcp://127.0.0.1:" + port + "/orders";
-    try (LoggedProcess database = startDatabase(war.resolveSibling("h2.jar"), port);
-        JakartaServer wildFly = JakartaServer.wildFly(war, url);
-        JakartaServer payara = JakartaServer.payara(war, url)) {
-      database.await(() -> database.output().contains("server running"));
+    try (H2Server database = new H2Server(war.resolveSibling("h2.jar"), WORK);
+        JakartaServer wildFly = JakartaServer.wildFly(war, database.url());
+        JakartaServer payara = JakartaServer.payara(war, database.url())) {
       wildFly.awaitLines("WFLYSRV0025", 1);
       payara.awaitLines("ready in", 1);
       wildFly.deploy();
@@ -80,19 +77,30 @@ class JakartaServersIT {
         assertThat(loaders).isBetween(1L, 3L);
       }
 
+      // WildFly's pool validates its connections, as the manual asks.
+      payara.undeploy();
+      leadsAgainAfterRestart(wildFly, database);
+
+      payara.deploy();
       wildFly.kill();
       payara.await(() -> payara.token() > wildFly.token());
 
       // Payara's pool here neither validates its connections nor closes idle ones.
-      long losses = payara.count("lost leadership");
-      database.stop();
-      payara.awaitLines("lost leadership", losses + 1);
-      long token = payara.token();
-      try (LoggedProcess restarted = startDatabase(war.resolveSibling("h2.jar"), port)) {
-        restarted.await(() -> restarted.output().contains("server running"));
-        payara.await(() -> payara.token() > token);
-      }
+      leadsAgainAfterRestart(payara, database);
     }
+  }
+
+  private static void leadsAgainAfterRestart(JakartaServer leader, H2Server database)
+      throws InterruptedException {
+    long losses = leader.count("lost leadership");
+    database.stop();
+    leader.awaitLines("lost leadership", losses + 1);
+    long token = leader.token();
+    database.start();
+    leader.await(() -> leader.token() > token);
+    assertThat(leader.output())
+        .contains("the database does not answer: ")
+        .doesNotContain("the pool is exhausted");
   }
 
   private static void redeploy(JakartaServer leader, JakartaServer follower) throws IOException {
@@ -102,21 +110,5 @@ class JakartaServersIT {
     long runs = leader.count("job ran");
     leader.deploy();
     assertThat(leader.count("job ran")).as("the runs of a follower").isEqualTo(runs);
-  }
-
-  private static LoggedProcess startDatabase(Path jar, int port) {
-    return new LoggedProcess(
-        LocalHost.java(
-            "-Dh2.bindAddress=127.0.0.1",
-            "-cp",
-            jar.toString(),
-            "org.h2.tools.Server",
-            "-tcp",
-            "-tcpPort",
-            Integer.toString(port),
-            "-baseDir",
-            WORK.toString(),
-            "-ifNotExists"),
-        WORK.resolve("database.txt"));
   }
 }
