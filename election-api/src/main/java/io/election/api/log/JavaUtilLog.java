@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Filter;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -23,7 +24,7 @@ final class JavaUtilLog {
   /** The last output that each category had. */
   private static final Map<String, Output> OUTPUTS = new ConcurrentHashMap<>();
 
-  private record Output(List<Handler> handlers, int threshold) {
+  private record Output(List<Handler> handlers, int threshold, @Nullable Filter filter) {
 
     static Output of(Logger logger) {
       List<Handler> handlers = new ArrayList<>();
@@ -33,7 +34,7 @@ final class JavaUtilLog {
           break;
         }
       }
-      return new Output(handlers, threshold(logger));
+      return new Output(handlers, threshold(logger), logger.getFilter());
     }
 
     private static int threshold(@Nullable Logger logger) {
@@ -45,7 +46,7 @@ final class JavaUtilLog {
     }
 
     void publish(LogRecord line) {
-      if (line.getLevel().intValue() >= threshold) {
+      if (line.getLevel().intValue() >= threshold && (filter == null || filter.isLoggable(line))) {
         handlers.forEach(handler -> handler.publish(line));
       }
     }

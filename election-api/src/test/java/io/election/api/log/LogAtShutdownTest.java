@@ -21,11 +21,13 @@ class LogAtShutdownTest {
   static final class Application {
 
     private static final Logger ROOT = Logger.getLogger("");
+    private static final Logger OURS = Logger.getLogger(QueuedLogger.NAME);
 
     private Application() {}
 
     public static void main(String[] arguments) {
       ROOT.setLevel(java.util.logging.Level.parse(arguments[0]));
+      OURS.setFilter(line -> !line.getMessage().contains("secret"));
       System.Logger log = QueuedLogger.create();
       if (arguments.length > 1) {
         LogManager.getLogManager().reset();
@@ -41,6 +43,7 @@ class LogAtShutdownTest {
       }
       QueuedLogger.create().log(Level.INFO, "it drains");
       QueuedLogger.create().log(Level.WARNING, "it gives up");
+      QueuedLogger.create().log(Level.WARNING, "it tells a secret");
       LogQueue.shared().flush(Duration.ofMinutes(1));
     }
   }
@@ -68,8 +71,8 @@ class LogAtShutdownTest {
   }
 
   @Test
-  void configuredLevelStillHolds() throws Exception {
-    assertThat(output("WARNING")).contains("it gives up").doesNotContain("it drains");
+  void configuredLevelAndFilterStillHold() throws Exception {
+    assertThat(output("WARNING")).contains("it gives up").doesNotContain("it drains", "secret");
   }
 
   @Test
