@@ -24,6 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import reactor.core.publisher.Mono;
@@ -116,10 +117,18 @@ class SchedulingTest {
     void report() {}
   }
 
+  static class OwnProcessor {
+    @Bean
+    static ScheduledAnnotationBeanPostProcessor processor() {
+      return new ScheduledAnnotationBeanPostProcessor();
+    }
+  }
+
   @Test
   @ExtendWith(OutputCaptureExtension.class)
   void jobWithoutSchedulingGetsAWarning(CapturedOutput output) {
     contexts.start(List.of(Contexts.Fake.class, Runs.class, Nightly.class));
+    contexts.start(List.of(Contexts.Fake.class, OwnProcessor.class, Nightly.class));
     LogQueue.shared().flush(Contexts.PATIENCE);
     assertThat(output).doesNotContain("@EnableScheduling");
 

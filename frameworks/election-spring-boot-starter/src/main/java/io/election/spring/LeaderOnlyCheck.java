@@ -22,6 +22,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 
 /**
@@ -107,7 +108,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
 
   /** Such a replica may win the election, and then no replica runs the job. */
   private void warnWithoutScheduling(List<Use> uses) {
-    if (beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+    if (isSchedulingOn()) {
       return;
     }
     for (Use use : uses) {
@@ -119,6 +120,13 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
                     + " runs on no replica while this one leads, because scheduling is off here; add @EnableScheduling");
       }
     }
+  }
+
+  /** The usual name spares the start a search through all beans. */
+  private boolean isSchedulingOn() {
+    return beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)
+        || beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
+            > 0;
   }
 
   private List<Use> usesOfDeclaredType(String name) {
