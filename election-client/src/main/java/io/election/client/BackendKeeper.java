@@ -40,6 +40,7 @@ final class BackendKeeper extends LeaseKeeper {
   private @Nullable CompletableFuture<Void> releasedAll;
   private boolean hasAnswers;
   private @Nullable String reported;
+  private boolean isAnsweredSinceReport;
   private long reportFromNanos = Long.MIN_VALUE;
 
   /**
@@ -150,7 +151,8 @@ final class BackendKeeper extends LeaseKeeper {
   private long report(Optional<String> cause) {
     String current = cause.orElse(null);
     trouble = current;
-    if (Objects.equals(current, reported)) {
+    // A failure also disappears when its name is left, as in a shutdown.
+    if (Objects.equals(current, reported) || (current == null && !isAnsweredSinceReport)) {
       return Long.MAX_VALUE;
     }
     long now = clock.getAsLong();
@@ -161,6 +163,7 @@ final class BackendKeeper extends LeaseKeeper {
         Math.max(reportFromNanos, now - (REPORTS_AT_ONCE - 1) * REPORT_INTERVAL_NANOS)
             + REPORT_INTERVAL_NANOS;
     reported = current;
+    isAnsweredSinceReport = false;
     cause.ifPresentOrElse(this::hasTrouble, this::hasNoTrouble);
     return Long.MAX_VALUE;
   }
@@ -195,5 +198,6 @@ final class BackendKeeper extends LeaseKeeper {
       answer.tell(clock.getAsLong());
     }
     hasAnswers = true;
+    isAnsweredSinceReport = true;
   }
 }

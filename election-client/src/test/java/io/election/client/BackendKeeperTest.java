@@ -22,20 +22,25 @@ class BackendKeeperTest {
   private static final Duration TTL = Duration.ofSeconds(1);
 
   private final List<String> warnings = new ArrayList<>();
+  private final LeaseSession session = new LeaseSession(new Owner("ada", "", "1"), TTL, 0.05);
   private long nowNanos;
   private int requests;
   private boolean isCauseChanging = true;
+  private boolean isAnswering;
 
   private final class RefusingServer implements LeaseRecords {
     @Override
     public Map<String, Stored> read(Collection<String> names) throws LeaseException {
+      if (isAnswering) {
+        return Map.of();
+      }
       requests++;
       throw new LeaseException(isCauseChanging ? "request " + requests : "disk full", null);
     }
 
     @Override
     public boolean write(LeaseRecord record, String version) {
-      return false;
+      return isAnswering;
     }
 
     @Override
@@ -54,9 +59,7 @@ class BackendKeeperTest {
     }
   }
 
-  @Test
-  void causeThatKeepsChangingDoesNotFloodTheLog() {
-    LeaseSession session = new LeaseSession(new Owner("ada", "", "1"), TTL, 0.05);
+  private BackendKeeper keeper() {
     BackendKeeper keeper =
         new BackendKeeper(
             session,
@@ -66,6 +69,33 @@ class BackendKeeperTest {
             new RecordBackend(new RefusingServer(), () -> nowNanos),
             Runnable::run);
     keeper.onTrouble(warnings::add);
+    return keeper;
+  }
+
+  /** The end of a trouble shows in that its cause is reported again. */
+  @Test
+  void troubleEndsOnlyWithAnAnswer() {
+    isCauseChanging = false;
+    BackendKeeper keeper = keeper();
+    session.want("billing");
+    run(keeper, TTL);
+
+    session.leave("billing", nowNanos);
+    keeper.turn();
+    session.want("billing");
+    run(keeper, TTL);
+    assertThat(warnings).containsExactly("disk full; retrying");
+
+    isAnswering = true;
+    run(keeper, TTL.multipliedBy(3));
+    isAnswering = false;
+    run(keeper, TTL);
+    assertThat(warnings).filteredOn("disk full; retrying"::equals).hasSize(2);
+  }
+
+  @Test
+  void causeThatKeepsChangingDoesNotFloodTheLog() {
+    BackendKeeper keeper = keeper();
     session.want("billing");
 
     run(keeper, Duration.ofMinutes(2));
