@@ -1,6 +1,8 @@
 package io.election.engines;
 
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.ServerPrograms;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -9,12 +11,11 @@ final class H2Server implements AutoCloseable {
 
   private final int port = LocalHost.freePorts(1).get(0);
   private final List<String> command;
-  private final Path folder;
-  private int starts;
-  private LoggedProcess process;
+  private final Path log;
+  private Process process;
 
   /** Starts it, and waits until it listens. */
-  H2Server(Path jar, Path folder) {
+  H2Server(Path jar, Path folder) throws IOException {
     command =
         LocalHost.java(
             "-Dh2.bindAddress=127.0.0.1",
@@ -27,7 +28,7 @@ final class H2Server implements AutoCloseable {
             "-baseDir",
             folder.toString(),
             "-ifNotExists");
-    this.folder = folder;
+    log = folder.resolve("database.txt");
     start();
   }
 
@@ -35,17 +36,17 @@ final class H2Server implements AutoCloseable {
     return "jdbc:h2:tcp://127.0.0.1:" + port + "/orders";
   }
 
-  void start() {
-    process = new LoggedProcess(command, folder.resolve("database-" + ++starts + ".txt"));
-    process.await(() -> process.output().contains("server running"));
+  void start() throws IOException {
+    process = ServerPrograms.start(command, log, "server running");
   }
 
   void stop() throws InterruptedException {
-    process.stop();
+    process.destroy();
+    process.waitFor();
   }
 
   @Override
   public void close() {
-    process.close();
+    process.destroyForcibly().onExit().join();
   }
 }

@@ -91,7 +91,7 @@ class JakartaServersIT {
   }
 
   private static void leadsAgainAfterRestart(JakartaServer leader, H2Server database)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     long losses = leader.count("lost leadership");
     database.stop();
     leader.awaitLines("lost leadership", losses + 1);
