@@ -79,10 +79,15 @@ cluster() {
   eventually leads
 }
 
+# Enters a new directory with the pom.xml of this example, without our dependency.
+projectWithoutElection() {
+  cd "$(mktemp -d -p /run)"
+  sed -z 's#<dependency>\s*<groupId>io.election<.*</dependency>##' "$CHECKOUT/examples/$1/pom.xml" >pom.xml
+}
+
 # A Spring Boot application with a scheduler and H2, in a new directory, before it has Election.
 springApplication() {
-  cd "$(mktemp -d -p /run)"
-  sed -z 's#<dependency>\s*<groupId>io.election<.*</dependency>##' "$CHECKOUT/examples/spring-boot/pom.xml" >pom.xml
+  projectWithoutElection spring-boot
   put src/main/java/org/acme/Orders.java <"$CHECKOUT/examples/spring-boot/src/main/java/org/acme/Orders.java"
   export JDK_JAVA_OPTIONS="$JDK_JAVA_OPTIONS -Dh2.bindAddress=127.0.0.1"
 }
@@ -102,8 +107,7 @@ handsOver() {
 
 # A Jakarta EE application in a new directory, before it has Election. Its build fetches Payara Micro and H2.
 jakartaApplication() {
-  cd "$(mktemp -d -p /run)"
-  sed -z 's#<dependency>\s*<groupId>io.election<.*</dependency>##' "$CHECKOUT/examples/jakarta-ee/pom.xml" >pom.xml
+  projectWithoutElection jakarta-ee
 }
 
 # Of the last two programs only one prints this line, and the other one after that has stopped.
