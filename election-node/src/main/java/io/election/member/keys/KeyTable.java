@@ -6,7 +6,10 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The keys with a fixed name. {@code docs/reference/configuration.md} describes them. */
+/**
+ * The keys with a fixed name. {@code KeyListTest} generates the entries from {@code ElectionKeys},
+ * which this module cannot load; add a key there.
+ */
 final class KeyTable {
 
   /** Each key with its default, which is empty if it has none. */

@@ -6,8 +6,8 @@ import io.smallrye.config.WithDefault;
 import java.util.Map;
 
 /**
- * The keys {@code election.*}, each with its default. The table on the reference page is made of
- * these comments.
+ * The keys {@code election.*} of all frameworks, each with its default. {@code KeyListTest}
+ * generates the node's table, Spring's metadata and the reference page from this list.
  *
  * <p>Values come as they were written, so that a refusal can name the key, what stands there and
  * the way out; {@link io.election.member.runtime.NodeConfiguration} is what they mean. Nothing
@@ -21,6 +21,9 @@ public interface ElectionKeys {
    * on its class path, such as {@code jdbc}, {@code etcd} or {@code kubernetes}, and then runs no
    * node.
    */
+  // Spring (no default): Chooses what decides who leads: jdbc, etcd, kubernetes, or raft for a
+  // client or a member of a cluster. By default the other keys choose, and else the DataSource
+  // decides.
   @WithDefault("raft")
   ConfigValue engine();
 
@@ -33,6 +36,8 @@ public interface ElectionKeys {
    * 127.0.0.1:7101} to {@code 7103}. In dev mode, and in tests without a {@code node.id}, the node
    * is the only member.
    */
+  // Spring: The host:port of every voting member by its id, this one included. With node.id, the
+  // replicas are the members of a cluster.
   Map<String, ConfigValue> members();
 
   /**
@@ -83,10 +88,14 @@ public interface ElectionKeys {
   ConfigValue storage();
 
   /** {@code rest}, {@code stream}, or the name of a transport on the class path. */
+  // Spring (no default): The name of the transport between members; by default stream.
   @WithDefault("rest")
   ConfigValue transport();
 
-  /** The node keeps its record in {@code node-ID} below it. In dev mode it is {@code data/dev}. */
+  /**
+   * The node keeps its record in {@code node-ID} below it. In Quarkus' dev mode it is {@code
+   * data/dev}.
+   */
   @WithDefault("data")
   ConfigValue dataDir();
 
@@ -113,6 +122,7 @@ public interface ElectionKeys {
    * nobody waits for a timeout. Set it only if no work of the leader outlives its process. {@code
    * auto}, the default of {@code node.jar}: on where possible.
    */
+  // Spring: unused
   @WithDefault("off")
   ConfigValue lastWords();
 
@@ -135,6 +145,7 @@ public interface ElectionKeys {
    * {@code true}: a Quarkus application serves the dashboard at {@code election.html}. In dev mode
    * it always does.
    */
+  // Spring: unused
   @WithDefault("false")
   ConfigValue dashboard();
 
@@ -186,7 +197,7 @@ public interface ElectionKeys {
     /**
      * The largest difference between two replicas' wall clocks. A hand-over waits this long after
      * the start of a cron job, so that the next leader does not repeat it. Keep it below {@code
-     * election.drain-timeout}. In dev mode it is {@code 0s}.
+     * election.drain-timeout}. In Quarkus' dev mode it is {@code 0s}.
      */
     @WithDefault("5s")
     ConfigValue maxClockSkew();
@@ -212,6 +223,7 @@ public interface ElectionKeys {
      * that cluster, and takes part in named elections. In dev mode and in tests it needs no
      * cluster.
      */
+    // Spring: The URLs of nodes, separated by commas. The application is a client of that cluster.
     ConfigValue urls();
 
     /** How long a name has no leader after its holder crashes; 1 s or more. */
@@ -230,10 +242,12 @@ public interface ElectionKeys {
     /** The password of that user. */
     ConfigValue password();
 
-    /** A file with that password instead. */
+    /** A file with that password instead. It is read again when it changes. */
     ConfigValue passwordFile();
 
-    /** A file with a bearer token instead of a user; not for members. */
+    /**
+     * A file with a bearer token instead of a user; not for members. It is read again on a change.
+     */
     ConfigValue tokenFile();
 
     /** For {@code https}: a PEM file with the authorities to trust. */
@@ -303,6 +317,7 @@ public interface ElectionKeys {
      * With Quarkus: the {@code NAME} in {@code quarkus.tls.NAME.*}. The node speaks only TLS, with
      * a certificate that names it {@code node-ID}.
      */
+    // Spring: unused
     ConfigValue tlsConfiguration();
 
     /** Without Quarkus: a PEM file with such a certificate. It needs the next two keys. */
@@ -323,6 +338,7 @@ public interface ElectionKeys {
     ConfigValue insecure();
 
     /** {@code true}: if no login is configured, everybody may control the election. */
+    // Spring: unused
     @WithDefault("false")
     ConfigValue openSteering();
 
@@ -330,6 +346,7 @@ public interface ElectionKeys {
      * The names that this user of the role {@code elect} may lead, like {@code billing,shards/*};
      * by default all. The user of a certificate is its common name.
      */
+    // Spring: unused
     Map<String, ConfigValue> elect();
   }
 }
