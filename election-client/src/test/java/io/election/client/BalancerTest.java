@@ -1,5 +1,6 @@
 package io.election.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -13,11 +14,15 @@ import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Scanner;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,17 +41,17 @@ class BalancerTest {
   private ScriptedNode leader;
   private RoundRobinBalancer balancer;
   private List<URI> given;
+  private String elsewhere;
 
   @BeforeEach
   void start() throws IOException {
     String hidden = URI.create(ScriptedNodes.nobody()).getAuthority();
-    String elsewhere = "{\"reason\":\"NOT_LEADING\",\"leaderAddress\":\"" + hidden + "\"}";
+    elsewhere = "{\"reason\":\"NOT_LEADING\",\"leaderAddress\":\"" + hidden + "\"}";
     follower =
         nodes
             .node()
             .says(ScriptedNodes.following(2, 7, 1, hidden))
             .answers(ATTACH, 421, elsewhere)
-            .answers("/elections/events", 421, elsewhere)
             .answers("/election/resign", 409, "{\"leaderId\":1}");
     leader = nodes.node().says(ScriptedNodes.leading(1, 7));
     balancer = RoundRobinBalancer.before(follower, follower, leader);
@@ -90,14 +95,47 @@ class BalancerTest {
     assertThat(leader.orders()).hasSize(1);
   }
 
+  /**
+   * The test plays the balancer and waits for each connection to close, because a copy of a late
+   * request would reach the leader even if the client kept its connections to the followers.
+   */
   @Test
   void streamGetsPastTheFollowers() throws Exception {
-    leader.streams("/elections/events", "event: election-changed\ndata: {\"name\":\"x\"}\n\n");
+    try (ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      port.setSoTimeout(20_000);
+      URI url = URI.create("http://127.0.0.1:" + port.getLocalPort());
+      ClusterClient cluster = ClusterClient.of(List.of(url), NodeAccess.ANONYMOUS);
+      FutureTask<NamedElectionEvents> opening = new FutureTask<>(() -> cluster.electionEvents(""));
+      new Thread(opening).start();
 
-    try (NamedElectionEvents events =
-        ClusterClient.of(given, NodeAccess.ANONYMOUS).electionEvents("")) {
-      assertThat(events.next().name()).isEqualTo("x");
+      for (int followers = 0; followers < 2; followers++) {
+        try (Socket connection = port.accept()) {
+          answer(connection, 421, "application/json", elsewhere);
+          assertThat(connection.getInputStream().read()).as("end of the connection").isEqualTo(-1);
+        }
+      }
+      try (Socket connection = port.accept()) {
+        answer(
+            connection,
+            200,
+            "text/event-stream",
+            "event: election-changed\ndata: {\"name\":\"x\"}\n\n");
+        try (NamedElectionEvents events = opening.get()) {
+          assertThat(events.next().name()).isEqualTo("x");
+        }
+      }
     }
+  }
+
+  private static void answer(Socket connection, int status, String type, String body)
+      throws IOException {
+    connection.setSoTimeout(20_000);
+    Scanner request = new Scanner(connection.getInputStream(), UTF_8);
+    assertThat(request.findWithinHorizon("(?s).*?\r\n\r\n", 0)).startsWith("GET /elections/events");
+    String answer =
+        "HTTP/1.1 %d -\r\nContent-Type: %s\r\nContent-Length: %d\r\n\r\n%s"
+            .formatted(status, type, body.length(), body);
+    connection.getOutputStream().write(answer.getBytes(UTF_8));
   }
 
   @Test
