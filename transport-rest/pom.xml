@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>transport.rest</module.name>
-    <slow.tests>BequestKeeperTest,DroppedPacketsTest,ExecutorScriptTest,FallbackTransportTest,HttpErrorTest,MalformedRequestTest,NameLookUpTest,PeerResourceTest,RestContractTest,RestPeerTransportTest,SharedPortContractTest,SignedPeersTest</slow.tests>
+    <slow.tests>BequestKeeperTest,DroppedPacketsTest,ExecutorScriptTest,FallbackTransportTest,HttpErrorTest,MalformedRequestTest,NameLookUpTest,PeerResourceTest,RestContractTest,RestPeer*Test,SharedPortContractTest,SignedPeersTest</slow.tests>
   </properties>
 
   <dependencies>

@@ -1,0 +1,123 @@
+package io.election.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** The dashboard works by keyboard, without motion, in both themes and at every width. */
+class ScriptedAccessibilityIT extends ScriptedDashboard {
+
+  @Test
+  void everythingCanBeReachedAndDoneByKeyboard() {
+    cluster.lead("billing", "builder-2");
+    open();
+    awaitText(page::elections, "billing");
+
+    List<String> reached = new ArrayList<>();
+    do {
+      page.type(Keys.TAB);
+      reached.add(page.focused());
+      assertThat(page.focusIsVisible()).as("focus seen after %s", reached).isTrue();
+    } while (!page.focused().equals("Motion is off"));
+    assertThat(reached)
+        .startsWith(inRing(1, "Follower"), inRing(2, "Follower"), inRing(3, "Leader"))
+        .contains("Add a member", "Hand over: node 3", "Replay last election", "What happened")
+        .contains("Filter by name prefix", "Release billing");
+
+    while (!page.focused().equals(inRing(2, "Follower"))) {
+      page.typeShift(Keys.TAB);
+    }
+    page.type(Keys.ENTER);
+    while (!page.focused().equals("Make leader: node 2")) {
+      page.type(Keys.TAB);
+    }
+    page.type(Keys.ENTER);
+    assertThat(page.question()).contains("Make node 2 the leader?");
+    assertThat(page.focused()).as("what is safe has the keyboard").isEqualTo("Cancel");
+    page.type(Keys.ESCAPE);
+    assertThat(page.question()).isEmpty();
+    assertThat(page.focused()).isEqualTo("Make leader: node 2");
+
+    page.type(Keys.ENTER);
+    page.type(Keys.TAB);
+    page.type(Keys.ENTER);
+    awaitOutcome("Node 2 was elected for term 11.");
+  }
+
+  private static String inRing(int id, String role) {
+    return "Node %d %s voted for 3".formatted(id, role);
+  }
+
+  @Test
+  void nothingMovesForWhoeverWishesSo() {
+    open();
+
+    assertThat(page.text("#motion")).isEqualTo("Motion is off");
+    loseNode3();
+    page.await("the fall", () -> page.drawnAs(3), "silent"::equals);
+    cluster.elect(2, 11, THEN.plusMillis(6_000_300));
+    page.awaitUnderWay("question", 3);
+    assertThat(page.moves()).isFalse();
+    page.await("the end", page::caption, text -> text.startsWith("Node 3 does not answer."));
+    assertThat(page.moves()).isFalse();
+
+    page.prefer(false, false);
+    page.await("motion again", () -> "" + page.moves(), "true"::equals);
+    assertThat(page.text("#motion")).isEqualTo("Stop motion");
+  }
+
+  @Test
+  void everybodyCanReadAndUseIt() {
+    IntStream.range(100, 130).forEach(shard -> cluster.lead("shards/" + shard, "builder-2"));
+    open();
+    awaitText(page::elections, "shards/100");
+    cluster.pause(4, true);
+    cluster.kill(1);
+    loseNode3();
+    cluster.stand(2, "CANDIDATE", 11, 2);
+    page.await("a candidate", () -> page.drawnAs(2), "candidate"::equals);
+    page.await("a notice", page::notices, text -> !text.isEmpty());
+    page.choose(5);
+    page.await(
+        "nobody who could hand over", () -> "" + page.isDisabled("transfer"), "true"::equals);
+    page.press("transfer");
+    page.await("an outcome", page::outcome, text -> !text.isEmpty());
+
+    assertThat(Axe.violations(page)).isEmpty();
+    for (int width : List.of(1280, 390)) {
+      page.size(width, 900, 1);
+      for (boolean dark : List.of(false, true)) {
+        page.prefer(dark, true);
+        assertThat(Contrast.tooLow(page)).as("%d wide, dark: %s", width, dark).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void fitsEveryWidth() {
+    cluster.lead("shards/17", "builder-2");
+    cluster.lead("a".repeat(255), "b".repeat(100));
+    open();
+    awaitText(page::elections, "shards/17");
+
+    for (int width : List.of(320, 390, 768, 1024, 1280)) {
+      page.size(width, 800, 1);
+      assertThat(page.overflowing(width)).as("%d wide", width).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag(PICTURES)
+  void pictureOnAPhone() {
+    page.size(390, 844, 2);
+    page.prefer(false, false);
+    open();
+    page.await("heartbeats", () -> "" + page.count(".message-heartbeat"), "4"::equals);
+    page.screenshot("dashboard-phone");
+  }
+}

@@ -1,0 +1,294 @@
+package io.election.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+
+/** The dashboard shows the members and their elections, from whichever nodes it reaches. */
+class ScriptedClusterIT extends ScriptedDashboard {
+
+  @Test
+  void showsTheMembersTheirRolesTermsAndVotes() {
+    open();
+
+    page.await("the leader", () -> page.drawnAs(3), "leader"::equals);
+    page.awaitRow(3, "Node 3", "Leader", "10");
+    assertThat(page.text("#members-title + table thead"))
+        .containsSubsequence("Lease", "Last heard");
+    page.await("its row", () -> page.row(3), row -> row.matches("(?s).*\\d s\\sjust now"));
+    page.awaitRow(4, "Follower", "10", "node 3", "just now");
+    page.await(
+        "what it does",
+        page::caption,
+        text -> text.startsWith("Node 3 sends heartbeats to the other members."));
+    page.await("the title", browser::getTitle, "Node 3 leads – Election"::equals);
+  }
+
+  @Test
+  void showsTheLeaderOrWhomAPersonChooses() {
+    cluster.impede(2, "its disk is full");
+    open();
+
+    assertThat(page.shown()).startsWith("Node 3").contains(cluster.node(3).address(), "Hand over");
+    browser.findElement(By.cssSelector("#ring [data-id='2']")).click();
+    page.await(
+        "node 2",
+        page::shown,
+        text ->
+            text.startsWith("Node 2")
+                && text.contains("It takes no part in elections: its disk is full"));
+
+    cluster.handOver(3, 5, THEN.plusSeconds(6_000));
+    page.await("a leader", page::headline, "Node 5 leads"::equals);
+    assertThat(page.shown()).startsWith("Node 2");
+  }
+
+  @Test
+  void tellsTheHistoryInSentences() {
+    open();
+
+    assertThat(page.history().lines())
+        .filteredOn(line -> line.contains("Node"))
+        .containsExactly(
+            "Node 1 handed over to node 3 in 7 ms. Term 10",
+            "Node 4 went silent. Node 1 was elected after 1.0 s. Term 9",
+            "Node 4 leads. Term 7",
+            "Node 1 started.");
+  }
+
+  @Test
+  void tellsTheEndOfItsOwnLeadershipOnce() {
+    cluster.handOver(3, 1, THEN.plusSeconds(6_000));
+    cluster.loseLeader(1, 640, THEN.plusSeconds(6_100));
+    page.open(cluster.url(1));
+
+    awaitText(page::history, "Node 1 no longer reached a majority. Nobody leads.");
+    assertThat(page.history()).containsOnlyOnce("Node 3 handed over to node 1 in 7 ms. Term 11");
+  }
+
+  @Test
+  void asksTheNewLeaderWhereItsOwnNodeOnlyHeardOfTheChange() {
+    open();
+
+    cluster.handOver(3, 5, THEN.plusSeconds(6_000));
+    awaitText(page::history, "Node 3 handed over to node 5 in 7 ms. Term 11");
+  }
+
+  @Test
+  void tellsOfALeaderWhoseDeathTheOthersWereTold() {
+    page.open(cluster.url(1));
+    page.await("who leads", page::headline, "Node 3 leads"::equals);
+
+    cluster.die(3, 5, THEN.plusSeconds(6_000));
+
+    awaitText(page::history, "Node 3 died. Node 5 was elected after 9 ms. Term 11");
+  }
+
+  @Test
+  void saysNoMoreThanItsOwnNodeKnowsWhereTheNewLeaderIsOutOfReach() {
+    cluster.keepPagesApart();
+    page.open(cluster.url(1));
+    page.await("who leads", page::headline, "Node 3 leads"::equals);
+
+    cluster.handOver(3, 5, THEN.plusSeconds(6_000));
+    awaitText(page::history, "Node 5 was elected. Term 11");
+  }
+
+  @Test
+  void heartbeatsMoveAndTheLeaseDrains() {
+    page.prefer(false, false);
+    open();
+
+    page.await("heartbeats", () -> "" + page.count(".message-heartbeat"), "4"::equals);
+    String before = page.leaseDrawn();
+    page.await("the lease moves", page::leaseDrawn, now -> !now.equals(before));
+  }
+
+  /** The headline, the caption, the ring, the table and the history tell the same moment. */
+  @Test
+  void tellsAnElectionVoteByVote() {
+    open();
+
+    loseNode3();
+    page.await("the fall", () -> page.drawnAs(3), "silent"::equals);
+    page.await("nobody leads", page::headline, "Nobody leads yet"::equals);
+    page.awaitTold("why", text -> text.contains("Node 3, which led, does not answer."));
+    awaitText(page::history, "Node 3 died. Nobody leads.");
+
+    cluster.elect(2, 11, THEN.plusMillis(6_000_300));
+    page.awaitTold(
+        "the question",
+        ("Node 2 is being elected | Slow motion · Term 11 · 1 of 5 votes"
+                + " | Node 3 died. Node 2 asks the others: “Would you vote for me?”"
+                + " | 1 follower nobody, 2 candidate node 2, 3 silent –, 4 follower nobody,"
+                + " 5 follower nobody | Node 3 died.")
+            ::equals);
+    page.awaitUnderWay("question", 3);
+    page.awaitTold(
+        "a vote",
+        ("Node 2 is being elected | Slow motion · Term 11 · 3 of 5 votes"
+                + " | Node 4 votes for node 2. Each node votes once per term."
+                + " | 1 follower node 2, 2 candidate node 2, 3 silent –, 4 follower node 2,"
+                + " 5 follower nobody | Node 3 died.")
+            ::equals);
+    page.awaitTold(
+        "the result",
+        text ->
+            text.startsWith(
+                "Node 2 leads | Term 11 · 4 of 5 members answer"
+                    + " | A majority has voted for node 2. It leads term 11."
+                    + " | 1 follower node 2, 2 leader node 2, 3 silent –, 4 follower node 2,"
+                    + " 5 follower node 2 | Node 3 died. Node 2 was elected after 1.0 s. Term 11"));
+    page.await(
+        "and then",
+        page::caption,
+        ("Node 3 does not answer."
+                + " Node 2 remains the leader, because a majority still answers.")
+            ::equals);
+  }
+
+  @Test
+  void replaysTheLastElectionUntilThePresentIsWanted() {
+    page.takeTime();
+    open();
+
+    WebElement replay = browser.findElement(By.id("replay"));
+    replay.click();
+    page.await("the past", page::headline, "Node 3 is being elected"::equals);
+    assertThat(page.history())
+        .contains("Node 1 hands over to node 3.")
+        .doesNotContain("Node 1 handed over to node 3");
+    replay.click();
+    page.await("the present", page::headline, "Node 3 leads"::equals);
+    assertThat(page.history()).contains("Node 1 handed over to node 3 in 7 ms.");
+  }
+
+  @Test
+  void saysThatAMinorityCannotElect() {
+    open();
+
+    loseNode3();
+    cluster.kill(4);
+    cluster.kill(5);
+    cluster.stand(1, "PRE_CANDIDATE", 10, 3);
+
+    page.await("nobody can lead", page::headline, "Nobody can lead"::equals);
+    page.await(
+        "why",
+        page::caption,
+        ("The majority is lost: a leader needs 3 votes."
+                + " An election can succeed when one more node is back.")
+            ::equals);
+    page.await("a candidate", () -> page.drawnAs(1), "candidate"::equals);
+    page.awaitRow(4, "No answer");
+  }
+
+  @Test
+  void goesOnWithAnotherNodeWhenItsOwnDiesAndMovesNothing() {
+    open();
+    page.run(
+        """
+        window.shifts = [];
+        new PerformanceObserver((list) => shifts.push(...list.getEntries().map(({ value }) => value)))
+          .observe({ type: 'layout-shift' });
+        """);
+
+    cluster.kill(1);
+    page.await(
+        "the notice",
+        page::notices,
+        text -> text.startsWith("Node 1, which served this page, does not answer."));
+    assertThat(page.notices()).contains("now uses node 3").contains("Open it from node 3");
+    page.await(
+        "the history",
+        () -> page.text("#history-source"),
+        text -> text.startsWith("As seen by node 3"));
+    assertThat(page.run("return window.shifts.filter((value) => value > 0.001)"))
+        .isEqualTo(List.of());
+
+    cluster.handOver(3, 4, THEN.plusSeconds(7_000));
+    page.await("a new leader", page::headline, "Node 4 leads"::equals);
+    awaitText(page::history, "Term 11");
+    page.steer(5, "transfer");
+    page.answer("yes");
+    awaitOutcome("Node 5 was elected for term 12.");
+
+    cluster.node(1).start(THEN.plusSeconds(8_000));
+    page.await("it is back", page::notices, String::isEmpty);
+  }
+
+  @Test
+  void showsWhatTheServingNodeSaysWhereTheOthersAreOutOfReach() {
+    cluster.keepPagesApart();
+    page.open(cluster.url(1));
+
+    page.await("who leads", page::headline, "Node 3 leads"::equals);
+    page.await(
+        "the notice",
+        page::notices,
+        "This browser reaches node 1 only. The others are shown as it sees them."::equals);
+    assertThat(page.elections()).contains("Only the leader, node 3", "Open the page of node 3");
+    page.awaitRow(3, "Leader", "by node 1");
+    page.awaitRow(2, "Not the leader", "by node 1");
+
+    page.steer(1, "pause");
+    page.answer("yes");
+    page.await("outcome", page::outcome, text -> text.startsWith("Node 1 is paused"));
+
+    loseNode3();
+    page.await("no leader", page::headline, "Nobody leads yet"::equals);
+    cluster.elect(1, 11, THEN.plusSeconds(6_500));
+    page.await("a leader", page::headline, "Node 1 leads"::equals);
+  }
+
+  @Test
+  void believesTheLeaderThatHearsWhomTheBrowserHasLost() {
+    open();
+
+    cluster.hide(5);
+    page.awaitRow(5, "just now by node 3", "Not the leader");
+    page.await("all answer", page::summary, "Term 10 · 5 of 5 members answer"::equals);
+    assertThat(page.history()).doesNotContain("Node 5");
+  }
+
+  @Test
+  void pointsToTheAddressThatMembersKnow() {
+    cluster.keepPagesApart();
+    String address = cluster.node(1).address();
+    page.open("http://localhost:" + address.substring(address.indexOf(':') + 1) + "/");
+
+    page.await("the notice", page::notices, text -> text.contains("Try " + address));
+  }
+
+  @Test
+  void loadsNothingFromElsewhereAndGetsNoComplaint() {
+    open();
+
+    List<String> origins = cluster.nodes().stream().map(node -> cluster.url(node.id())).toList();
+    assertThat(page.loaded())
+        .isNotEmpty()
+        .allMatch(url -> origins.stream().anyMatch(url::startsWith));
+    assertThat(page.complaints()).isEmpty();
+  }
+
+  @Test
+  @Tag(PICTURES)
+  void picturesOfAnElection() {
+    page.size(1280, 800, 1);
+    page.prefer(true, false);
+    open();
+    page.await("heartbeats", () -> "" + page.count(".message-heartbeat"), "4"::equals);
+    page.screenshot("dashboard-dark");
+
+    page.prefer(false, false);
+    loseNode3();
+    awaitText(page::history, "Node 3 died. Nobody leads.");
+    cluster.elect(2, 11, THEN.plusMillis(6_000_300));
+    page.await("a vote", page::caption, text -> text.startsWith("Node 4 votes for node 2."));
+    page.screenshot("dashboard-light");
+  }
+}
