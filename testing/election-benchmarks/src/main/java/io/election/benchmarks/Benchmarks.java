@@ -9,7 +9,6 @@ public final class Benchmarks {
       """
       usage: testing/election-benchmarks/run BENCHMARK [--OPTION VALUE]...
         beside-etcd  fail-over, hand-over, start and idle cost of several contenders, in turns
-        nodes        node.jar with each store and timing, with mutual TLS, or against another jar
         steadiness   unwanted elections of several contenders, at the same time
         load         requests, half-open connections and watchers on the leader
         names        many named elections, beside etcd's leases
@@ -30,7 +29,6 @@ public final class Benchmarks {
       BenchmarkOptions options = new BenchmarkOptions(Stream.of(arguments).skip(1).toList());
       switch (arguments.length == 0 ? "" : arguments[0]) {
         case "beside-etcd" -> new BesideEtcdBenchmark(options).run();
-        case "nodes" -> new NodesBenchmark(options).run();
         case "steadiness" -> new SteadinessBenchmark(options).run();
         case "load" -> new LoadBenchmark(options).run();
         case "names" -> new NamedElectionsBenchmark(options).run();
