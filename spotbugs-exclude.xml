@@ -54,10 +54,10 @@
     <Class name="io.election.contracts.FaultyLink"/>
     <Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/>
   </Match>
-  <!-- Test servers take random ports, are found where Debian installs them, and read their settings as another user. -->
+  <!-- Test servers take random ports and are called on them, are found where Debian installs them, and read their settings as another user. -->
   <Match>
     <Class name="~io\.election\.fixtures\.servers\..*"/>
-    <Bug pattern="PREDICTABLE_RANDOM,DMI_HARDCODED_ABSOLUTE_FILENAME,OVERLY_PERMISSIVE_FILE_PERMISSION"/>
+    <Bug pattern="PREDICTABLE_RANDOM,DMI_HARDCODED_ABSOLUTE_FILENAME,OVERLY_PERMISSIVE_FILE_PERMISSION,URLCONNECTION_SSRF_FD"/>
   </Match>
   <!-- Benchmarks and their servers start the programs and use the files and ports that their user names. -->
   <Match>

@@ -2,17 +2,14 @@ package io.election.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.HttpCalls;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.process.HandOver;
-import io.election.process.JavaProcess;
 import io.election.process.NodeJar;
-import io.election.process.Ports;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +37,7 @@ class DashboardIT {
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final List<Integer> ports = Ports.consecutive(3);
-  private final Map<Integer, JavaProcess> nodes = new TreeMap<>();
+  private final Map<Integer, LoggedProcess> nodes = new TreeMap<>();
   private ChromeDriver browser;
   private DashboardPage page;
 
@@ -57,7 +54,7 @@ class DashboardIT {
 
   @AfterEach
   void stop() {
-    nodes.values().forEach(JavaProcess::close);
+    nodes.values().forEach(LoggedProcess::close);
     if (browser != null) {
       browser.quit();
     }
@@ -130,12 +127,9 @@ class DashboardIT {
   }
 
   private void releasesAName() throws IOException, InterruptedException {
-    HttpRequest candidacy =
-        HttpRequest.newBuilder(URI.create(url(1) + "/elections/shards%2F17/candidates/builder-2"))
-            .header("Content-Type", "application/json")
-            .PUT(BodyPublishers.ofString("{\"instance\":\"one\",\"seq\":1,\"ttlMs\":15000}"))
-            .build();
-    HttpResponse<String> candidature = client.send(candidacy, BodyHandlers.ofString());
+    String address = url(1) + "/elections/shards%2F17/candidates/builder-2";
+    HttpResponse<String> candidature =
+        HttpCalls.send("PUT", address, "{\"instance\":\"one\",\"seq\":1,\"ttlMs\":15000}");
     assertThat(candidature.body()).contains("\"isLeader\":true");
 
     page.release("shards/17");

@@ -2,7 +2,7 @@ package io.election.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
+import io.election.process.Patiently;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.StaleElementReferenceException;
@@ -328,8 +327,7 @@ final class DashboardPage {
 
   /** Waits until it says so, and gives its words; what it said last stands in the failure. */
   String await(String what, Supplier<String> said, Predicate<String> condition) {
-    return Awaitility.await(what)
-        .atMost(JavaProcess.PATIENCE)
+    return Patiently.await(what)
         .pollInterval(Duration.ofMillis(50))
         .ignoreException(StaleElementReferenceException.class)
         .until(said::get, condition);

@@ -2,9 +2,9 @@ package io.election.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.process.NodeJar;
-import io.election.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class LoginIT {
 
   @TempDir private Path directory;
 
-  private final List<JavaProcess> nodes = new ArrayList<>();
+  private final List<LoggedProcess> nodes = new ArrayList<>();
   private DashboardPage page;
 
   @BeforeAll
@@ -75,7 +75,7 @@ class LoginIT {
   @AfterEach
   void stopNodes() {
     page.leave();
-    nodes.forEach(JavaProcess::close);
+    nodes.forEach(LoggedProcess::close);
   }
 
   private void open(int size, boolean protectReads) {
@@ -174,7 +174,7 @@ class LoginIT {
         .doesNotContain("s3cret");
     assertThat(page.loaded()).noneMatch(url -> url.contains("s3cret"));
     assertThat(page.complaints()).noneMatch(text -> text.contains("s3cret"));
-    for (JavaProcess node : nodes) {
+    for (LoggedProcess node : nodes) {
       assertThat(node.output() + node.errors()).doesNotContain("s3cret");
     }
   }

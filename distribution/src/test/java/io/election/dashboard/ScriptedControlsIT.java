@@ -2,7 +2,7 @@ package io.election.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.Ports;
+import io.election.fixtures.servers.Ports;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;

@@ -1,6 +1,6 @@
 package io.election.dashboard;
 
-import io.election.process.Ports;
+import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

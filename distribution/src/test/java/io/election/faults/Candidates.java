@@ -3,10 +3,8 @@ package io.election.faults;
 import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.client.ElectionClient;
-import io.election.process.JavaProcess;
 import io.election.process.NodeJar;
 import java.io.File;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -76,18 +74,12 @@ final class Candidates {
 
   /** The same with the client library of this jar. */
   static List<String> command(Path jar, String urls, int clients, int names, long seed) {
-    List<String> command = new ArrayList<>(JavaProcess.SMALL_JVM);
-    command.addAll(List.of("-Xmx256m", "-cp", jar + File.pathSeparator + classes()));
+    List<String> command = new ArrayList<>(NodeJar.SMALL_JVM);
+    command.addAll(
+        List.of(
+            "-Xmx256m", "-cp", jar + File.pathSeparator + JavaProgram.classes(Candidates.class)));
     command.addAll(List.of(Candidates.class.getName(), urls, "" + clients, "" + names, "" + seed));
     return command;
-  }
-
-  private static Path classes() {
-    try {
-      return Path.of(Candidates.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 
   public static void main(String[] arguments) throws InterruptedException {

@@ -3,7 +3,7 @@ package io.election.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.faults.history.History;
-import io.election.process.JavaProcess;
+import io.election.process.Patiently;
 import io.election.simulator.invariant.Answer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,8 +107,7 @@ final class Cluster implements AutoCloseable {
     some.stream().map(this::node).filter(node -> !node.runs()).forEach(Node::start);
     long begun = System.nanoTime();
     // Until they are preferred, a busy machine lets none answer often.
-    Awaitility.await("nodes " + some + " answer")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("nodes " + some + " answer")
         .until(
             () -> history().latestSince(begun).stream().map(Answer::node).toList(),
             answered -> answered.containsAll(some));

@@ -1,6 +1,6 @@
 package io.election.faults;
 
-import io.election.process.JavaProcess;
+import io.election.process.NodeJar;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,13 +12,13 @@ final class JavaProgram {
   private JavaProgram() {}
 
   static List<String> of(Class<?> mainClass, List<String> arguments) {
-    List<String> command = new ArrayList<>(JavaProcess.SMALL_JVM);
+    List<String> command = new ArrayList<>(NodeJar.SMALL_JVM);
     command.addAll(List.of("-cp", classes(mainClass).toString(), mainClass.getName()));
     command.addAll(arguments);
     return command;
   }
 
-  private static Path classes(Class<?> type) {
+  static Path classes(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException impossible) {

@@ -1,11 +1,10 @@
 package io.election.faults;
 
+import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** Where a cluster's logs are kept after the run, for whoever has to find out what went wrong. */
 final class LogDirectory {
@@ -17,11 +16,7 @@ final class LogDirectory {
     Path directory = Path.of("target", "faults", name).toAbsolutePath();
     try {
       if (Files.exists(directory)) {
-        try (Stream<Path> old = Files.walk(directory)) {
-          for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
-            Files.delete(path);
-          }
-        }
+        LocalHost.delete(directory);
       }
       return Files.createDirectories(directory);
     } catch (IOException failure) {

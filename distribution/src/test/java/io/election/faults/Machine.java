@@ -1,5 +1,7 @@
 package io.election.faults;
 
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +42,7 @@ public final class Machine {
   }
 
   private static Optional<String> missing() {
-    List<String> programs = PROGRAMS.stream().filter(program -> !isInstalled(program)).toList();
+    List<String> programs = PROGRAMS.stream().filter(program -> !LocalHost.has(program)).toList();
     if (!programs.isEmpty()) {
       return Optional.of("not installed: " + String.join(", ", programs));
     }
@@ -60,11 +62,6 @@ public final class Machine {
         : Optional.of("they need root, the right to make namespaces, and nftables for bridges");
   }
 
-  private static boolean isInstalled(String program) {
-    return Stream.of(System.getenv("PATH").split(":"))
-        .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
-  }
-
   private static Optional<Path> findFakeTimeLibrary() {
     try (Stream<Path> places =
         Files.find(
@@ -79,16 +76,9 @@ public final class Machine {
 
   private static boolean succeeds(String... command) {
     try {
-      Process process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      return process.waitFor() == 0;
-    } catch (IOException failure) {
-      return false;
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
+      LoggedProcess.run(command);
+      return true;
+    } catch (AssertionError | UncheckedIOException refused) {
       return false;
     }
   }

@@ -2,7 +2,7 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
+import io.election.fixtures.servers.LoggedProcess;
 import io.election.process.NodeJar;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -174,7 +174,7 @@ class MembersFaultIT {
 
   private static int exitCode(SandboxProcess command) {
     try {
-      assertThat(command.streams().waitFor(JavaProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+      assertThat(command.streams().waitFor(LoggedProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
           .as("the command ends in time")
           .isTrue();
     } catch (InterruptedException interrupted) {

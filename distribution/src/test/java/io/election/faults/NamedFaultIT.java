@@ -2,7 +2,7 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
+import io.election.process.Patiently;
 import io.election.simulator.invariant.Answer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,8 +150,7 @@ class NamedFaultIT {
 
   /** Seventeen JVMs that start at once are slow, so the first leases may run out. */
   private Map<String, Holders.Holder> awaitSettledHolders() {
-    Awaitility.await("no name changes its holder for a ttl")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("no name changes its holder for a ttl")
         .pollInterval(Duration.ofSeconds(1))
         .until(
             () -> {
@@ -167,8 +165,7 @@ class NamedFaultIT {
   /** A name counts as led if somebody has said so from now on. */
   private void awaitAllLed() {
     long begun = System.nanoTime();
-    Awaitility.await("every name is led")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("every name is led")
         .pollInterval(Duration.ofSeconds(1))
         .until(
             () ->

@@ -3,7 +3,7 @@ package io.election.faults;
 import static io.election.faults.Agreement.ledBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
+import io.election.process.Patiently;
 import io.election.simulator.invariant.Answer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -12,7 +12,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -62,8 +61,7 @@ class ProcessFaultIT {
           Duration.ofSeconds(2),
           List.of(old.node()),
           answer -> !answer.isLeader());
-      Awaitility.await("the watchdog says why")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("the watchdog says why")
           .until(
               cluster.node(old.node())::output,
               output -> output.contains("the election's thread does not return from"));

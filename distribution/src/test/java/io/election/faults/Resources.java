@@ -2,9 +2,9 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,10 +30,10 @@ record Resources(long heapKiB, long threads, long files, long diskBytes) {
   static Resources of(Node node) {
     long pid = node.process().pid();
     try {
-      tool(pid, "GC.run");
+      LocalHost.jcmd(pid, "GC.run");
       long heap = 0;
       // "def new generation", "tenured generation", "Metaspace": the first two are the heap.
-      String info = tool(pid, "GC.heap_info");
+      String info = LocalHost.jcmd(pid, "GC.heap_info");
       Matcher used = USED.matcher(info.substring(0, info.indexOf("Metaspace")));
       while (used.find()) {
         heap += Long.parseLong(used.group(1));
@@ -58,17 +58,6 @@ record Resources(long heapKiB, long threads, long files, long diskBytes) {
     try (Stream<Path> files = Files.walk(directory)) {
       return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
     }
-  }
-
-  private static String tool(long pid, String command) throws IOException {
-    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-    Process process =
-        new ProcessBuilder(List.of(jcmd.toString(), String.valueOf(pid), command))
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.onExit().join().exitValue()).as(output).isZero();
-    return output;
   }
 
   /**

@@ -2,11 +2,13 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,19 +69,7 @@ final class Sandbox implements AutoCloseable {
 
   /** Runs a shell script in here and waits for its end. */
   void run(String script) {
-    try {
-      Process process =
-          new ProcessBuilder(inside(List.of("sh", "-ec", script)))
-              .redirectErrorStream(true)
-              .start();
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(process.waitFor()).as("%s: %s", script, output).isZero();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(interrupted);
-    }
+    LoggedProcess.run(Path.of("."), inside(List.of("sh", "-ec", script)));
   }
 
   @Override

@@ -2,7 +2,9 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.process.Patiently;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 
 /** A program in the sandbox, and the process that entered the sandbox to start it. */
 final class SandboxProcess {
@@ -55,8 +56,7 @@ final class SandboxProcess {
     try {
       Process entrance = builder.start();
       ProcessHandle program =
-          Awaitility.await("the program is started")
-              .atMost(JavaProcess.PATIENCE)
+          Patiently.await("the program is started")
               .pollInterval(Duration.ofMillis(2))
               .until(() -> entrance.children().findFirst(), Optional::isPresent)
               .orElseThrow();
@@ -97,7 +97,7 @@ final class SandboxProcess {
    */
   void preferToOthers() {
     // It fails over a thread that ends meanwhile.
-    run(
+    LoggedProcess.run(
         "sh",
         "-c",
         "until chrt --all-tasks --rr --pid 1 $0 2>/dev/null || ! kill -0 $0; do :; done",
@@ -106,34 +106,18 @@ final class SandboxProcess {
 
   /** SIGSTOP. */
   void pause() {
-    signal("STOP", program);
+    LocalHost.signal("STOP", program.pid());
   }
 
   /** SIGCONT. Who waits at the entrance was stopped together with the program. */
   void resume() {
-    signal("CONT", program);
-    signal("CONT", entrance.toHandle());
-  }
-
-  private static void signal(String name, ProcessHandle process) {
-    run("kill", "-" + name, process.pid() + "");
-  }
-
-  private static void run(String... command) {
-    try {
-      Process process = new ProcessBuilder(command).inheritIO().start();
-      assertThat(process.waitFor()).as(String.join(" ", command)).isZero();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(interrupted);
-    }
+    LocalHost.signal("CONT", program.pid());
+    LocalHost.signal("CONT", entrance.pid());
   }
 
   private void awaitEnd() {
     try {
-      assertThat(entrance.waitFor(JavaProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+      assertThat(entrance.waitFor(LoggedProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
           .as("ended in time")
           .isTrue();
     } catch (InterruptedException interrupted) {

@@ -2,7 +2,8 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.process.Patiently;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /** Holds a running process up in some of its system calls, until it is closed. */
 final class SlowCalls implements AutoCloseable {
@@ -55,8 +55,7 @@ final class SlowCalls implements AutoCloseable {
   /** Where the thread waits for something or wakes another, as soon as it is in this state. */
   private static long futex(Path thread, String state) {
     String call =
-        Awaitility.await("the thread is in a system call, in state " + state)
-            .atMost(JavaProcess.PATIENCE)
+        Patiently.await("the thread is in a system call, in state " + state)
             .pollDelay(Duration.ZERO)
             .pollInterval(Duration.ofMillis(5))
             .until(
@@ -82,8 +81,7 @@ final class SlowCalls implements AutoCloseable {
               .redirectOutput(trace.resolveSibling(trace.getFileName() + ".messages").toFile())
               .start();
       Path status = Path.of("/proc", id + "", "status");
-      Awaitility.await("strace is attached")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("strace is attached")
           .until(() -> Files.readString(status).contains("TracerPid:\t" + tracer.pid()));
       return new SlowCalls(tracer);
     } catch (IOException failure) {
@@ -109,7 +107,7 @@ final class SlowCalls implements AutoCloseable {
   public void close() {
     tracer.destroy();
     try {
-      assertThat(tracer.waitFor(JavaProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+      assertThat(tracer.waitFor(LoggedProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
           .as("strace has let go")
           .isTrue();
     } catch (InterruptedException interrupted) {

@@ -2,7 +2,7 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
+import io.election.process.Patiently;
 import io.election.simulator.invariant.Answer;
 import java.time.Duration;
 import java.util.Collection;
@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,8 +61,7 @@ class TwinFaultIT {
         cluster.history().recordLost(Cluster.SPARE, System.nanoTime());
         begin(origin, original, twin);
 
-        Awaitility.await("one of the two says why it takes no part, cut off from node " + member)
-            .atMost(JavaProcess.PATIENCE)
+        Patiently.await("one of the two says why it takes no part, cut off from node " + member)
             .until(() -> reasons(original, twin) > said);
         assertThat(twin.runs() && original.runs()).isTrue();
         Cluster.pass(Duration.ofSeconds(5));
@@ -88,8 +86,7 @@ class TwinFaultIT {
     if (origin == Origin.EARLIER_ONE_COMES_BACK) {
       original.process().pause();
       twin.start();
-      Awaitility.await("the twin is there")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("the twin is there")
           .until(() -> twin.output().contains("Installed features"));
       original.process().resume();
     } else {

@@ -2,8 +2,8 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
 import io.election.process.NodeJar;
+import io.election.process.Patiently;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,8 +95,7 @@ class UpgradeIT {
   /** Waits until the client says that it has led at some moment after this call. */
   private static Holders awaitLed(Path said) {
     long begun = System.nanoTime();
-    return Awaitility.await("the client leads its name")
-        .atMost(JavaProcess.PATIENCE)
+    return Patiently.await("the client leads its name")
         .pollInterval(Duration.ofMillis(500))
         .until(
             () -> new Holders(List.of(Files.readAllLines(said).stream())),

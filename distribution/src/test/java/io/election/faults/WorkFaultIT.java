@@ -2,8 +2,8 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.process.JavaProcess;
 import io.election.process.NodeJar;
+import io.election.process.Patiently;
 import io.election.process.ProcessEnd;
 import io.election.simulator.invariant.Answer;
 import java.time.Duration;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,8 +134,7 @@ class WorkFaultIT {
     runs.add(run);
     ProcessHandle program = ProcessHandle.of(run.pid()).orElseThrow();
     ProcessHandle sleeping =
-        Awaitility.await("the work is under way")
-            .atMost(JavaProcess.PATIENCE)
+        Patiently.await("the work is under way")
             .until(
                 () -> program.descendants().filter(WorkFaultIT::sleeps).findFirst(),
                 Optional::isPresent)

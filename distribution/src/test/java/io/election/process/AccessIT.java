@@ -6,16 +6,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
+import io.election.fixtures.servers.HttpCalls;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +33,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,17 +47,16 @@ class AccessIT {
   private static final String ADAS = "s3cret-of-ada";
   private static final String BENS = "s3cret-of-ben";
   private static final List<String> VERBS = List.of("transfer", "resign", "pause", "resume");
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @TempDir private Path directory;
 
   private final List<Integer> ports = Ports.consecutive(3);
   private final ClusterObserver observer = new ClusterObserver(ports);
-  private final List<JavaProcess> processes = new ArrayList<>();
+  private final List<LoggedProcess> processes = new ArrayList<>();
 
   @AfterEach
   void killAll() {
-    processes.forEach(JavaProcess::close);
+    processes.forEach(LoggedProcess::close);
   }
 
   /** As the guide says: hashed, in a file beside the nodes. */
@@ -106,12 +103,11 @@ class AccessIT {
   private HttpResponse<String> send(
       int node, String method, String path, @Nullable String authorization) throws Exception {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + observer.port(node) + path))
-            .method(method, BodyPublishers.noBody());
+        HttpCalls.request(method, "http://127.0.0.1:" + observer.port(node) + path, "");
     if (authorization != null) {
       request.header("Authorization", authorization);
     }
-    return HTTP.send(request.build(), BodyHandlers.ofString());
+    return HttpCalls.send(request);
   }
 
   private static void assertProblem(HttpResponse<String> answer, int status, String detail)
@@ -155,9 +151,7 @@ class AccessIT {
 
   /** A leader that was just elected may not have heard yet whom it could hand over to. */
   private static <T> void awaitHandOver(Callable<T> order, T done) {
-    Awaitility.await("an order to hand over")
-        .atMost(JavaProcess.PATIENCE)
-        .until(order, done::equals);
+    Patiently.await("an order to hand over").until(order, done::equals);
   }
 
   /**
@@ -201,8 +195,7 @@ class AccessIT {
     String ben = basic("ben", BENS);
     for (int node = 1; node <= ports.size(); node++) {
       int asked = node;
-      Awaitility.await("a leader that Ben sees on node " + node)
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("a leader that Ben sees on node " + node)
           .ignoreExceptions()
           .until(
               () -> send(asked, "GET", "/election", ben).body(),
@@ -242,45 +235,41 @@ class AccessIT {
             .reduce("", String::concat);
     Map<String, String> ada = Map.of("ELECTION_USER", "ada", "ELECTION_PASSWORD", ADAS);
 
-    Awaitility.await("Ada sees who leads")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("Ada sees who leads")
         .until(() -> command(ada, "status" + leader).exitCode() == 0);
     awaitHandOver(
         () ->
             command(Map.of(), "transfer" + leader + " --user ada --password-file " + file)
                 .exitCode(),
         0);
-    JavaProcess wrong =
+    LoggedProcess wrong =
         command(
             Map.of("ELECTION_USER", "ada", "ELECTION_PASSWORD", "wrong-s3cret"), "status" + leader);
     assertThat(wrong.exitCode()).isEqualTo(1);
     assertThat(wrong.errors()).contains("is wrong").hasLineCount(1);
-    JavaProcess named =
+    LoggedProcess named =
         command(
             Map.of("ELECTION_USER", "ada", "ELECTION_PASSWORD", "wrong-s3cret"),
             "run --election report" + leader + " -- true");
     assertThat(named.exitCode()).isEqualTo(1);
     assertThat(named.errors()).containsOnlyOnce("is wrong");
-    JavaProcess token = command(Map.of("ELECTION_TOKEN", "to.ken.s3cret"), "resign" + leader);
+    LoggedProcess token = command(Map.of("ELECTION_TOKEN", "to.ken.s3cret"), "resign" + leader);
     assertThat(token.exitCode()).isEqualTo(1);
-    JavaProcess nobody = command(Map.of(), "status" + leader);
+    LoggedProcess nobody = command(Map.of(), "status" + leader);
     assertThat(nobody.exitCode()).isEqualTo(1);
     assertThat(nobody.errors()).contains("log in with --user NAME").hasLineCount(1);
-    JavaProcess argument = command(Map.of(), "status --user ada --password " + ADAS);
+    LoggedProcess argument = command(Map.of(), "status --user ada --password " + ADAS);
     assertThat(argument.exitCode()).isEqualTo(2);
     assertThat(argument.errors()).doesNotContain(ADAS);
 
-    JavaProcess watch = command(ada, "watch" + leader);
-    Awaitility.await("Ada sees it change")
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> watch.output().contains("leads in term"));
+    LoggedProcess watch = command(ada, "watch" + leader);
+    watch.awaitOutput("leads in term");
     assertThat(Files.readString(Path.of("/proc", watch.pid() + "", "cmdline")))
         .doesNotContain("s3cret");
     // What a program beside a node is run with is not what the node was asked with.
-    JavaProcess run =
+    LoggedProcess run =
         command(ada, "run" + leader.replaceFirst("( --url \\S+).*", "$1") + " -- env");
-    Awaitility.await("somebody leads beside it")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("somebody leads beside it")
         .ignoreExceptions()
         .until(
             () -> {
@@ -324,7 +313,7 @@ class AccessIT {
     try {
       for (String command :
           List.of("doctor --samples 3", "resign --url http://localhost:" + port)) {
-        JavaProcess asked =
+        LoggedProcess asked =
             NodeJar.run(
                 directory,
                 Map.of("ELECTION_TOKEN", "to.ken"),
@@ -341,8 +330,8 @@ class AccessIT {
     }
   }
 
-  private JavaProcess command(Map<String, String> environment, String line) {
-    JavaProcess process = NodeJar.run(directory, environment, List.of(), line.split(" "));
+  private LoggedProcess command(Map<String, String> environment, String line) {
+    LoggedProcess process = NodeJar.run(directory, environment, List.of(), line.split(" "));
     processes.add(process);
     return process;
   }
@@ -356,7 +345,7 @@ class AccessIT {
             base64("ada:" + ADAS),
             base64("ada:wrong-s3cret"),
             base64("ben:" + BENS));
-    for (JavaProcess process : processes) {
+    for (LoggedProcess process : processes) {
       assertThat(process.output() + process.errors()).doesNotContain(secrets);
     }
   }

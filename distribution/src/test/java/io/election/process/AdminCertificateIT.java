@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.certificates.CertificateAuthority.Identity;
+import io.election.fixtures.servers.HttpCalls;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,11 +36,11 @@ class AdminCertificateIT {
   private final List<Integer> ports = Ports.consecutive(NODES);
   private final ClusterObserver observer =
       new ClusterObserver(ports, port -> NodeAnswer.of(nobody, "https://" + ADDRESS + ":" + port));
-  private final List<JavaProcess> processes = new ArrayList<>();
+  private final List<LoggedProcess> processes = new ArrayList<>();
 
   @AfterEach
   void killAll() {
-    processes.forEach(JavaProcess::close);
+    processes.forEach(LoggedProcess::close);
   }
 
   private NodeAnswer boot() throws IOException {
@@ -88,7 +87,7 @@ class AdminCertificateIT {
           verb);
     }
     assertThat(processes)
-        .extracting(JavaProcess::output)
+        .extracting(LoggedProcess::output)
         .noneMatch(output -> output.contains("hands over"));
     for (int port : ports) {
       assertThat(NodeAnswer.get(nobody, "https://" + ADDRESS + ":" + port + "/election").body())
@@ -100,7 +99,7 @@ class AdminCertificateIT {
     assertThat(order(showing(ada), url, "resume").statusCode()).isEqualTo(200);
 
     ada.write(directory, "ada");
-    JavaProcess transfer =
+    LoggedProcess transfer =
         NodeJar.run(
             directory,
             "transfer",
@@ -115,7 +114,7 @@ class AdminCertificateIT {
     processes.add(transfer);
     assertThat(transfer.exitCode()).as(transfer.errors()).isZero();
     assertThat(processes)
-        .extracting(JavaProcess::output)
+        .extracting(LoggedProcess::output)
         .anyMatch(output -> output.contains("hands over"));
     NodeAnswer next = observer.awaitAgreement(List.of(1, 2, 3));
     assertThat(next.term()).isGreaterThan(leader.term());
@@ -131,11 +130,7 @@ class AdminCertificateIT {
 
   private static HttpResponse<String> order(HttpClient client, String url, String verb)
       throws IOException, InterruptedException {
-    HttpRequest order =
-        HttpRequest.newBuilder(URI.create(url + "/election/" + verb))
-            .POST(BodyPublishers.noBody())
-            .build();
-    return client.send(order, BodyHandlers.ofString());
+    return HttpCalls.send(client, HttpCalls.request("POST", url + "/election/" + verb, ""));
   }
 
   private static void assertNoHandshake(String what, HttpClient client, String url, String verb) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.certificates.CertificateAuthority.Identity;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +25,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,15 +40,15 @@ class AsSavedIT {
 
   private final CertificateAuthority authority = new CertificateAuthority("the members' CA");
   private final List<Integer> ports = Ports.consecutive(2);
-  private final List<JavaProcess> processes = new ArrayList<>();
+  private final List<LoggedProcess> processes = new ArrayList<>();
 
   @AfterEach
   void killAll() {
-    processes.forEach(JavaProcess::close);
+    processes.forEach(LoggedProcess::close);
   }
 
-  private JavaProcess run(Map<String, String> environment, String... arguments) {
-    JavaProcess process = NodeJar.run(directory, environment, List.of(), arguments);
+  private LoggedProcess run(Map<String, String> environment, String... arguments) {
+    LoggedProcess process = NodeJar.run(directory, environment, List.of(), arguments);
     processes.add(process);
     return process;
   }
@@ -62,7 +63,7 @@ class AsSavedIT {
             + Files.readString(SAVED.resolve("roles-blank.properties"))
             + Files.readString(SAVED.resolve("elect-user-with-dot.properties")));
     Files.copy(SAVED.resolve("bom.env"), directory.resolve(".env"));
-    JavaProcess node =
+    LoggedProcess node =
         run(Map.of("ELECTION_SECURITY_OPEN_STERING", "true"), NodeJar.node(1, ports.subList(0, 1)));
     String url = "http://" + ADDRESS + ":" + ports.get(0);
     HttpClient http = HttpClient.newHttpClient();
@@ -73,7 +74,7 @@ class AsSavedIT {
     assertThat(send(http, "my.shop", "PUT", url + "/elections/other/candidates/b")).isEqualTo(403);
     assertThat(send(http, "ada", "PUT", url + "/elections/b%FCro/candidates/b")).isEqualTo(400);
     String password = SAVED.resolve("password-bom.txt").toString();
-    JavaProcess status =
+    LoggedProcess status =
         run(
             Map.of(),
             "status",
@@ -110,7 +111,7 @@ class AsSavedIT {
   }
 
   private void assertRefused(String line) {
-    JavaProcess node = withTls(1);
+    LoggedProcess node = withTls(1);
     assertThat(node.exitCode()).isEqualTo(1);
     assertThat((node.output() + node.errors()).lines())
         .singleElement()
@@ -129,8 +130,8 @@ class AsSavedIT {
     Files.copy(SAVED.resolve("roles-bom.properties"), directory.resolve("roles.properties"));
     String roles = "-Dquarkus.http.auth.certificate-role-properties=roles.properties";
     String secret = "-Delection.security.shared-secret-file=secret-";
-    JavaProcess one = withTls(1, roles, secret + 1, "-Dquarkus.tls.peers.reload-period=1s");
-    JavaProcess two = withTls(2, secret + 2);
+    LoggedProcess one = withTls(1, roles, secret + 1, "-Dquarkus.tls.peers.reload-period=1s");
+    LoggedProcess two = withTls(2, secret + 2);
     HttpClient nobody = TlsClient.anonymous(authority.certificate());
     ClusterObserver observer =
         new ClusterObserver(
@@ -189,7 +190,7 @@ class AsSavedIT {
     assertThat(answered(() -> shownBy(1))).isEqualTo(first.certificate());
   }
 
-  private JavaProcess withTls(int id, String... more) {
+  private LoggedProcess withTls(int id, String... more) {
     Stream<String> settings =
         Stream.of(
             "-Delection.timeout.min=2s",
@@ -238,16 +239,12 @@ class AsSavedIT {
 
   /** Vert.x 4.5 closes a connection that arrives while it loads certificates. */
   private static <T> T answered(Callable<T> call) {
-    return Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
+    return Patiently.await()
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(call, answer -> true);
   }
 
   private static void await(Callable<Boolean> condition) {
-    Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
-        .ignoreExceptionsInstanceOf(IOException.class)
-        .until(condition);
+    Patiently.await().ignoreExceptionsInstanceOf(IOException.class).until(condition);
   }
 }

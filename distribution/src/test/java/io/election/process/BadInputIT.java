@@ -3,6 +3,8 @@ package io.election.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +42,7 @@ class BadInputIT {
 
   @TempDir private static Path directory;
 
-  private static final Map<Integer, JavaProcess> RUNNING = new TreeMap<>();
+  private static final Map<Integer, LoggedProcess> RUNNING = new TreeMap<>();
   private static final List<Integer> PORTS = Ports.consecutive(3);
 
   private final ClusterObserver observer = new ClusterObserver(PORTS);
@@ -70,7 +71,7 @@ class BadInputIT {
 
   @AfterAll
   static void killAll() {
-    RUNNING.values().forEach(JavaProcess::close);
+    RUNNING.values().forEach(LoggedProcess::close);
   }
 
   @BeforeEach
@@ -122,8 +123,7 @@ class BadInputIT {
         // Opened, and no request begun.
         slow.add(connect(leader.nodeId()));
       }
-      Awaitility.await("all of them are cut off")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("all of them are cut off")
           .pollInterval(Duration.ofMillis(500))
           .until(
               () -> {

@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,11 +25,11 @@ class BootstrapIT {
 
   @TempDir private Path directory;
   private final List<Integer> ports = Ports.consecutive(5);
-  private final Map<Integer, JavaProcess> running = new TreeMap<>();
+  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
 
   @AfterEach
   void killAll() {
-    running.values().forEach(JavaProcess::close);
+    running.values().forEach(LoggedProcess::close);
   }
 
   @Test
@@ -58,8 +59,7 @@ class BootstrapIT {
     start(1, 3);
     start(2, 3);
     long secondTerm = leaderOf(1, 2).term();
-    Awaitility.await("the second cluster has committed its list")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("the second cluster has committed its list")
         .until(
             () -> NodeAnswer.get(ports.get(0), "/election").body().contains("\"committed\":true"));
 
@@ -70,8 +70,7 @@ class BootstrapIT {
       assertThat(NodeAnswer.get(ports.get(id - 1), "/q/health/ready").body())
           .contains("DOWN", "SUPERSEDED");
     }
-    Awaitility.await("the first cluster leads above the second")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("the first cluster leads above the second")
         .until(
             () ->
                 ports.stream()
@@ -97,18 +96,18 @@ class BootstrapIT {
     start(1, 3, WAITS);
     start(2, 3, WAITS);
     awaitAnswers();
-    JavaProcess early = command("members", "init");
+    LoggedProcess early = command("members", "init");
     assertThat(early.exitCode()).isEqualTo(1);
     assertThat(early.errors()).contains("node 3 does not");
     assertThat(node(1).output()).contains("run election members init");
 
     start(3, 3, WAITS);
     awaitAnswers();
-    JavaProcess init = command("members", "init");
+    LoggedProcess init = command("members", "init");
     assertThat(init.exitCode()).as(init.errors()).isZero();
     leaderOf(1, 2, 3);
 
-    JavaProcess again = command("members", "init");
+    LoggedProcess again = command("members", "init");
     assertThat(again.exitCode()).isEqualTo(1);
     assertThat(again.errors()).contains("founded already");
   }
@@ -129,16 +128,16 @@ class BootstrapIT {
     }
     awaitAnswers();
     for (int id : ids) {
-      JavaProcess add = command("members", "add", id + "=" + address(id));
+      LoggedProcess add = command("members", "add", id + "=" + address(id));
       assertThat(add.exitCode()).as(add.errors()).isZero();
     }
   }
 
-  private JavaProcess command(String... words) {
+  private LoggedProcess command(String... words) {
     List<String> line = new ArrayList<>(List.of(words));
     running.keySet().forEach(id -> line.addAll(List.of("--url", "http://" + address(id))));
     // On a busy machine a command may run out of time before any node has answered.
-    JavaProcess command = NodeJar.run(directory, line.toArray(String[]::new));
+    LoggedProcess command = NodeJar.run(directory, line.toArray(String[]::new));
     for (int tries = 1; command.exitCode() == NO_NODE_ANSWERED && tries < 10; tries++) {
       command = NodeJar.run(directory, line.toArray(String[]::new));
     }
@@ -146,8 +145,7 @@ class BootstrapIT {
   }
 
   private void awaitAnswers() {
-    Awaitility.await("all nodes answer")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("all nodes answer")
         .until(
             () ->
                 running.keySet().stream()
@@ -155,16 +153,14 @@ class BootstrapIT {
   }
 
   private void awaitLog(int id, String text) {
-    Awaitility.await("node " + id + " logs " + text)
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> node(id).output(), output -> output.contains(text));
+    node(id).awaitOutput(text);
   }
 
   private NodeAnswer leaderOf(Integer... ids) {
     return new ClusterObserver(ports).awaitAgreement(List.of(ids));
   }
 
-  private JavaProcess node(int id) {
+  private LoggedProcess node(int id) {
     return Objects.requireNonNull(running.get(id));
   }
 

@@ -2,6 +2,7 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -53,13 +54,13 @@ public final class ClassDataArchive {
   }
 
   private static void make() {
-    try (JavaProcess command =
-        JavaProcess.start(
+    try (LoggedProcess command =
+        LoggedProcess.start(
             ARCHIVE.getParent(),
             Map.of(),
             NodeJar.withoutArchive(List.of(), "class-data", "--to=" + ARCHIVE))) {
       // It starts many JVMs, one after the other.
-      assertThat(command.exitCode(JavaProcess.PATIENCE.multipliedBy(5)))
+      assertThat(command.exitCode(LoggedProcess.PATIENCE.multipliedBy(5)))
           .as(command.errors())
           .isZero();
     }

@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -12,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +34,7 @@ class ConnectionLimitIT {
 
   @Test
   void peersPeopleAndWatchersAreServedWhileOneClientOpensMoreThanThereMayBe() throws IOException {
-    List<JavaProcess> nodes = new ArrayList<>();
+    List<LoggedProcess> nodes = new ArrayList<>();
     List<Socket> sockets = new ArrayList<>();
     try {
       ALL.forEach(id -> nodes.add(start(id)));
@@ -50,20 +51,18 @@ class ConnectionLimitIT {
         connect(leaderPort, sockets);
       }
 
-      Awaitility.await("the oldest is closed")
-          .atMost(JavaProcess.PATIENCE)
-          .until(() -> isClosed(oldest));
+      Patiently.await("the oldest is closed").until(() -> isClosed(oldest));
       observer.watch(Duration.ofSeconds(6), before::equals, "term, votes and leader are as before");
       assertThat(isClosed(watcher)).as("who is being answered is left alone").isFalse();
     } finally {
-      nodes.forEach(JavaProcess::close);
+      nodes.forEach(LoggedProcess::close);
       for (Socket socket : sockets) {
         socket.close();
       }
     }
   }
 
-  private JavaProcess start(int id) {
+  private LoggedProcess start(int id) {
     String[] timings = {"-Delection.timeout.min=4s", "-Delection.timeout.max=6s"};
     return NodeJar.run(directory, Map.of(), List.of(HEAP), NodeJar.node(id, ports, timings));
   }

@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.operations.Program;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -27,7 +29,7 @@ class DevModeIT {
   private static final String REASON = "elected by a majority";
 
   /** Everything is compiled first. */
-  private static final Duration PATIENCE = JavaProcess.PATIENCE.multipliedBy(5);
+  private static final Duration PATIENCE = LoggedProcess.PATIENCE.multipliedBy(5);
 
   @TempDir private Path folder;
 
@@ -36,8 +38,8 @@ class DevModeIT {
     Program maven = Program.assumeInstalled("mvn");
     copySources();
     int port = Ports.consecutive(1).get(0);
-    try (JavaProcess node =
-        JavaProcess.start(
+    try (LoggedProcess node =
+        LoggedProcess.start(
             folder,
             Map.of(),
             List.of(
@@ -59,7 +61,7 @@ class DevModeIT {
     }
   }
 
-  private static void awaitLine(JavaProcess node, String line) {
+  private static void awaitLine(LoggedProcess node, String line) {
     Awaitility.await()
         .atMost(PATIENCE)
         .failFast("dev mode has ended", () -> !node.isAlive())

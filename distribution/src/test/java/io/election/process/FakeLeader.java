@@ -15,7 +15,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 
 /**
  * A node whose lease and whose words are in a test's hand. It speaks HTTP by itself, because it has
@@ -116,7 +115,7 @@ final class FakeLeader implements AutoCloseable {
   }
 
   void awaitWorker() {
-    Awaitility.await().atMost(JavaProcess.PATIENCE).until(() -> !workers.isEmpty());
+    Patiently.await().until(() -> !workers.isEmpty());
   }
 
   /** Waits until the one who works under it has closed its connection; gives that instant. */

@@ -8,6 +8,8 @@ import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
 import io.election.client.NodeException;
 import io.election.fixtures.nodes.RoundRobinBalancer;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,14 +59,14 @@ class FrozenLeaderIT {
 
   private final List<Integer> ports = Ports.consecutive(6);
   private final ClusterObserver observer = new ClusterObserver(ports);
-  private final Map<Integer, JavaProcess> nodes = new TreeMap<>();
-  private final List<JavaProcess> commands = new ArrayList<>();
+  private final Map<Integer, LoggedProcess> nodes = new TreeMap<>();
+  private final List<LoggedProcess> commands = new ArrayList<>();
   private final List<ElectionClient> clients = new ArrayList<>();
 
   /** The holders by their names. */
   private final Map<String, Election> elections = new TreeMap<>();
 
-  private final Map<String, JavaProcess> runs = new TreeMap<>();
+  private final Map<String, LoggedProcess> runs = new TreeMap<>();
   private final Queue<String> stoppedTasks = new ConcurrentLinkedQueue<>();
   private final Queue<String> troubles = new ConcurrentLinkedQueue<>();
 
@@ -76,9 +78,9 @@ class FrozenLeaderIT {
 
   @AfterEach
   void stopAll() {
-    commands.forEach(JavaProcess::close);
+    commands.forEach(LoggedProcess::close);
     clients.forEach(ElectionClient::close);
-    nodes.values().forEach(JavaProcess::close);
+    nodes.values().forEach(LoggedProcess::close);
   }
 
   private void start(int id, String... more) {
@@ -102,8 +104,8 @@ class FrozenLeaderIT {
     return ids.stream().map(id -> "http://" + address(id)).collect(Collectors.joining(","));
   }
 
-  private JavaProcess command(String urls, String... arguments) {
-    JavaProcess command =
+  private LoggedProcess command(String urls, String... arguments) {
+    LoggedProcess command =
         NodeJar.run(directory, Map.of("ELECTION_URL", urls), List.of(), arguments);
     commands.add(command);
     return command;
@@ -131,14 +133,14 @@ class FrozenLeaderIT {
       line.addAll(List.of("--ttl", TTL_OF_RUN.toSeconds() + "s"));
     }
     line.addAll(List.of("sh", "-c", script));
-    JavaProcess run = command(urls, line.toArray(String[]::new));
+    LoggedProcess run = command(urls, line.toArray(String[]::new));
     runs.put(ofRun, run);
     await(ofRun + " leads", () -> !run.output().isEmpty() && election.isLeader());
   }
 
   private static void await(String what, Callable<Boolean> condition) {
     Awaitility.await(what)
-        .atMost(JavaProcess.PATIENCE.multipliedBy(SLOWER))
+        .atMost(LoggedProcess.PATIENCE.multipliedBy(SLOWER))
         .ignoreExceptionsInstanceOf(NodeException.class)
         .until(condition);
   }
@@ -174,10 +176,10 @@ class FrozenLeaderIT {
       }
 
       assertThat(troubles).noneMatch(trouble -> trouble.contains(RoundRobinBalancer.HIDDEN_HOST));
-      JavaProcess list = command(balancer.url(), "elections", "list");
+      LoggedProcess list = command(balancer.url(), "elections", "list");
       assertThat(list.exitCode()).as(list.errors()).isZero();
       assertThat(list.output()).contains(runs.keySet());
-      JavaProcess resign = command(balancer.url(), "resign");
+      LoggedProcess resign = command(balancer.url(), "resign");
       assertThat(resign.exitCode()).as(resign.errors()).isZero();
     }
   }
@@ -186,13 +188,13 @@ class FrozenLeaderIT {
   void clientsOfOneMemberSurviveTheReplacementOfAll() {
     hold(urls(List.of(1)));
     hold(urls(List.of(3, 2, 1)));
-    JavaProcess watch = watching("watch");
-    JavaProcess names = watching("elections", "watch");
+    LoggedProcess watch = watching("watch");
+    LoggedProcess names = watching("elections", "watch");
 
     for (int old = 1; old <= 3; old++) {
       int fresh = old + 3;
       start(fresh, "-Delection.join=" + address(old));
-      JavaProcess replace =
+      LoggedProcess replace =
           command(urls(List.of(old)), "members", "replace", "" + old, fresh + "=" + address(fresh));
       assertThat(replace.exitCode()).as(replace.errors()).isZero();
       nodes.remove(old).kill();
@@ -208,9 +210,9 @@ class FrozenLeaderIT {
   }
 
   /** Watches through node 1. On a busy machine, a command may give up at its start. */
-  private JavaProcess watching(String... arguments) {
+  private LoggedProcess watching(String... arguments) {
     for (int tries = 1; ; tries++) {
-      JavaProcess watch = command(urls(List.of(1)), arguments);
+      LoggedProcess watch = command(urls(List.of(1)), arguments);
       await("its first line", () -> !watch.output().isEmpty() || !watch.isAlive());
       if (watch.isAlive()) {
         return watch;
@@ -245,7 +247,7 @@ class FrozenLeaderIT {
     return stoppedTasks.isEmpty() && runs.values().stream().allMatch(FrozenLeaderIT::hasGoneOn);
   }
 
-  private static boolean hasGoneOn(JavaProcess run) {
+  private static boolean hasGoneOn(LoggedProcess run) {
     return run.isAlive() && run.output().lines().count() == 1;
   }
 

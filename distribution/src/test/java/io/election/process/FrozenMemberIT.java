@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,7 +37,7 @@ class FrozenMemberIT {
   void aFrozenFollowerDisturbsNobodyAndAFrozenLeaderIsReplacedAndComesBackAsAFollower() {
     List<Integer> ports = Ports.consecutive(3);
     ClusterObserver observer = new ClusterObserver(ports);
-    Map<Integer, JavaProcess> nodes = new HashMap<>();
+    Map<Integer, LoggedProcess> nodes = new HashMap<>();
     try {
       ALL.forEach(id -> nodes.put(id, NodeJar.run(directory, NodeJar.node(id, ports, TIMINGS))));
       NodeAnswer leader = observer.awaitAgreement(ALL);
@@ -67,7 +69,7 @@ class FrozenMemberIT {
           .isEqualTo(next);
       assertThat(nodes.get(leader.nodeId()).output()).contains("SUSPENDED");
     } finally {
-      nodes.values().forEach(JavaProcess::close);
+      nodes.values().forEach(LoggedProcess::close);
     }
   }
 

@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +29,7 @@ class FullPipeIT {
 
   @Test
   void followersReplaceAKilledLeaderAndEndOnSigterm() {
-    Map<Integer, JavaProcess> nodes = new HashMap<>();
+    Map<Integer, LoggedProcess> nodes = new HashMap<>();
     try {
       List.of(1, 2, 3).forEach(id -> nodes.put(id, start(id)));
       ClusterObserver observer = new ClusterObserver(ports);
@@ -39,14 +41,14 @@ class FullPipeIT {
       nodes.values().forEach(node -> node.signal("TERM"));
       nodes.values().forEach(node -> assertThat(node.exitCode()).isEqualTo(143));
     } finally {
-      nodes.values().forEach(JavaProcess::close);
+      nodes.values().forEach(LoggedProcess::close);
     }
   }
 
-  private JavaProcess start(int id) {
+  private LoggedProcess start(int id) {
     String[] timings = {"-Delection.timeout.min=2s", "-Delection.timeout.max=3s"};
     List<String> command = new ArrayList<>(List.of("sh", "-c", ON_A_FULL_PIPE, "pipe-" + id));
     command.addAll(NodeJar.command(List.of(), NodeJar.node(id, ports, timings)));
-    return JavaProcess.start(directory, Map.of(), command);
+    return LoggedProcess.start(directory, Map.of(), command);
   }
 }

@@ -1,12 +1,7 @@
 package io.election.process;
 
-import java.io.IOException;
-import java.net.URI;
+import io.election.fixtures.servers.HttpCalls;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 
@@ -22,19 +17,10 @@ public final class HandOver {
    * @param url of the leader
    */
   public static void to(int target, HttpClient client, String url) {
+    var transfer = HttpCalls.request("POST", url + "/election/transfer", "{\"to\":" + target + "}");
     Awaitility.await("node " + target + " leads")
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofSeconds(1))
-        .until(() -> ask(target, client, url).statusCode() == 200);
-  }
-
-  private static HttpResponse<String> ask(int target, HttpClient client, String url)
-      throws IOException, InterruptedException {
-    HttpRequest transfer =
-        HttpRequest.newBuilder(URI.create(url + "/election/transfer"))
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString("{\"to\":" + target + "}"))
-            .build();
-    return client.send(transfer, BodyHandlers.ofString());
+        .until(() -> HttpCalls.send(client, transfer).statusCode() == 200);
   }
 }

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.election.fixtures.servers.HttpCalls;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,10 +32,9 @@ class HandOverIT {
 
   private static final Set<Integer> ALL = Set.of(1, 2, 3, 4, 5);
   private static final String TIMED_OUT = "was not heard for";
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final List<Integer> PORTS = Ports.consecutive(ALL.size());
-  private static final Map<Integer, JavaProcess> RUNNING = new TreeMap<>();
-  private static final List<JavaProcess> ENDED = new ArrayList<>();
+  private static final Map<Integer, LoggedProcess> RUNNING = new TreeMap<>();
+  private static final List<LoggedProcess> ENDED = new ArrayList<>();
 
   @TempDir private static Path directory;
 
@@ -51,7 +48,7 @@ class HandOverIT {
 
   @AfterAll
   static void killAll() {
-    RUNNING.values().forEach(JavaProcess::close);
+    RUNNING.values().forEach(LoggedProcess::close);
   }
 
   @BeforeEach
@@ -61,12 +58,8 @@ class HandOverIT {
   }
 
   private HttpResponse<String> post(int node, String path, String body) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + observer.port(node) + path))
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(body))
-            .build();
-    return HTTP.send(request, BodyHandlers.ofString());
+    var request = HttpCalls.request("POST", "http://127.0.0.1:" + observer.port(node) + path, body);
+    return HttpCalls.send(request.setHeader("Content-Type", "application/json"));
   }
 
   private HttpResponse<String> transfer(int from, int to) throws Exception {
@@ -132,8 +125,7 @@ class HandOverIT {
     int paused = other(leader.nodeId());
     assertThat(post(paused, "/election/pause", "").statusCode()).isEqualTo(200);
 
-    Awaitility.await("the leader knows of the pause")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("the leader knows of the pause")
         .until(
             () -> {
               HttpResponse<String> answer = transfer(leader.nodeId(), paused);
@@ -177,7 +169,7 @@ class HandOverIT {
 
   /** SIGTERM. */
   private static void terminate(int node) {
-    JavaProcess process = RUNNING.remove(node);
+    LoggedProcess process = RUNNING.remove(node);
     process.signal("TERM");
     process.exitCode();
     ENDED.add(process);

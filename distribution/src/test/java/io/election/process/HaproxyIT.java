@@ -3,6 +3,8 @@ package io.election.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.operations.OperationsFiles;
 import io.election.operations.Program;
 import java.io.IOException;
@@ -17,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,9 +66,9 @@ class HaproxyIT {
 
   @Test
   void trafficFollowsTheLeader() {
-    List<JavaProcess> running = new ArrayList<>();
-    try (JavaProcess proxy =
-        JavaProcess.start(
+    List<LoggedProcess> running = new ArrayList<>();
+    try (LoggedProcess proxy =
+        LoggedProcess.start(
             directory, Map.of(), List.of(haproxy.path(), "-db", "-f", configuration.toString()))) {
       for (int id = 1; id <= nodes.size(); id++) {
         running.add(NodeJar.run(directory, NodeJar.node(id, nodes, TIMINGS)));
@@ -81,21 +82,19 @@ class HaproxyIT {
       int second = awaitAnswersFromLeaderAlone(observer, survivors);
 
       running.get(second - 1).kill();
-      Awaitility.await("nobody leads, so nobody is asked")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("nobody leads, so nobody is asked")
           .ignoreExceptions()
           .until(() -> NodeAnswer.get(front, "/election").statusCode() == 503);
       assertThat(proxy.isAlive()).isTrue();
     } finally {
-      running.forEach(JavaProcess::close);
+      running.forEach(LoggedProcess::close);
     }
   }
 
   /** Until the proxy has only the leader in, which every one of several requests then reaches. */
   private int awaitAnswersFromLeaderAlone(ClusterObserver observer, Set<Integer> running) {
     AtomicInteger leader = new AtomicInteger();
-    Awaitility.await("requests reach the leader and no other")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("requests reach the leader and no other")
         .until(
             () -> {
               leader.set(observer.awaitAgreement(running).nodeId());

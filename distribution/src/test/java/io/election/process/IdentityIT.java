@@ -2,13 +2,11 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.HttpCalls;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +27,7 @@ class IdentityIT {
 
   @TempDir private Path directory;
 
-  private final Map<Integer, JavaProcess> running = new TreeMap<>();
+  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
   private final List<Integer> ports = Ports.consecutive(4);
   private final List<Integer> members = ports.subList(0, 3);
   private final ClusterObserver observer = new ClusterObserver(members);
@@ -48,7 +45,7 @@ class IdentityIT {
 
   @AfterEach
   void killAll() {
-    running.values().forEach(JavaProcess::close);
+    running.values().forEach(LoggedProcess::close);
   }
 
   private void start(int node, String... more) {
@@ -66,10 +63,10 @@ class IdentityIT {
   void theOlderOfTwoProcessesOnCopiesOfOneDirectoryStops() throws IOException {
     copy(record("data", follower), record("copied", follower));
 
-    JavaProcess older = running.get(follower);
+    LoggedProcess older = running.get(follower);
     startOnTheCopy();
 
-    awaitOutput(older, "another process was started as node %d after this one".formatted(follower));
+    older.awaitOutput("another process was started as node %d after this one".formatted(follower));
     assertToldToStop(observer.port(follower));
     assertTheOthersGoOn();
   }
@@ -82,14 +79,14 @@ class IdentityIT {
     copy(record("data", follower), record("copied", follower));
 
     start(follower);
-    JavaProcess one = running.get(follower);
+    LoggedProcess one = running.get(follower);
     startOnTheCopy();
-    JavaProcess other = running.get(follower);
+    LoggedProcess other = running.get(follower);
 
     String cause =
         "two processes run as node %d on copies of one data directory".formatted(follower);
-    awaitOutput(one, cause);
-    awaitOutput(other, cause);
+    one.awaitOutput(cause);
+    other.awaitOutput(cause);
     assertToldToStop(observer.port(follower));
     assertToldToStop(ports.get(3));
     assertTheOthersGoOn();
@@ -131,7 +128,7 @@ class IdentityIT {
     copy(record("backup", follower), record("data", follower));
     start(follower);
 
-    awaitOutput(running.get(follower), "its data directory is lost or an old copy");
+    running.get(follower).awaitOutput("its data directory is lost or an old copy");
     // One that has not seen the terms of before, for the node's term falls with its record.
     assertThat(new ClusterObserver(members).awaitAgreement(List.of(1, 2, 3)))
         .matches(this::asBefore, "leader and term are as before: " + leader);
@@ -139,11 +136,7 @@ class IdentityIT {
   }
 
   private static int post(int port, String path) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-            .POST(BodyPublishers.noBody())
-            .build();
-    return HttpClient.newHttpClient().send(request, BodyHandlers.discarding()).statusCode();
+    return HttpCalls.post(port, path, "").statusCode();
   }
 
   private boolean asBefore(NodeAnswer answer) {
@@ -155,12 +148,6 @@ class IdentityIT {
   private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
     Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
-  }
-
-  private static void awaitOutput(JavaProcess process, String text) {
-    Awaitility.await(text)
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> process.output().contains(text));
   }
 
   private double refused(int node, String reason) throws IOException {
@@ -176,9 +163,7 @@ class IdentityIT {
 
   /** It is refused while the others keep quiet after their start (rule D8). */
   private void resign() {
-    Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> post(observer.port(leader.nodeId()), "/election/resign") == 200);
+    Patiently.await().until(() -> post(observer.port(leader.nodeId()), "/election/resign") == 200);
     leader = observer.awaitAgreement(List.of(1, 2, 3));
   }
 }

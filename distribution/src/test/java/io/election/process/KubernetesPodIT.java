@@ -6,6 +6,8 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.operations.OperationsFiles;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -14,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +27,7 @@ class KubernetesPodIT {
   @Test
   void thePodWithOrdinalTwoIsNodeTwo() throws IOException {
     int port = Ports.consecutive(1).get(0);
-    try (JavaProcess pod = start(2, port)) {
+    try (LoggedProcess pod = start(2, port)) {
       JsonNode status = statusOf(port);
       assertThat(status.get("nodeId").intValue()).isEqualTo(2);
       assertThat(status.get("clusterId").textValue()).isEqualTo("election");
@@ -45,14 +46,14 @@ class KubernetesPodIT {
   @Test
   void aPodThatIsAddedWaitsForTheCluster() throws IOException {
     int port = Ports.consecutive(1).get(0);
-    try (JavaProcess pod = start(4, port)) {
+    try (LoggedProcess pod = start(4, port)) {
       assertThat(statusOf(port).get("members")).isEmpty();
       awaitUnready(port, "NO_MEMBER", "node 4 waits until a cluster adds it");
       assertThat(pod.isAlive()).isTrue();
     }
   }
 
-  private JavaProcess start(int ordinal, int port) throws IOException {
+  private LoggedProcess start(int ordinal, int port) throws IOException {
     JsonNode node =
         new ObjectMapper(new YAMLFactory())
             .readTree(OperationsFiles.read("kubernetes/stateful-set.yaml"))
@@ -72,15 +73,12 @@ class KubernetesPodIT {
   }
 
   private static JsonNode statusOf(int port) throws IOException {
-    Awaitility.await("the node answers")
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> NodeAnswer.of(port).isPresent());
+    Patiently.await("the node answers").until(() -> NodeAnswer.of(port).isPresent());
     return new ObjectMapper().readTree(NodeAnswer.get(port, "/election").body());
   }
 
   private static void awaitUnready(int port, String... reasons) {
-    Awaitility.await("it says what keeps it from taking part")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("it says what keeps it from taking part")
         .ignoreExceptions()
         .untilAsserted(
             () ->
@@ -91,8 +89,7 @@ class KubernetesPodIT {
   }
 
   private static void awaitGood(int port, String path) {
-    Awaitility.await(path)
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await(path)
         .ignoreExceptions()
         .until(() -> NodeAnswer.get(port, path).statusCode() == 200);
   }

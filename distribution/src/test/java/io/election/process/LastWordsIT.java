@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,7 @@ class LastWordsIT {
 
   private static final Set<Integer> ALL = Set.of(1, 2, 3);
   private static final List<Integer> PORTS = Ports.consecutive(ALL.size());
-  private static final Map<Integer, JavaProcess> RUNNING = new TreeMap<>();
+  private static final Map<Integer, LoggedProcess> RUNNING = new TreeMap<>();
 
   @TempDir private static Path directory;
 
@@ -47,21 +48,19 @@ class LastWordsIT {
                 "-D" + NodeJar.mixedTransports(node),
                 "-Delection.timeout.min=8s",
                 "-Delection.timeout.max=12s")));
-    RUNNING.put(node, JavaProcess.start(directory, Map.of(), command));
+    RUNNING.put(node, LoggedProcess.start(directory, Map.of(), command));
   }
 
   @AfterAll
   static void killAll() {
-    RUNNING.values().forEach(JavaProcess::close);
+    RUNNING.values().forEach(LoggedProcess::close);
   }
 
   @BeforeEach
   void awaitLeader() {
     ALL.stream().filter(node -> !RUNNING.containsKey(node)).forEach(LastWordsIT::start);
     leader = observer.awaitAgreement(ALL);
-    Awaitility.await("there is somebody to tell the others of the leader's death")
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> RUNNING.get(leader.nodeId()).output().contains("tells the others at once"));
+    RUNNING.get(leader.nodeId()).awaitOutput("tells the others at once");
   }
 
   /** What the others say once one of them leads. */
@@ -81,9 +80,9 @@ class LastWordsIT {
   @ParameterizedTest(name = "kill -KILL {0}PID")
   @ValueSource(strings = {"", "-"})
   void anotherStandsAtOnceWhenTheLeaderIsKilled(String group) {
-    JavaProcess node = RUNNING.remove(leader.nodeId());
+    LoggedProcess node = RUNNING.remove(leader.nodeId());
 
-    JavaProcess.start(directory, Map.of(), List.of("kill", "-KILL", "--", group + node.pid()))
+    LoggedProcess.start(directory, Map.of(), List.of("kill", "-KILL", "--", group + node.pid()))
         .exitCode();
     node.exitCode();
 
@@ -98,11 +97,11 @@ class LastWordsIT {
   @ParameterizedTest(name = "kill {0}")
   @ValueSource(strings = {"-SEGV", "-ABRT"})
   void anotherStandsAtOnceWhenTheLeaderCrashes(String signal) {
-    JavaProcess node = RUNNING.remove(leader.nodeId());
+    LoggedProcess node = RUNNING.remove(leader.nodeId());
     String crash = "prlimit --core=unlimited --pid $0 && kill $1 $0";
 
     assertThat(
-            JavaProcess.start(
+            LoggedProcess.start(
                     directory, Map.of(), List.of("sh", "-c", crash, "" + node.pid(), signal))
                 .exitCode())
         .isZero();
@@ -114,7 +113,7 @@ class LastWordsIT {
   @Tag("long")
   @Test
   void anotherStandsAtOnceWhenTheLeaderIsOutOfMemory() throws Exception {
-    JavaProcess node = RUNNING.remove(leader.nodeId());
+    LoggedProcess node = RUNNING.remove(leader.nodeId());
 
     MemoryLeak.loadInto(node.pid(), directory);
 
@@ -127,7 +126,7 @@ class LastWordsIT {
   @Test
   void nobodyStandsBeforeTheLeaseIsOverWhileAProgramWorksUnderIt() throws Exception {
     Path works = directory.resolve("works");
-    try (JavaProcess run =
+    try (LoggedProcess run =
         NodeJar.run(
             directory,
             "run",
@@ -137,9 +136,7 @@ class LastWordsIT {
             "sh",
             "-c",
             "touch works; exec sleep 1000")) {
-      Awaitility.await("the program works")
-          .atMost(JavaProcess.PATIENCE)
-          .until(() -> Files.exists(works));
+      Patiently.await("the program works").until(() -> Files.exists(works));
 
       RUNNING.remove(leader.nodeId()).kill();
 
@@ -159,8 +156,7 @@ class LastWordsIT {
     for (int port : PORTS) {
       PeerMessage message = new PeerMessage("/raft/v1/last-words", lastWords, null);
       assertThat(message.send(client, "http://127.0.0.1:" + port).status()).isEqualTo(409);
-      Awaitility.await("it is counted")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("it is counted")
           .untilAsserted(
               () ->
                   assertThat(NodeAnswer.get(port, "/q/metrics").body())

@@ -2,6 +2,7 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ class LocaleIT {
       })
   void aWordThatTheLocaleCannotRepresentIsRefused(String arguments) throws Exception {
     try (FakeLeader node = new FakeLeader(Duration.ofSeconds(30));
-        JavaProcess command = start("C", node, arguments)) {
+        LoggedProcess command = start("C", node, arguments)) {
       assertThat(command.exitCode()).isEqualTo(2);
       assertThat(command.errors()).contains("the locale of this process", "LC_ALL=C.UTF-8");
     }
@@ -35,7 +36,7 @@ class LocaleIT {
   @Test
   void aProgramGetsTheSameBytesInUtf8() throws Exception {
     try (FakeLeader node = new FakeLeader(Duration.ofSeconds(30));
-        JavaProcess command = start("C.UTF-8", node, "run --url $url -- echo $word")) {
+        LoggedProcess command = start("C.UTF-8", node, "run --url $url -- echo $word")) {
       node.lead();
 
       assertThat(command.exitCode()).isZero();
@@ -44,10 +45,10 @@ class LocaleIT {
   }
 
   /** A shell writes the bytes, since this process may have no locale either. */
-  private JavaProcess start(String locale, FakeLeader node, String arguments) {
+  private LoggedProcess start(String locale, FakeLeader node, String arguments) {
     String script = "word=$(printf 'b\\303\\274ro'); exec \"$@\" " + arguments;
     List<String> command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
     command.addAll(NodeJar.withoutArchive(List.of()));
-    return JavaProcess.start(directory, Map.of("LC_ALL", locale, "url", node.url()), command);
+    return LoggedProcess.start(directory, Map.of("LC_ALL", locale, "url", node.url()), command);
   }
 }

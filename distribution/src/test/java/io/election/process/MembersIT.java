@@ -2,16 +2,16 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,11 +22,11 @@ class MembersIT {
   @TempDir private Path directory;
 
   private final List<Integer> ports = Ports.consecutive(4);
-  private final Map<Integer, JavaProcess> running = new TreeMap<>();
+  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
 
   @AfterEach
   void killAll() {
-    running.values().forEach(JavaProcess::close);
+    running.values().forEach(LoggedProcess::close);
   }
 
   private void start(int id, String... more) {
@@ -53,7 +53,7 @@ class MembersIT {
     return done(NodeJar.run(directory, line.toArray(String[]::new)));
   }
 
-  private static String done(JavaProcess command) {
+  private static String done(LoggedProcess command) {
     assertThat(command.exitCode()).as(command.errors()).isZero();
     return command.output();
   }
@@ -77,9 +77,7 @@ class MembersIT {
     int lost = anyBut(4, leaderOfAll());
     killAndEmpty(lost);
     start(lost);
-    Awaitility.await("the leader has taken the empty directory in")
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> running.get(lost).output(), output -> output.contains(": it votes"));
+    running.get(lost).awaitOutput(": it votes");
 
     int removed = leaderOfAll();
     assertThat(members("remove", removed))
@@ -98,7 +96,7 @@ class MembersIT {
 
     String[] force = {"members", "force-new-cluster", "--yes-i-lose-the-other-members"};
     String[] command = Stream.of(settings(left), force).flatMap(Stream::of).toArray(String[]::new);
-    JavaProcess forced = NodeJar.run(directory, command);
+    LoggedProcess forced = NodeJar.run(directory, command);
     assertThat(done(forced))
         .contains("node %d is a new cluster now, without node %d".formatted(left, gone));
     assertThat(forced.errors()).isEmpty();
@@ -123,14 +121,6 @@ class MembersIT {
 
   private void killAndEmpty(int id) throws IOException {
     running.remove(id).kill();
-    delete(directory.resolve("data").resolve("node-" + id));
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    LocalHost.delete(directory.resolve("data").resolve("node-" + id));
   }
 }

@@ -1,5 +1,6 @@
 package io.election.process;
 
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ public final class MemoryLeak {
     Path agent = directory.resolve("leak.jar");
     new JarOutputStream(Files.newOutputStream(agent), manifest).close();
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    JavaProcess.start(
+    LoggedProcess.start(
             directory, Map.of(), List.of(jcmd, "" + pid, "JVMTI.agent_load", agent.toString()))
         .exitCode();
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.certificates.CertificateAuthority.Identity;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -19,7 +21,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class MutualTlsIT {
   private final List<Integer> ports = Ports.consecutive(NODES);
   private final ClusterObserver observer =
       new ClusterObserver(ports, port -> NodeAnswer.of(anybody, url(port)));
-  private final Map<Integer, JavaProcess> running = new TreeMap<>();
+  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
 
   private static String url(int port) {
     return "https://" + ADDRESS + ":" + port;
@@ -82,7 +83,7 @@ class MutualTlsIT {
 
   @AfterEach
   void killAll() {
-    running.values().forEach(JavaProcess::close);
+    running.values().forEach(LoggedProcess::close);
   }
 
   /** On one cluster, because starting it takes longer than all that is done with it. */
@@ -191,9 +192,7 @@ class MutualTlsIT {
     assertThat(second.nodeId()).isEqualTo(target);
     assertThat(second.term()).isGreaterThan(first.term());
 
-    Awaitility.await("there is somebody to tell the others of the leader's death")
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> running.get(target).output().contains("tells the others at once"));
+    running.get(target).awaitOutput("tells the others at once");
     running.remove(target).kill();
     NodeAnswer third = observer.awaitAgreement(running.keySet());
     assertThat(third.term()).isGreaterThan(second.term());
@@ -215,8 +214,7 @@ class MutualTlsIT {
     for (int node = 1; node <= NODES; node++) {
       renewed.put(node, renew(node, Duration.ofDays(1)).certificate());
     }
-    Awaitility.await("every node shows its new certificate")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("every node shows its new certificate")
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(() -> shown().equals(renewed));
 

@@ -8,6 +8,8 @@ import io.election.client.ElectionClient;
 import io.election.client.NamedElectionStatus;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +24,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,8 +44,8 @@ class NamedElectionsIT {
   @TempDir private Path directory;
 
   private final ClusterObserver observer = new ClusterObserver(PORTS);
-  private final Map<Integer, JavaProcess> nodes = new HashMap<>();
-  private final List<JavaProcess> runs = new ArrayList<>();
+  private final Map<Integer, LoggedProcess> nodes = new HashMap<>();
+  private final List<LoggedProcess> runs = new ArrayList<>();
 
   @BeforeEach
   void startNodes() {
@@ -57,8 +58,8 @@ class NamedElectionsIT {
 
   @AfterEach
   void stopAll() {
-    runs.forEach(JavaProcess::close);
-    nodes.values().forEach(JavaProcess::close);
+    runs.forEach(LoggedProcess::close);
+    nodes.values().forEach(LoggedProcess::close);
   }
 
   private static NodeClient client(int node) {
@@ -66,8 +67,8 @@ class NamedElectionsIT {
   }
 
   /** It says with which token it leads. */
-  private JavaProcess runReport() {
-    JavaProcess run =
+  private LoggedProcess runReport() {
+    LoggedProcess run =
         NodeJar.run(
             directory,
             Map.of("ELECTION_URL", URLS),
@@ -84,10 +85,8 @@ class NamedElectionsIT {
     return run;
   }
 
-  private static long awaitToken(JavaProcess run) {
-    Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> run.output().endsWith("\n") || !run.isAlive());
+  private static long awaitToken(LoggedProcess run) {
+    Patiently.await().until(() -> run.output().endsWith("\n") || !run.isAlive());
     assertThat(run.output()).as(run.errors()).isNotBlank();
     return Long.parseLong(run.output().strip());
   }
@@ -112,13 +111,12 @@ class NamedElectionsIT {
         tokens.add(shard.whenLeader().toCompletableFuture().get(1, TimeUnit.MINUTES).term());
       }
       Election waiting = other.election("shards/0");
-      JavaProcess first = runReport();
+      LoggedProcess first = runReport();
       long firstToken = awaitToken(first);
 
       client(observer.awaitAgreement(all).nodeId()).transfer();
       NamedElectionStatus unwanted =
-          Awaitility.await("its lease begins a moment after it is known")
-              .atMost(JavaProcess.PATIENCE)
+          Patiently.await("its lease begins a moment after it is known")
               .ignoreExceptionsInstanceOf(NodeException.class)
               .until(
                   () ->
@@ -136,7 +134,7 @@ class NamedElectionsIT {
       rest.remove(leader);
       observer.awaitAgreement(rest);
 
-      JavaProcess second = runReport();
+      LoggedProcess second = runReport();
       first.signal("TERM");
       assertThat(awaitToken(second)).isGreaterThan(firstToken);
       assertThat(losses).isEmpty();
@@ -146,7 +144,7 @@ class NamedElectionsIT {
       assertThat(waiting.isLeader()).isFalse();
       String url = "http://127.0.0.1:" + PORTS.get(rest.iterator().next() - 1);
       String lastShard = "shards/" + (SHARDS - 1);
-      try (JavaProcess watch =
+      try (LoggedProcess watch =
           NodeJar.readOnce(directory, "elections", "watch", lastShard, "--url", url)) {
         assertThat(watch.exitCode()).as("it ends with its reader").isZero();
         assertThat(watch.output()).contains("  " + lastShard + ": ");

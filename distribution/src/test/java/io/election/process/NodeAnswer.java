@@ -2,12 +2,10 @@ package io.election.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.election.fixtures.servers.HttpCalls;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -53,14 +51,7 @@ record NodeAnswer(
   }
 
   static HttpResponse<String> get(HttpClient client, String url) throws IOException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(5)).build();
-    try {
-      return client.send(request, BodyHandlers.ofString());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IOException(interrupted);
-    }
+    return HttpCalls.send(client, HttpCalls.request("GET", url, "").timeout(Duration.ofSeconds(5)));
   }
 
   private static @Nullable Integer id(JsonNode node) {

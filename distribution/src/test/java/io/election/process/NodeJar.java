@@ -1,5 +1,7 @@
 package io.election.process;
 
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,28 +14,46 @@ public final class NodeJar {
   public static final Path PATH =
       Path.of(System.getProperty("node.jar", "node.jar")).toAbsolutePath();
 
+  /**
+   * Java as tests start it: many of them, on few processors and in little memory. Those in
+   * different network namespaces have the same process ids, by which a JVM would name its file of
+   * counters, and say on its output that it cannot.
+   */
+  public static final List<String> SMALL_JVM =
+      List.of(
+          LocalHost.jdk("java"),
+          "-Xms32m",
+          "-Xmx48m",
+          "-Xss256k",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:-UsePerfData",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:ArchiveRelocationMode=0",
+          "-Xshare:auto");
+
   private NodeJar() {}
 
   /** {@code java -jar node.jar ARGUMENTS} in this directory. */
-  public static JavaProcess run(Path directory, String... arguments) {
+  public static LoggedProcess run(Path directory, String... arguments) {
     return run(directory, Map.of(), List.of(), arguments);
   }
 
   /** The same with more in its environment, and with options of the JVM. */
-  public static JavaProcess run(
+  public static LoggedProcess run(
       Path directory, Map<String, String> environment, List<String> jvm, String... arguments) {
-    return JavaProcess.start(directory, environment, command(jvm, arguments));
+    return LoggedProcess.start(directory, environment, command(jvm, arguments));
   }
 
   /**
    * The same for a reader who goes away once he has read who leads, as {@code head -1} does. A node
    * that is busy may not answer in time; then nothing was read.
    */
-  static JavaProcess readOnce(Path directory, String... arguments) {
+  static LoggedProcess readOnce(Path directory, String... arguments) {
     String script = "until \"$@\" | grep -m 1 leads; do :; done";
     List<String> all = new ArrayList<>(List.of("sh", "-c", script, "sh"));
     all.addAll(command(List.of(), arguments));
-    return JavaProcess.start(directory, Map.of(), all);
+    return LoggedProcess.start(directory, Map.of(), all);
   }
 
   /** The same as a command for whoever starts it in a way of his own. */
@@ -47,7 +67,7 @@ public final class NodeJar {
   }
 
   static List<String> withoutArchive(List<String> jvm, String... arguments) {
-    List<String> all = new ArrayList<>(JavaProcess.SMALL_JVM);
+    List<String> all = new ArrayList<>(SMALL_JVM);
     all.addAll(jvm);
     all.addAll(List.of("-jar", PATH.toString()));
     all.addAll(List.of(arguments));

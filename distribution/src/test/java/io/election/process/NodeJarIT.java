@@ -3,6 +3,9 @@ package io.election.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -11,7 +14,6 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,11 +36,10 @@ class NodeJarIT {
   @Test
   void startsOneNodeExactlyAsWritten() throws IOException {
     for (int port : List.of(7101, 7102, 7103)) {
-      Awaitility.await("127.0.0.1:%d is in use; this test needs it free".formatted(port))
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("127.0.0.1:%d is in use; this test needs it free".formatted(port))
           .until(() -> Ports.isFree(port));
     }
-    try (JavaProcess node = java("-jar", "distribution/node.jar", "-Dnode.id=2")) {
+    try (LoggedProcess node = java("-jar", "distribution/node.jar", "-Dnode.id=2")) {
       assertThat(answer(7102).role()).isNotEqualTo("LEADER");
       HttpResponse<String> leader = NodeAnswer.get(7102, "/leader");
       assertThat(leader.statusCode()).isEqualTo(503);
@@ -52,17 +53,17 @@ class NodeJarIT {
     int port = Ports.consecutive(1).get(0);
     String[] member = {"-Dnode.id=2", "-Delection.members.2=127.0.0.1:" + port};
     long firstTerm;
-    try (JavaProcess node = quickJava("-jar", "distribution/node.jar", member[0], member[1])) {
+    try (LoggedProcess node = quickJava("-jar", "distribution/node.jar", member[0], member[1])) {
       firstTerm = awaitLeader(port).term();
     }
-    try (JavaProcess node =
+    try (LoggedProcess node =
         quickJava("-jar", "distribution/node.jar", member[0], member[1], "-Dquarkus.profile=h2")) {
       awaitLeader(port);
       assertThat(node.output())
           .contains("node 2 starts fresh in store h2 in data/node-2: term 0, no vote")
           .contains("store file holds another record of this node in data/node-2");
     }
-    try (JavaProcess node =
+    try (LoggedProcess node =
         quickJava(
             "-jar", "distribution/node.jar", member[0], member[1], "-Dquarkus.profile=file")) {
       assertThat(awaitLeader(port).term()).isGreaterThan(firstTerm);
@@ -75,7 +76,7 @@ class NodeJarIT {
   @Test
   void logsJsonWithDateAndZoneOnRequest() throws IOException {
     int port = Ports.consecutive(1).get(0);
-    try (JavaProcess node =
+    try (LoggedProcess node =
         quickJava(
             "-jar",
             "distribution/node.jar",
@@ -99,7 +100,7 @@ class NodeJarIT {
   @Test
   void startsWhereItCanWriteToItsDataDirectoryAlone() {
     int port = Ports.consecutive(1).get(0);
-    try (JavaProcess node =
+    try (LoggedProcess node =
         quickJava(
             "-Djava.io.tmpdir=/proc/nowhere",
             "-jar",
@@ -114,9 +115,8 @@ class NodeJarIT {
   @Test
   void takesSettingsFromEverywhereAndOneBeforeTheJarWins() {
     List<Integer> ports = Ports.consecutive(2);
-    try (JavaProcess node =
-        JavaProcess.java(
-            directory,
+    try (LoggedProcess node =
+        java(
             Map.of("ELECTION_CLUSTER_ID", "blue", "ELECTION_URL", "http://127.0.0.1:1"),
             List.of(
                 "-Dnode.id=1",
@@ -130,27 +130,32 @@ class NodeJarIT {
     }
   }
 
-  private JavaProcess java(String... arguments) {
-    return JavaProcess.java(directory, Map.of(), List.of(arguments));
+  /** Starts {@code java} without any flags of the tests. */
+  private LoggedProcess java(Map<String, String> environment, List<String> arguments) {
+    List<String> command = new ArrayList<>(arguments);
+    command.add(0, LocalHost.jdk("java"));
+    return LoggedProcess.start(directory, environment, command);
+  }
+
+  private LoggedProcess java(String... arguments) {
+    return java(Map.of(), List.of(arguments));
   }
 
   /** With less to compile and to load. */
-  private JavaProcess quickJava(String... arguments) {
+  private LoggedProcess quickJava(String... arguments) {
     List<String> all = new ArrayList<>(QUICK);
     all.addAll(List.of(arguments));
-    return JavaProcess.java(directory, Map.of(), all);
+    return java(Map.of(), all);
   }
 
   private static NodeAnswer answer(int port) {
-    return Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
+    return Patiently.await()
         .until(() -> NodeAnswer.of(port), java.util.Optional::isPresent)
         .orElseThrow();
   }
 
   private static NodeAnswer awaitLeader(int port) {
-    return Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
+    return Patiently.await()
         .until(() -> NodeAnswer.of(port), answer -> answer.filter(NodeAnswer::isLeader).isPresent())
         .orElseThrow();
   }

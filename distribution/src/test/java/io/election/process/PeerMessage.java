@@ -1,12 +1,10 @@
 package io.election.process;
 
+import io.election.fixtures.servers.HttpCalls;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -59,23 +57,15 @@ record PeerMessage(String path, String body, @Nullable String signature) {
   /** Sends it; gives the status and the body of the answer. */
   Answer send(HttpClient client, String url) throws IOException {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url + path))
-            .timeout(Duration.ofSeconds(10))
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofByteArray(bytes()));
+        HttpCalls.request("POST", url + path, body).timeout(Duration.ofSeconds(10));
     if (signature != null) {
       request.header("X-Election-Signature", signature);
     }
-    try {
-      HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
-      return new Answer(
-          response.statusCode(),
-          response.body(),
-          response.headers().firstValue("X-Election-Signature").orElse(null));
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IOException(interrupted);
-    }
+    HttpResponse<String> response = HttpCalls.send(client, request);
+    return new Answer(
+        response.statusCode(),
+        response.body(),
+        response.headers().firstValue("X-Election-Signature").orElse(null));
   }
 
   /**

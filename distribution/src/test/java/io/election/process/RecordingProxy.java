@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.awaitility.Awaitility;
 
 /** Somebody on the line to one node who writes down what its peers send to it. */
 final class RecordingProxy implements AutoCloseable {
@@ -73,8 +72,7 @@ final class RecordingProxy implements AutoCloseable {
 
   /** The last message to this path that was heard and says this; waits for one. */
   PeerMessage last(String path, String saying) {
-    return Awaitility.await("a message to " + path)
-        .atMost(JavaProcess.PATIENCE)
+    return Patiently.await("a message to " + path)
         .until(
             () ->
                 heard.stream()

@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 class RunHandOverIT {
 
-  private static final List<JavaProcess> NODES = new ArrayList<>();
+  private static final List<LoggedProcess> NODES = new ArrayList<>();
   private static List<Integer> ports = List.of();
 
   @TempDir private static Path directory;
@@ -50,15 +51,14 @@ class RunHandOverIT {
 
   @AfterAll
   static void stopNodes() {
-    NODES.forEach(JavaProcess::close);
+    NODES.forEach(LoggedProcess::close);
   }
 
   @ParameterizedTest
   @EnumSource(Fault.class)
   void theProgramIsGoneWhenTheNextNodeLeads(Fault fault) throws Exception {
     int port =
-        Awaitility.await()
-            .atMost(JavaProcess.PATIENCE)
+        Patiently.await()
             .until(
                 () -> ports.stream().filter(each -> succeeds("GET", each, "/leader")).findFirst(),
                 Optional::isPresent)
@@ -66,11 +66,9 @@ class RunHandOverIT {
     Path pid = directory.resolve(fault.name());
     String script = "trap '' TERM; echo $$ >" + pid + "; exec sleep 1000";
     try (Proxy proxy = new Proxy(port);
-        JavaProcess run =
+        LoggedProcess run =
             NodeJar.run(directory, "run", "--url", proxy.url(), "--", "sh", "-c", script)) {
-      Awaitility.await()
-          .atMost(JavaProcess.PATIENCE)
-          .until(() -> Files.exists(pid) && Files.size(pid) > 1);
+      Patiently.await().until(() -> Files.exists(pid) && Files.size(pid) > 1);
       ProcessEnd program =
           ProcessEnd.of(
               ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow());
@@ -89,7 +87,7 @@ class RunHandOverIT {
 
   private static boolean succeeds(String method, int port, String path) {
     List<String> curl = List.of("curl", "-fs", "-X", method, "http://127.0.0.1:" + port + path);
-    return JavaProcess.start(directory, Map.of(), curl).exitCode() == 0;
+    return LoggedProcess.start(directory, Map.of(), curl).exitCode() == 0;
   }
 
   /** Passes bytes between {@code run} and its node. */

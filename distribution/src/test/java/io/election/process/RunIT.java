@@ -1,7 +1,9 @@
 package io.election.process;
 
+import static io.election.process.Patiently.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
 import io.election.operations.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,8 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class RunIT {
   @EnumSource(Loss.class)
   void aProgramThatIgnoresSigtermIsGoneBeforeTheLeaseEnds(Loss loss) throws Exception {
     node.lead();
-    try (JavaProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
+    try (LoggedProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
       List<ProcessEnd> tree = treeOf("shell");
 
       long leaseEnd = loss.inflictOn(node);
@@ -120,7 +120,7 @@ class RunIT {
   @Test
   void aProgramIsGoneWhenTheNodeSaysThatItLeadsNoMore() throws Exception {
     node.lead();
-    try (JavaProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
+    try (LoggedProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
       List<ProcessEnd> tree = treeOf("shell");
 
       node.loseLeadership();
@@ -134,7 +134,7 @@ class RunIT {
   @Test
   void theNodeIsToldThatTheWorkHasStoppedOnlyWhenItHas() throws Exception {
     node.lead();
-    try (JavaProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
+    try (LoggedProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
       List<ProcessEnd> tree = treeOf("shell");
 
       node.stopWork(Duration.ofSeconds(1));
@@ -151,7 +151,7 @@ class RunIT {
   void aProgramThatEndsOnSigtermEndsInItsOwnWay() throws Exception {
     node.lead();
     String script = "trap 'echo cleaned up; exit 7' TERM; " + started("shell");
-    try (JavaProcess run = run("sh", "-c", script + "while :; do sleep 0.01; done")) {
+    try (LoggedProcess run = run("sh", "-c", script + "while :; do sleep 0.01; done")) {
       treeOf("shell");
 
       node.fallSilent(ENOUGH_TO_END);
@@ -166,7 +166,7 @@ class RunIT {
   void aProgramIsStoppedWhenTheNodeEndsTheStreamHoweverLongItsLease() throws Exception {
     node.lead();
     String script = "trap 'exit 7' TERM; " + started("shell") + "while :; do sleep 0.01; done";
-    try (JavaProcess run = run("sh", "-c", script)) {
+    try (LoggedProcess run = run("sh", "-c", script)) {
       treeOf("shell");
 
       node.endStreams();
@@ -187,7 +187,7 @@ class RunIT {
         """
             .formatted(
                 started("left-its-parent"), started("dropped-environment"), started("shell"));
-    try (JavaProcess run = run("sh", "-c", script)) {
+    try (LoggedProcess run = run("sh", "-c", script)) {
       List<ProcessEnd> all = new ArrayList<>(treeOf("shell"));
       all.addAll(treeOf("left-its-parent"));
       all.addAll(treeOf("dropped-environment"));
@@ -206,7 +206,7 @@ class RunIT {
     node.lead();
     String script =
         "setsid sh -c '%s exec sleep 1000' & until [ -e go ]; do sleep 0.01; done; exit 3";
-    try (JavaProcess run = run("sh", "-c", script.formatted(started("daemon")))) {
+    try (LoggedProcess run = run("sh", "-c", script.formatted(started("daemon")))) {
       List<ProcessEnd> daemon = treeOf("daemon");
 
       Files.createFile(directory.resolve("go"));
@@ -222,7 +222,7 @@ class RunIT {
   void theProgramDoesNotSurviveTheKillingOfRun() throws Exception {
     node.lead();
     String script = "(setsid sh -c '%s exec sleep 1000' &) ; %s" + IGNORES_SIGTERM;
-    try (JavaProcess run =
+    try (LoggedProcess run =
         run("sh", "-c", script.formatted(started("left-its-parent"), started("shell")))) {
       List<ProcessEnd> all = new ArrayList<>(treeOf("shell"));
       all.addAll(treeOf("left-its-parent"));
@@ -238,7 +238,7 @@ class RunIT {
     offerBash();
     node.beginWith(Duration.ofMillis(20), Duration.ofSeconds(1));
     node.lead();
-    try (JavaProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
+    try (LoggedProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
       List<ProcessEnd> tree = treeOf("shell");
 
       run.kill();
@@ -254,7 +254,7 @@ class RunIT {
     node.beginWith(lease, Duration.ZERO);
     node.lead();
     String script = started("shell") + "until [ -e go ]; do sleep 0.01; done; exit 3";
-    try (JavaProcess run = run("sh", "-c", script)) {
+    try (LoggedProcess run = run("sh", "-c", script)) {
       treeOf("shell");
 
       // Only when the lease under which the program began is over does it live by what came later.
@@ -269,7 +269,7 @@ class RunIT {
   void theProgramDoesNotSurviveTheFreezingOfRun() throws Exception {
     offerBash();
     node.lead();
-    try (JavaProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
+    try (LoggedProcess run = run("sh", "-c", started("shell") + IGNORES_SIGTERM)) {
       List<ProcessEnd> tree = treeOf("shell");
 
       long leaseEnd = node.fallSilent(SOON_TO_BE_KILLED.plusSeconds(1));
@@ -285,7 +285,7 @@ class RunIT {
 
   @Test
   void nothingStartsBeforeTheNodeLeads() throws Exception {
-    try (JavaProcess run = run("sh", "-c", "echo term $ELECTION_TERM")) {
+    try (LoggedProcess run = run("sh", "-c", "echo term $ELECTION_TERM")) {
       node.awaitWorker();
       await().until(() -> run.errors().contains("waiting until the node at"));
       assertThat(run.output()).isEmpty();
@@ -301,7 +301,7 @@ class RunIT {
   void theProgramKnowsItsLeadershipAndHasTheInputAndTheExitCodeOfItsOwn() throws Exception {
     node.lead();
     String script = "read line; echo $line $ELECTION_NODE_ID $ELECTION_TERM $ELECTION_LEADER >&2";
-    try (JavaProcess run = run("sh", "-c", script + "; exit 5", "--url", "x")) {
+    try (LoggedProcess run = run("sh", "-c", script + "; exit 5", "--url", "x")) {
       run.type("hello");
 
       assertThat(run.exitCode()).isEqualTo(5);
@@ -316,7 +316,7 @@ class RunIT {
         "trap 'echo interrupted' INT; trap 'exit 9' TERM; "
             + started("shell")
             + "while :; do sleep 0.01; done";
-    try (JavaProcess run = run("sh", "-c", script)) {
+    try (LoggedProcess run = run("sh", "-c", script)) {
       treeOf("shell");
 
       run.signal("INT");
@@ -329,7 +329,7 @@ class RunIT {
 
   @Test
   void aSignalEndsTheWaiting() throws Exception {
-    try (JavaProcess run = run("sh", "-c", "true")) {
+    try (LoggedProcess run = run("sh", "-c", "true")) {
       node.awaitWorker();
 
       run.signal("TERM");
@@ -341,14 +341,14 @@ class RunIT {
   @Test
   void aProgramThatASignalEndsGivesItsNumber() throws Exception {
     node.lead();
-    try (JavaProcess run = run("sh", "-c", "kill -USR1 $$")) {
+    try (LoggedProcess run = run("sh", "-c", "kill -USR1 $$")) {
       assertThat(run.exitCode()).isEqualTo(128 + 10);
     }
   }
 
   @Test
   void aProgramThatIsNotThereIsToldBeforeAnybodyLeads() {
-    try (JavaProcess run = run("no-such-program")) {
+    try (LoggedProcess run = run("no-such-program")) {
       assertThat(run.exitCode()).isEqualTo(1);
       assertThat(run.errors())
           .isEqualTo(
@@ -357,7 +357,7 @@ class RunIT {
   }
 
   /** Without a bash the guard does not look at the time, and leaves it to run itself. */
-  private JavaProcess run(String... command) {
+  private LoggedProcess run(String... command) {
     List<String> arguments = new ArrayList<>(List.of("run", "--url", node.url(), "--"));
     arguments.addAll(List.of(command));
     return NodeJar.run(
@@ -380,11 +380,6 @@ class RunIT {
     List<ProcessEnd> tree = new ArrayList<>(List.of(ProcessEnd.of(process)));
     process.descendants().map(ProcessEnd::of).forEach(tree::add);
     return tree;
-  }
-
-  /** A busy machine may take its time to start a Java process. */
-  private static ConditionFactory await() {
-    return Awaitility.await().atMost(JavaProcess.PATIENCE);
   }
 
   private static String read(Path file) {

@@ -2,6 +2,7 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
 import io.election.operations.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,8 +66,8 @@ class RunLauncherIT {
         exec env "a.b=it's" home=mine JAVA_TOOL_OPTIONS='-XX:+UseG1GC -Xms128m' \\
           %s bash show <(echo hello) <&-
         """;
-    try (JavaProcess plain = bash(script.formatted(""));
-        JavaProcess run = plain.exitCode() == 5 ? bash(script.formatted("$RUN")) : plain) {
+    try (LoggedProcess plain = bash(script.formatted(""));
+        LoggedProcess run = plain.exitCode() == 5 ? bash(script.formatted("$RUN")) : plain) {
       assertThat(run).as(plain.errors()).isNotSameAs(plain);
       assertThat(run.exitCode()).as(run.errors()).isEqualTo(5);
       assertThat(run.output())
@@ -80,7 +80,7 @@ class RunLauncherIT {
   void runItselfCanReadItsPasswordFromStandardInput() {
     String script =
         "echo secret | ./election run --url %s --user ada --password-file /dev/stdin echo started";
-    try (JavaProcess run = bash(script.formatted(node.url()))) {
+    try (LoggedProcess run = bash(script.formatted(node.url()))) {
       assertThat(run.exitCode()).as(run.errors()).isZero();
       assertThat(run.output()).isEqualTo("started\n");
     }
@@ -89,8 +89,8 @@ class RunLauncherIT {
   @Test
   void noSignalIsBlockedOrIgnoredInTheProgram() {
     String none = "SigBlk:\t0000000000000000\nSigIgn:\t0000000000000000\n";
-    try (JavaProcess launched = bash("exec $RUN grep -E 'Sig[BI]' /proc/self/status");
-        JavaProcess direct =
+    try (LoggedProcess launched = bash("exec $RUN grep -E 'Sig[BI]' /proc/self/status");
+        LoggedProcess direct =
             NodeJar.run(
                 directory, "run", "--url", node.url(), "grep", "SigBlk", "/proc/self/status")) {
       assertThat(launched.exitCode()).as(launched.errors()).isZero();
@@ -112,7 +112,7 @@ class RunLauncherIT {
         while :; do read -r line; done
         """);
     StringBuilder expected = new StringBuilder("ready\n");
-    try (JavaProcess run = bash("exec setsid $RUN sh traps " + String.join(" ", SIGNALS))) {
+    try (LoggedProcess run = bash("exec setsid $RUN sh traps " + String.join(" ", SIGNALS))) {
       await(() -> run.output().contentEquals(expected));
       for (String target : List.of("", "-")) {
         for (String signal : SIGNALS) {
@@ -133,12 +133,12 @@ class RunLauncherIT {
   @Test
   void theProgramIsKilledWhenTheLeaseEndsAndWhenRunIsKilled() throws Exception {
     String script = "exec $RUN sh -c 'trap \"\" TERM; echo $$; exec sleep 1000'";
-    try (JavaProcess killed = bash(script)) {
+    try (LoggedProcess killed = bash(script)) {
       ProcessEnd program = programOf(killed);
       killed.kill();
       program.await();
     }
-    try (JavaProcess run = bash(script)) {
+    try (LoggedProcess run = bash(script)) {
       ProcessEnd program = programOf(run);
       node.stopWork(Duration.ofMillis(200));
       program.await();
@@ -153,7 +153,7 @@ class RunLauncherIT {
         mkfifo full; exec 8<>full; dd if=/dev/zero of=full oflag=nonblock bs=1024 2>/dev/null
         exec $RUN sh -c 'trap "" TERM; echo $$; exec sleep 1000' 2>full
         """;
-    try (JavaProcess run = bash(script)) {
+    try (LoggedProcess run = bash(script)) {
       programOf(run);
       node.stopWork(Duration.ofMillis(200));
       assertThat(run.exitCode()).isEqualTo(128 + 9);
@@ -169,32 +169,29 @@ class RunLauncherIT {
         for id in $(cat ids); do while [ -e /proc/$id ]; do sleep 0.1; done; done
         echo $PPID
         """);
-    try (JavaProcess run =
+    try (LoggedProcess run =
         bash("exec unshare --map-root-user --pid --fork --mount-proc $RUN sh orphans")) {
       assertThat(run.exitCode()).as(run.errors()).isZero();
       assertThat(run.output()).isEqualTo("1\n");
     }
   }
 
-  private static ProcessEnd programOf(JavaProcess run) {
+  private static ProcessEnd programOf(LoggedProcess run) {
     await(() -> run.output().endsWith("\n"));
     return ProcessEnd.of(ProcessHandle.of(Long.parseLong(run.output().strip())).orElseThrow());
   }
 
-  private JavaProcess bash(String script) {
+  private LoggedProcess bash(String script) {
     Map<String, String> environment =
         Map.of(
             "RUN",
             "./election run --url " + node.url() + " --",
             "JAVA_HOME",
             System.getProperty("java.home"));
-    return JavaProcess.start(directory, environment, List.of("bash", "-c", script));
+    return LoggedProcess.start(directory, environment, List.of("bash", "-c", script));
   }
 
   private static void await(Callable<Boolean> condition) {
-    Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
-        .pollInterval(Duration.ofMillis(10))
-        .until(condition);
+    Patiently.await().pollInterval(Duration.ofMillis(10)).until(condition);
   }
 }

@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class RunOptionsIT {
 
-  private static final List<JavaProcess> NODES = new ArrayList<>();
+  private static final List<LoggedProcess> NODES = new ArrayList<>();
   private static final List<Integer> PORTS = Ports.consecutive(3);
 
   @TempDir private static Path directory;
@@ -34,23 +35,23 @@ class RunOptionsIT {
       };
       NODES.add(NodeJar.run(directory, NodeJar.node(id, PORTS.subList(0, 2), more)));
     }
-    try (JavaProcess first = run(1, "true")) {
+    try (LoggedProcess first = run(1, "true")) {
       assertThat(first.exitCode()).isZero();
     }
   }
 
   @AfterAll
   static void stopNodes() {
-    NODES.forEach(JavaProcess::close);
+    NODES.forEach(LoggedProcess::close);
   }
 
   @Test
   void withoutWaitingOnlyTheLeadersMachineRunsTheJob() {
-    try (JavaProcess leader = run(1, "--no-wait", "echo", "ran");
-        JavaProcess follower = run(2, "--no-wait", "echo", "ran");
-        JavaProcess patient = run(2, "--wait", "1s", "echo", "ran");
-        JavaProcess lonely = run(3, "--no-wait", "echo", "ran")) {
-      assertThat(Stream.of(leader, follower, patient, lonely).map(JavaProcess::exitCode))
+    try (LoggedProcess leader = run(1, "--no-wait", "echo", "ran");
+        LoggedProcess follower = run(2, "--no-wait", "echo", "ran");
+        LoggedProcess patient = run(2, "--wait", "1s", "echo", "ran");
+        LoggedProcess lonely = run(3, "--no-wait", "echo", "ran")) {
+      assertThat(Stream.of(leader, follower, patient, lonely).map(LoggedProcess::exitCode))
           .containsExactly(0, 3, 3, 5);
       assertThat(leader.output()).isEqualTo("ran\n");
       assertThat(follower.errors()).contains("node 1 leads, not node 2");
@@ -60,9 +61,9 @@ class RunOptionsIT {
   @Test
   void aNameThatIsHeldAfterTheJobKeepsLaterMachinesFromRunningIt() {
     String[] cron = {"--election", "cron", "--no-wait", "--hold-at-least", "10m", "echo", "ran"};
-    try (JavaProcess first = run(1, cron)) {
+    try (LoggedProcess first = run(1, cron)) {
       await(() -> first.output().equals("ran\n"));
-      try (JavaProcess late = run(2, cron)) {
+      try (LoggedProcess late = run(2, cron)) {
         assertThat(late.exitCode()).as(late.errors()).isEqualTo(3);
         assertThat(late.output()).isEmpty();
       }
@@ -71,7 +72,7 @@ class RunOptionsIT {
 
       assertThat(first.exitCode()).isZero();
     }
-    try (JavaProcess next =
+    try (LoggedProcess next =
         run(2, "--election", "cron", "--no-wait", "--hold-at-least=1s", "true")) {
       assertThat(next.exitCode()).as(next.errors()).isZero();
     }
@@ -80,26 +81,26 @@ class RunOptionsIT {
   @Test
   void anUnhealthyProgramGoesOnUntilAnotherProcessWaitsForItsName() throws IOException {
     String healthyOnce = "test ! -e checked && echo $ELECTION_NAME $ELECTION_TERM >checked";
-    try (JavaProcess sick =
+    try (LoggedProcess sick =
         run(1, "--election", "sick", "--health-cmd", healthyOnce, "sleep", "1000")) {
       await(() -> sick.errors().contains("no other process waits for sick") || !sick.isAlive());
       assertThat(sick.isAlive()).as(sick.errors()).isTrue();
       assertThat(Files.readString(directory.resolve("checked"))).matches("sick \\d+\n");
 
-      try (JavaProcess other = run(1, "--election", "sick", "true")) {
+      try (LoggedProcess other = run(1, "--election", "sick", "true")) {
         assertThat(other.exitCode()).isZero();
         assertThat(sick.exitCode()).isEqualTo(128 + 15);
       }
     }
   }
 
-  private static JavaProcess run(int node, String... arguments) {
+  private static LoggedProcess run(int node, String... arguments) {
     Stream<String> start = Stream.of("run", "--url", "http://127.0.0.1:" + PORTS.get(node - 1));
     return NodeJar.run(
         directory, Stream.concat(start, Stream.of(arguments)).toArray(String[]::new));
   }
 
   private static void await(Callable<Boolean> condition) {
-    Awaitility.await().atMost(JavaProcess.PATIENCE).until(condition);
+    Patiently.await().until(condition);
   }
 }

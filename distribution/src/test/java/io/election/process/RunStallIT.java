@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,9 +31,9 @@ class RunStallIT {
   private static final Duration RECOVERY = Duration.ofSeconds(5);
 
   private final List<Integer> ports = Ports.consecutive(3);
-  private final List<JavaProcess> nodes = new ArrayList<>();
-  private final List<JavaProcess> runs = new ArrayList<>();
-  private final List<JavaProcess> loads = new ArrayList<>();
+  private final List<LoggedProcess> nodes = new ArrayList<>();
+  private final List<LoggedProcess> runs = new ArrayList<>();
+  private final List<LoggedProcess> loads = new ArrayList<>();
 
   @TempDir private Path directory;
 
@@ -42,13 +43,13 @@ class RunStallIT {
       nodes.add(NodeJar.run(directory, NodeJar.node(id, ports)));
     }
     for (int port : ports) {
-      Awaitility.await().atMost(JavaProcess.PATIENCE).until(() -> answers(port, "/election"));
+      Patiently.await().until(() -> answers(port, "/election"));
     }
   }
 
   @AfterEach
   void stopAll() {
-    Stream.of(loads, runs, nodes).flatMap(List::stream).forEach(JavaProcess::close);
+    Stream.of(loads, runs, nodes).flatMap(List::stream).forEach(LoggedProcess::close);
   }
 
   @Test
@@ -60,16 +61,17 @@ class RunStallIT {
   /** Without a {@code run} beside it, the cluster elects another leader after each stall. */
   @Test
   void aStallOfOneSecondDoesNotStopAProgramUnderAName() throws Exception {
-    JavaProcess run = startUnderAName();
+    LoggedProcess run = startUnderAName();
     stallInTurn(run, -1);
   }
 
   @Test
   void aLoadOnEveryProcessorStopsNoProgram() throws Exception {
     int leader = startBesideEachNode();
-    JavaProcess named = startUnderAName();
+    LoggedProcess named = startUnderAName();
     for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-      loads.add(JavaProcess.start(directory, Map.of(), List.of("sh", "-c", "while :; do :; done")));
+      loads.add(
+          LoggedProcess.start(directory, Map.of(), List.of("sh", "-c", "while :; do :; done")));
     }
 
     assertGoOn("the load", SOAK, List.of(runs.get(leader), named));
@@ -78,7 +80,7 @@ class RunStallIT {
   }
 
   /** Stalls {@code run}, the cluster's leader, and all of them together. */
-  private void stallInTurn(JavaProcess run, int knownLeader) throws Exception {
+  private void stallInTurn(LoggedProcess run, int knownLeader) throws Exception {
     for (int round = 1; round <= STALLS; round++) {
       stall("run", List.of(run), run);
       stall("the leader", List.of(nodes.get(knownLeader < 0 ? leader() : knownLeader)), run);
@@ -86,20 +88,20 @@ class RunStallIT {
     }
   }
 
-  private void stall(String what, List<JavaProcess> stalled, JavaProcess run) throws Exception {
+  private void stall(String what, List<LoggedProcess> stalled, LoggedProcess run) throws Exception {
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "kill -STOP \"$@\"; sleep 1; kill -CONT \"$@\"", "sh"));
     stalled.forEach(process -> command.add(String.valueOf(process.pid())));
-    assertThat(JavaProcess.start(directory, Map.of(), command).exitCode()).isZero();
+    assertThat(LoggedProcess.start(directory, Map.of(), command).exitCode()).isZero();
     assertGoOn("a stall of " + what, RECOVERY, List.of(run));
   }
 
-  private static void assertGoOn(String despite, Duration duration, List<JavaProcess> working)
+  private static void assertGoOn(String despite, Duration duration, List<LoggedProcess> working)
       throws InterruptedException {
     long end = System.nanoTime() + duration.toNanos();
     while (System.nanoTime() - end < 0) {
       TimeUnit.MILLISECONDS.sleep(200);
-      for (JavaProcess run : working) {
+      for (LoggedProcess run : working) {
         assertThat(run.isAlive()).as("after %s: %s", despite, run.errors()).isTrue();
       }
     }
@@ -114,16 +116,16 @@ class RunStallIT {
     return Integer.parseInt(Files.readString(directory.resolve("beside")).strip()) - 1;
   }
 
-  private JavaProcess startUnderAName() {
+  private LoggedProcess startUnderAName() {
     List<String> options = new ArrayList<>(List.of("--election", "report"));
     ports.forEach(port -> options.add("--url=http://127.0.0.1:" + port));
-    JavaProcess run = run("named", options.toArray(String[]::new));
+    LoggedProcess run = run("named", options.toArray(String[]::new));
     runs.add(run);
     awaitStart("named");
     return run;
   }
 
-  private JavaProcess run(String file, String... options) {
+  private LoggedProcess run(String file, String... options) {
     List<String> arguments = new ArrayList<>(List.of("run"));
     arguments.addAll(List.of(options));
     arguments.addAll(List.of("sh", "-c", "echo ${ELECTION_NODE_ID-0} >" + file + "; sleep 100000"));
@@ -132,14 +134,11 @@ class RunStallIT {
 
   private void awaitStart(String name) {
     Path file = directory.resolve(name);
-    Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
-        .until(() -> Files.exists(file) && Files.size(file) > 1);
+    Patiently.await().until(() -> Files.exists(file) && Files.size(file) > 1);
   }
 
   private int leader() {
-    return Awaitility.await()
-        .atMost(JavaProcess.PATIENCE)
+    return Patiently.await()
         .until(
             () -> ports.stream().map(port -> answers(port, "/leader")).toList().indexOf(true),
             index -> index >= 0);
@@ -147,6 +146,6 @@ class RunStallIT {
 
   private boolean answers(int port, String path) {
     List<String> curl = List.of("curl", "-fs", "http://127.0.0.1:" + port + path);
-    return JavaProcess.start(directory, Map.of(), curl).exitCode() == 0;
+    return LoggedProcess.start(directory, Map.of(), curl).exitCode() == 0;
   }
 }

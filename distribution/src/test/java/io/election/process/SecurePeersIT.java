@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.operations.OperationsFiles;
 import io.election.operations.Program;
 import java.io.IOException;
@@ -41,7 +43,7 @@ class SecurePeersIT {
     List<Integer> ports = Ports.consecutive(3);
     ClusterObserver observer =
         new ClusterObserver(ports, port -> NodeAnswer.of(client, "https://localhost:" + port));
-    List<JavaProcess> running = new ArrayList<>();
+    List<LoggedProcess> running = new ArrayList<>();
     try {
       // Two of three are a majority.
       for (int node : List.of(1, 2)) {
@@ -55,7 +57,7 @@ class SecurePeersIT {
       }
       observer.awaitAgreement(Set.of(1, 2));
     } finally {
-      running.forEach(JavaProcess::close);
+      running.forEach(LoggedProcess::close);
     }
   }
 

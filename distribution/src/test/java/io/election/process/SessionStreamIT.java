@@ -9,15 +9,15 @@ import io.election.api.Election;
 import io.election.api.json.JsonValue;
 import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
+import io.election.fixtures.servers.HttpCalls;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
@@ -29,7 +29,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +43,7 @@ class SessionStreamIT {
   private static final String NODE = "127.0.0.1:" + PORTS.get(0);
   private static final String USERS = "-Dquarkus.security.users.embedded.";
 
-  private static JavaProcess node;
+  private static LoggedProcess node;
 
   private final String session = "/named/v1/sessions/" + UUID.randomUUID();
   private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -133,7 +132,7 @@ class SessionStreamIT {
   void streamEndsAfterItsLifetimeAlthoughItIsUsed() throws Exception {
     String incarnation = attach();
     WebSocket stream = open(as("ada"));
-    long end = System.nanoTime() + JavaProcess.PATIENCE.toNanos();
+    long end = System.nanoTime() + LoggedProcess.PATIENCE.toNanos();
     String answer;
     do {
       stream.sendText(keepAlive(incarnation, 1_000, ""), true).exceptionally(closed -> null).join();
@@ -148,18 +147,17 @@ class SessionStreamIT {
     NodeAccess eli = NodeAccess.ANONYMOUS.withPassword("eli", "secret");
     try (ElectionClient first = ElectionClient.connect("http://" + NODE).access(eli).open();
         ElectionClient second = ElectionClient.connect("http://" + NODE).access(eli).open()) {
-      assertThat(first.election("billing").awaitLeadership(JavaProcess.PATIENCE)).isPresent();
+      assertThat(first.election("billing").awaitLeadership(LoggedProcess.PATIENCE)).isPresent();
       Election waiting = second.election("billing");
-      Awaitility.await("both clients wait on their streams")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("both clients wait on their streams")
           .pollInterval(Duration.ofMillis(500))
           .until(() -> threadsOnStreams() == 2);
 
       first.leave("billing");
 
-      assertThat(waiting.awaitLeadership(JavaProcess.PATIENCE)).isPresent();
+      assertThat(waiting.awaitLeadership(LoggedProcess.PATIENCE)).isPresent();
     }
-    Awaitility.await().atMost(JavaProcess.PATIENCE).until(() -> threadsOnStreams() == 0);
+    Patiently.await().until(() -> threadsOnStreams() == 0);
   }
 
   /** Counts the clients in this process that wait for an answer on their stream. */
@@ -177,13 +175,8 @@ class SessionStreamIT {
   }
 
   private JsonValue post(String path, String body) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://" + NODE + session + path))
-            .header("Authorization", login("ada"))
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(body))
-            .build();
-    return JsonValue.parse(HTTP.send(request, BodyHandlers.ofString()).body());
+    var request = HttpCalls.request("POST", "http://" + NODE + session + path, body);
+    return JsonValue.parse(HttpCalls.send(request.header("Authorization", login("ada"))).body());
   }
 
   private static String keepAlive(String incarnation, int waitMillis, String operation) {
@@ -223,7 +216,7 @@ class SessionStreamIT {
   }
 
   private String next() throws InterruptedException {
-    return String.valueOf(heard.poll(JavaProcess.PATIENCE.toMillis(), MILLISECONDS));
+    return String.valueOf(heard.poll(LoggedProcess.PATIENCE.toMillis(), MILLISECONDS));
   }
 
   private int refusal(WebSocket.Builder builder) {

@@ -3,6 +3,8 @@ package io.election.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.transport.SharedSecret;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.transport.rest.security.ClockReading;
 import io.election.transport.rest.security.RequestSignature;
 import io.election.transport.rest.security.SigningKey;
@@ -42,7 +44,7 @@ class SharedSecretIT {
   private final List<Integer> proxyPorts = allPorts.subList(NODES, 2 * NODES);
   private final ClusterObserver observer = new ClusterObserver(ports);
   private final Map<Integer, RecordingProxy> lines = new TreeMap<>();
-  private final Map<Integer, JavaProcess> running = new TreeMap<>();
+  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
 
   private NodeAnswer boot() throws IOException {
     Files.writeString(directory.resolve("secret"), SECRET + "\n");
@@ -81,7 +83,7 @@ class SharedSecretIT {
 
   @AfterEach
   void stop() {
-    running.values().forEach(JavaProcess::close);
+    running.values().forEach(LoggedProcess::close);
     lines.values().forEach(RecordingProxy::close);
   }
 
@@ -208,8 +210,8 @@ class SharedSecretIT {
   }
 
   private void assertTheSecretIsNowhere() throws IOException {
-    for (Map.Entry<Integer, JavaProcess> node : running.entrySet()) {
-      JavaProcess process = node.getValue();
+    for (Map.Entry<Integer, LoggedProcess> node : running.entrySet()) {
+      LoggedProcess process = node.getValue();
       assertThat(process.output() + process.errors()).doesNotContain(SECRET);
       assertThat(Files.readString(Path.of("/proc", process.pid() + "", "cmdline")))
           .contains("shared-secret-file")

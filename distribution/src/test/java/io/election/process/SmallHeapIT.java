@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,13 +33,13 @@ class SmallHeapIT {
 
   @TempDir private Path directory;
 
-  private final List<JavaProcess> nodes = new ArrayList<>();
+  private final List<LoggedProcess> nodes = new ArrayList<>();
   private final List<Socket> sockets = new ArrayList<>();
   private int port;
 
   @AfterEach
   void stop() throws IOException {
-    nodes.forEach(JavaProcess::close);
+    nodes.forEach(LoggedProcess::close);
     closeSockets();
   }
 
@@ -58,7 +59,7 @@ class SmallHeapIT {
   @Test
   void aFullNodeSurvivesLargeHeadersOnAllConnections() throws Exception {
     start(Ports.consecutive(1), 32, "4s", "6s");
-    JavaProcess node = nodes.get(0);
+    LoggedProcess node = nodes.get(0);
     String longHead = "GET /leader HTTP/1.1\r\nHost: x\r\nX-Padding: " + "x".repeat(15_000);
     try (SessionLoad load = new SessionLoad(port)) {
       fillTable(load);
@@ -112,7 +113,7 @@ class SmallHeapIT {
 
       assertThat(list()).as("the heir has the whole table").isEqualTo(tokens);
       assertThat(load.ended()).isEmpty();
-      assertThat(nodes).allMatch(JavaProcess::isAlive);
+      assertThat(nodes).allMatch(LoggedProcess::isAlive);
     }
   }
 
@@ -160,10 +161,7 @@ class SmallHeapIT {
     closeSockets();
 
     assertThat(load.ended()).isEmpty();
-    Awaitility.await("lists are served again")
-        .atMost(JavaProcess.PATIENCE)
-        .ignoreExceptions()
-        .until(() -> list().equals(tokens));
+    Patiently.await("lists are served again").ignoreExceptions().until(() -> list().equals(tokens));
     assertThat(load.ended()).isEmpty();
     assertThat(observer.look()).isEqualTo(before);
     return tokens;
@@ -171,7 +169,7 @@ class SmallHeapIT {
 
   private void assertAnswers(String path) throws IOException {
     assertThat(status(send(get(path))))
-        .as(() -> nodes.stream().map(JavaProcess::errors).toList().toString())
+        .as(() -> nodes.stream().map(LoggedProcess::errors).toList().toString())
         .isEqualTo("200");
   }
 
@@ -276,7 +274,7 @@ class SmallHeapIT {
     Socket socket = new Socket();
     sockets.add(socket);
     socket.setReceiveBufferSize(4096);
-    socket.setSoTimeout((int) JavaProcess.PATIENCE.toMillis());
+    socket.setSoTimeout((int) LoggedProcess.PATIENCE.toMillis());
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     write(socket, request);
     return socket;

@@ -2,6 +2,7 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,8 +120,8 @@ class StaleJarIT {
             checkout.toString(),
             "PATH",
             checkout.resolve("bin") + ":" + System.getenv("PATH"));
-    try (JavaProcess launcher =
-        JavaProcess.start(checkout, environment, List.of("sh", "election", "--version"))) {
+    try (LoggedProcess launcher =
+        LoggedProcess.start(checkout, environment, List.of("sh", "election", "--version"))) {
       assertThat(launcher.exitCode()).as(launcher.errors()).isZero();
       return launcher.errors();
     }

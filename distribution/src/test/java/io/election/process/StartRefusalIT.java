@@ -2,6 +2,8 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -127,7 +129,7 @@ class StartRefusalIT {
   @ParameterizedTest(name = "{0}")
   @MethodSource("misconfigurations")
   void refusesToStart(String what, List<String> arguments, String culprit) {
-    try (JavaProcess node = NodeJar.run(directory, arguments.toArray(String[]::new))) {
+    try (LoggedProcess node = NodeJar.run(directory, arguments.toArray(String[]::new))) {
       assertRefused(node, 1, culprit);
     }
     assertThat(directory.resolve("data")).as("nothing was changed").doesNotExist();
@@ -142,7 +144,7 @@ class StartRefusalIT {
 
   @Test
   void showsTheHelpToWhoTypesNothing() {
-    try (JavaProcess node = NodeJar.run(directory)) {
+    try (LoggedProcess node = NodeJar.run(directory)) {
       assertThat(node.exitCode()).isEqualTo(1);
       assertThat(node.output()).contains("Usage: election", "Commands:", "-Dnode.id=2");
       assertThat(node.errors()).contains("node.id is missing");
@@ -151,7 +153,7 @@ class StartRefusalIT {
 
   @Test
   void refusesAnUnknownCommandAsWrongUsage() {
-    try (JavaProcess node = NodeJar.run(directory, "-Dnode.id=1", "lead")) {
+    try (LoggedProcess node = NodeJar.run(directory, "-Dnode.id=1", "lead")) {
       assertRefused(node, 2, "lead");
     }
   }
@@ -159,7 +161,7 @@ class StartRefusalIT {
   @Test
   void refusesLastWordsThatNobodyCouldTell() {
     String[] arguments = NodeJar.node(1, Ports.consecutive(1), "-Delection.last-words=on");
-    try (JavaProcess node =
+    try (LoggedProcess node =
         NodeJar.run(directory, Map.of("PATH", "/nowhere"), List.of(), arguments)) {
       assertRefused(node, 1, "there is no sh");
     }
@@ -168,7 +170,8 @@ class StartRefusalIT {
   @Test
   void refusesAPortInUse() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
-        JavaProcess node = NodeJar.run(directory, NodeJar.node(1, List.of(taken.getLocalPort())))) {
+        LoggedProcess node =
+            NodeJar.run(directory, NodeJar.node(1, List.of(taken.getLocalPort())))) {
       assertRefused(node, 1, String.valueOf(taken.getLocalPort()));
     }
   }
@@ -178,9 +181,9 @@ class StartRefusalIT {
   void refusesADataDirectoryInUse(String storage) {
     List<Integer> ports = Ports.consecutive(1);
     String profile = "-Dquarkus.profile=" + storage;
-    try (JavaProcess first = NodeJar.run(directory, NodeJar.node(1, ports, profile))) {
+    try (LoggedProcess first = NodeJar.run(directory, NodeJar.node(1, ports, profile))) {
       new ClusterObserver(ports).awaitAgreement(List.of(1));
-      try (JavaProcess second =
+      try (LoggedProcess second =
           NodeJar.run(directory, NodeJar.node(1, Ports.consecutive(1), profile))) {
         assertRefused(second, 1, "data/node-1");
       }
@@ -193,7 +196,7 @@ class StartRefusalIT {
   void refusesADamagedRecord(String storage) throws IOException {
     List<Integer> ports = Ports.consecutive(1);
     String[] arguments = NodeJar.node(1, ports, "-Dquarkus.profile=" + storage);
-    try (JavaProcess node = NodeJar.run(directory, arguments)) {
+    try (LoggedProcess node = NodeJar.run(directory, arguments)) {
       new ClusterObserver(ports).awaitAgreement(List.of(1));
     }
     Path record =
@@ -201,13 +204,13 @@ class StartRefusalIT {
             .resolve("data/node-1")
             .resolve(storage.equals("h2") ? "election.mv.db" : "election.record");
     Files.write(record, new byte[] {1, 2, 3});
-    try (JavaProcess node = NodeJar.run(directory, arguments)) {
+    try (LoggedProcess node = NodeJar.run(directory, arguments)) {
       assertRefused(node, 1, record.getFileName().toString());
     }
     assertThat(Files.readAllBytes(record)).as("T4: left as it is").containsExactly(1, 2, 3);
   }
 
-  private static void assertRefused(JavaProcess node, int exitCode, String culprit) {
+  private static void assertRefused(LoggedProcess node, int exitCode, String culprit) {
     assertThat(node.exitCode()).isEqualTo(exitCode);
     List<String> lines = new ArrayList<>(node.errors().lines().toList());
     node.output().lines().forEach(lines::add);

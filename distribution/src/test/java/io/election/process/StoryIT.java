@@ -7,6 +7,8 @@ import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.storage.file.FileElectionStoreFactory;
 import io.election.storage.h2.H2ElectionStoreFactory;
 import java.nio.file.Path;
@@ -18,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,7 @@ class StoryIT {
     Set<Integer> running = new TreeSet<>(ALL);
     // The nodes that the command starts map the classes too.
     Map<String, String> environment = Map.of("JDK_JAVA_OPTIONS", ClassDataArchive.option());
-    try (JavaProcess cluster =
+    try (LoggedProcess cluster =
         NodeJar.run(
             directory,
             environment,
@@ -90,8 +91,7 @@ class StoryIT {
       NodeAnswer recovered = observer.awaitAgreement(running);
       assertThat(recovered.term()).isGreaterThan(leader.term());
 
-      Awaitility.await("the console tells of the recovery")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("the console tells of the recovery")
           .until(
               () -> observer.awaitAgreement(running),
               present ->
@@ -108,7 +108,11 @@ class StoryIT {
   }
 
   private void kill(
-      int node, JavaProcess cluster, Set<Integer> running, String storage, ClusterObserver observer)
+      int node,
+      LoggedProcess cluster,
+      Set<Integer> running,
+      String storage,
+      ClusterObserver observer)
       throws StoreException {
     cluster.type("kill " + node);
     observer.await(

@@ -1,15 +1,16 @@
 package io.election.process;
 
+import static io.election.process.Patiently.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.client.NodeClient;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.http.connections.RequestDeadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,12 +59,12 @@ class StreamsIT {
     String url = "http://127.0.0.1:" + ports.get(0);
     List<Listener> listeners = new ArrayList<>();
     List<Listener> slow = new ArrayList<>();
-    try (JavaProcess node = NodeJar.run(directory, NodeJar.node(1, ports, TIMINGS))) {
+    try (LoggedProcess node = NodeJar.run(directory, NodeJar.node(1, ports, TIMINGS))) {
       new ClusterObserver(ports).awaitAgreement(List.of(1));
       String program = "echo started; read line; exit 7";
-      try (JavaProcess readOnce = NodeJar.readOnce(directory, "watch", "--url", url);
-          JavaProcess watch = watching(url);
-          JavaProcess run =
+      try (LoggedProcess readOnce = NodeJar.readOnce(directory, "watch", "--url", url);
+          LoggedProcess watch = watching(url);
+          LoggedProcess run =
               NodeJar.run(directory, "run", "--url", url, "--", "sh", "-c", program)) {
         await("the program runs").until(() -> run.output().contains("started"));
         for (String path : PATHS) {
@@ -107,9 +108,9 @@ class StreamsIT {
   }
 
   /** Watches a node, once it has answered: a busy one may not do so in time. */
-  private JavaProcess watching(String url) {
+  private LoggedProcess watching(String url) {
     while (true) {
-      JavaProcess watch = NodeJar.run(directory, "watch", "--json", "--url", url);
+      LoggedProcess watch = NodeJar.run(directory, "watch", "--json", "--url", url);
       await("it watches").until(() -> !watch.isAlive() || watch.output().contains(CONNECTED));
       if (watch.isAlive()) {
         return watch;
@@ -124,10 +125,5 @@ class StreamsIT {
 
   private Listener send(String request) throws IOException {
     return Listener.send(ports.get(0), request);
-  }
-
-  /** A busy machine may take its time. */
-  private static ConditionFactory await(String what) {
-    return Awaitility.await(what).atMost(JavaProcess.PATIENCE);
   }
 }

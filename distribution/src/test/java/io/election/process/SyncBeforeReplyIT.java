@@ -2,21 +2,17 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.HttpCalls;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.operations.Program;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,35 +63,24 @@ class SyncBeforeReplyIT {
                 // A save that takes longer than timeout.min counts as failed, and all is slow here.
                 "-Delection.timeout.min=5s",
                 "-Delection.timeout.max=8s")));
-    try (JavaProcess node = JavaProcess.start(directory, Map.of(), command)) {
-      Awaitility.await("the node answers")
-          .atMost(JavaProcess.PATIENCE)
-          .until(() -> NodeAnswer.of(ports.get(0)).isPresent());
+    try (LoggedProcess node = LoggedProcess.start(directory, Map.of(), command)) {
+      node.await(() -> NodeAnswer.of(ports.get(0)).isPresent());
       // A node without a record votes for nobody until timeout.min has passed (rule D10).
-      Awaitility.await("the node grants its vote")
-          .atMost(JavaProcess.PATIENCE)
+      Patiently.await("the node grants its vote")
           .until(() -> askForVote(ports.get(0)).contains("\"granted\":true"));
     }
-    Awaitility.await("the grant is in the trace")
-        .atMost(JavaProcess.PATIENCE)
+    Patiently.await("the grant is in the trace")
         .until(() -> Files.readAllLines(trace), lines -> lines.stream().anyMatch(this::grants));
     return Files.readAllLines(trace);
   }
 
   private static String askForVote(int port) throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/raft/v1/request-vote"))
-            .header("Content-Type", "application/json")
-            .POST(
-                BodyPublishers.ofString(
-                    """
+    String vote =
+        """
                     {"clusterId":"local","protocolVersion":3,"senderId":2,\
                     "incarnation":{"directory":7,"starts":1,"nonce":7},"configuration":"birth 0000000000000000 term 0 version 0 tentative members 1/127.0.0.1:7101/voter/-/- 2/127.0.0.1:7102/voter/-/- 3/127.0.0.1:7103/voter/-/-",\
-                    "term":5,"round":1,"preVote":false}"""))
-            .build();
-    HttpResponse<String> response =
-        HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
-    return response.body();
+                    "term":5,"round":1,"preVote":false}""";
+    return HttpCalls.post(port, "/raft/v1/request-vote", vote).body();
   }
 
   /** How many syncs completed after the request came in and before the grant went out. */

@@ -1,7 +1,7 @@
 package io.election.member;
 
-import static io.election.member.Conditions.LIMIT;
-import static io.election.member.Conditions.await;
+import static io.election.fixtures.Awaiting.LIMIT;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +12,7 @@ import io.election.api.Member;
 import io.election.api.MembersChange;
 import io.election.api.MembersResult;
 import io.election.api.Partitions;
-import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.Ports;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.MicrometerInstruments;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -38,7 +38,7 @@ class ElectionNodeTest {
 
   @TempDir private Path directory;
 
-  private final List<Integer> ports = LocalHost.freePorts(3);
+  private final List<Integer> ports = Ports.consecutive(3);
   private final List<ElectionNode> nodes = new ArrayList<>();
 
   @AfterEach

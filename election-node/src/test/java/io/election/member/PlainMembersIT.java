@@ -1,7 +1,7 @@
 package io.election.member;
 
-import static io.election.member.Conditions.LIMIT;
-import static io.election.member.Conditions.await;
+import static io.election.fixtures.Awaiting.LIMIT;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
@@ -9,6 +9,8 @@ import io.election.client.ElectionClient;
 import io.election.engine.Timings;
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.election.storage.file.FileElectionStoreFactory;
 import io.election.tasks.Worker;
 import io.election.transport.stream.StreamTransportFactory;
@@ -50,15 +52,15 @@ class PlainMembersIT {
 
   @TempDir private Path directory;
 
-  private final List<Integer> ports = LocalHost.freePorts(IDS.size());
-  private final Map<Integer, Process> processes = new HashMap<>();
+  private final List<Integer> ports = Ports.consecutive(IDS.size());
+  private final Map<Integer, LoggedProcess> processes = new HashMap<>();
 
   /** A node had a valid lease at an instant between the two times. */
   private record Sample(int node, long token, long beforeNanos, long afterNanos) {}
 
   @AfterEach
   void killAll() {
-    IDS.stream().filter(processes::containsKey).forEach(this::kill);
+    processes.values().forEach(LoggedProcess::close);
   }
 
   @Test
@@ -108,7 +110,7 @@ class PlainMembersIT {
     int last = awaitLeaders();
     close(last);
     assertThat(awaitLeaders()).isNotEqualTo(last);
-    for (int id : IDS) {
+    for (int id : List.copyOf(processes.keySet())) {
       close(id);
     }
     ELECTIONS.forEach(election -> assertOneLeaderAtATime(samples(election)));
@@ -152,8 +154,9 @@ class PlainMembersIT {
     return samples;
   }
 
-  /** Returns only whole lines. */
+  /** Returns only whole lines. Every wait reads them, and so fails if a member has died. */
   private List<String> lines(int id, String stream) {
+    processes.values().forEach(LoggedProcess::assertAlive);
     try {
       String text = Files.readString(output(id, stream));
       return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
@@ -166,7 +169,7 @@ class PlainMembersIT {
     return directory.resolve("node-" + id + "." + stream);
   }
 
-  private void start(int id) throws IOException {
+  private void start(int id) {
     String members =
         IDS.stream()
             .map(member -> member + "=127.0.0.1:" + ports.get(member - 1))
@@ -176,32 +179,21 @@ class PlainMembersIT {
             .map(type -> type.getProtectionDomain().getCodeSource().getLocation().toString())
             .map(location -> Path.of(URI.create(location)).toString())
             .collect(Collectors.joining(File.pathSeparator));
-    processes.put(
-        id,
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                classPath,
-                PlainMember.class.getName(),
-                String.valueOf(id),
-                members)
-            .directory(directory.toFile())
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(output(id, "out").toFile()))
-            .redirectError(ProcessBuilder.Redirect.appendTo(output(id, "err").toFile()))
-            .start());
+    List<String> command =
+        LocalHost.java("-cp", classPath, PlainMember.class.getName(), String.valueOf(id), members);
+    ProcessBuilder member = new ProcessBuilder(command).directory(directory.toFile());
+    processes.put(id, new LoggedProcess(member, output(id, "out"), output(id, "err")));
   }
 
   private void kill(int id) {
-    processes.get(id).destroyForcibly().onExit().join();
+    processes.remove(id).kill();
   }
 
-  private void close(int id) throws IOException, InterruptedException {
-    Process process = processes.get(id);
-    process.getOutputStream().close();
-    assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue()).as("%s", lines(id, "err")).isZero();
+  private void close(int id) throws IOException {
+    LoggedProcess process = processes.get(id);
+    process.closeInput();
+    assertThat(process.exitCode(LIMIT)).as(process::report).isZero();
+    processes.remove(id);
     assertThat(lines(id, "out")).last().isEqualTo("threads left: []");
   }
 }

@@ -2,6 +2,8 @@ package io.election.tasks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.LogLines;
+import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

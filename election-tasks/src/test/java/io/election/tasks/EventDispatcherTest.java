@@ -1,6 +1,6 @@
 package io.election.tasks;
 
-import static io.election.tasks.Awaiting.await;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionEvent;
@@ -10,6 +10,8 @@ import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.Role;
 import io.election.engine.loop.Container;
+import io.election.fixtures.LogLines;
+import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

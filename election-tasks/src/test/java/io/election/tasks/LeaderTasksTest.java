@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Registration;
 import io.election.engine.loop.Container;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.LogLines;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;

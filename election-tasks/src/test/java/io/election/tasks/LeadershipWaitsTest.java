@@ -7,6 +7,7 @@ import io.election.api.Leadership;
 import io.election.api.LeadershipAcquired;
 import io.election.api.Role;
 import io.election.engine.loop.Container;
+import io.election.fixtures.Awaiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

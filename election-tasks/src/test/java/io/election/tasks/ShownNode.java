@@ -1,5 +1,6 @@
 package io.election.tasks;
 
+import io.election.fixtures.ManualClock;
 import io.election.tasks.LeadershipView.Glance;
 import java.time.Duration;
 

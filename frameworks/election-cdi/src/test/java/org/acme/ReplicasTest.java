@@ -4,7 +4,7 @@ import static io.election.fixtures.servers.LocalHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
-import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.Ports;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
@@ -62,7 +62,7 @@ class ReplicasTest {
 
   @Test
   void replicasAreMembers(@TempDir Path data) {
-    List<Integer> ports = LocalHost.freePorts(3);
+    List<Integer> ports = Ports.consecutive(3);
     List<SeContainer> members = new ArrayList<>();
     for (int id = 1; id <= 3; id++) {
       members.add(

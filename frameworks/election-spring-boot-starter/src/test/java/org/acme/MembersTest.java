@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,18 +24,6 @@ class MembersTest {
 
   private final List<ConfigurableApplicationContext> members = new ArrayList<>();
 
-  private static List<String> addressKeys() throws IOException {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket first = new ServerSocket(0, 1, loopback);
-        ServerSocket second = new ServerSocket(0, 1, loopback);
-        ServerSocket third = new ServerSocket(0, 1, loopback)) {
-      return List.of(
-          "election.members.1=127.0.0.1:" + first.getLocalPort(),
-          "election.members.2=127.0.0.1:" + second.getLocalPort(),
-          "election.members.3=127.0.0.1:" + third.getLocalPort());
-    }
-  }
-
   private ConfigurableApplicationContext awaitLeader(
       Function<ConfigurableApplicationContext, Election> election) {
     List<ConfigurableApplicationContext> leaders = new ArrayList<>();
@@ -50,8 +36,11 @@ class MembersTest {
   }
 
   @Test
-  void membersElectHandOverAndStartAgain(@TempDir Path data) throws IOException {
-    List<String> addresses = addressKeys();
+  void membersElectHandOverAndStartAgain(@TempDir Path data) {
+    List<String> addresses =
+        Stream.of(1, 2, 3)
+            .map(id -> "election.members." + id + "=127.0.0.1:" + Ports.free())
+            .toList();
     for (int id = 1; id <= 3; id++) {
       Stream<String> own =
           Stream.of(

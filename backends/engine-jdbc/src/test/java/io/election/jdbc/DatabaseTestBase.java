@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
-import io.election.api.log.LogQueue;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.fixtures.LogLines;
 import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,10 +24,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -46,9 +42,7 @@ abstract class DatabaseTestBase {
 
   static final List<String> BILLING = List.of("billing");
 
-  private static final Logger LOG = Logger.getLogger("io.election");
-
-  private final List<String> logged = new CopyOnWriteArrayList<>();
+  private LogLines log;
 
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
@@ -59,30 +53,12 @@ abstract class DatabaseTestBase {
 
   /** Waits for the thread that writes the log. */
   final List<String> logged() {
-    LogQueue.shared().flush(Duration.ofMinutes(1));
-    return logged;
+    return log.told();
   }
 
   @BeforeEach
   void listen() {
-    LogQueue.shared().flush(Duration.ofMinutes(1));
-    Handler handler =
-        new Handler() {
-          @Override
-          public void publish(LogRecord line) {
-            logged.add(line.getLevel() + " " + line.getMessage());
-          }
-
-          @Override
-          public void flush() {}
-
-          @Override
-          public void close() {
-            LOG.removeHandler(this);
-          }
-        };
-    LOG.addHandler(handler);
-    opened.push(handler::close);
+    log = closedLater(LogLines.open());
   }
 
   @AfterEach

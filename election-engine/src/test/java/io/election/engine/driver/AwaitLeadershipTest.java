@@ -1,7 +1,7 @@
 package io.election.engine.driver;
 
-import static io.election.engine.driver.RunningNode.FAILURE_AFTER_SECONDS;
-import static io.election.engine.driver.RunningNode.await;
+import static io.election.fixtures.Awaiting.FAILURE_AFTER_SECONDS;
+import static io.election.fixtures.Awaiting.await;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +10,7 @@ import io.election.api.Leadership;
 import io.election.api.LeadershipLost;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.transport.PeerResponse;
+import io.election.fixtures.LogLines;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;

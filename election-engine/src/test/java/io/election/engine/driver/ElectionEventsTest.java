@@ -1,6 +1,6 @@
 package io.election.engine.driver;
 
-import static io.election.engine.driver.RunningNode.await;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -9,6 +9,7 @@ import io.election.api.LeaderChanged;
 import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.api.Role;
+import io.election.fixtures.Awaiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -63,7 +64,7 @@ class ElectionEventsTest {
       node.awaitEvent(LeaderChanged.class);
       node.advance(Duration.ofSeconds(1));
 
-      assertThat(RunningNode.next(node.events))
+      assertThat(Awaiting.next(node.events))
           .isInstanceOfSatisfying(
               LeaderChanged.class,
               event -> {
@@ -73,7 +74,7 @@ class ElectionEventsTest {
                 assertThat(event.role()).isEqualTo(Role.LEADER);
                 assertThat(event.reason()).isEqualTo("elected by a majority");
               });
-      assertThat(RunningNode.next(node.events)).isInstanceOf(LeadershipAcquired.class);
+      assertThat(Awaiting.next(node.events)).isInstanceOf(LeadershipAcquired.class);
     }
   }
 
@@ -90,7 +91,7 @@ class ElectionEventsTest {
       node.becomeLeader();
       node.loop.close();
 
-      assertThat(RunningNode.next(seen)).isFalse();
+      assertThat(Awaiting.next(seen)).isFalse();
     }
   }
 
@@ -138,9 +139,9 @@ class ElectionEventsTest {
   @Test
   void listenerThatHangsStopsNothing() {
     CountDownLatch hanging = new CountDownLatch(1);
-    try (RunningNode node = RunningNode.withListener(telling -> RunningNode.await(hanging))) {
+    try (RunningNode node = RunningNode.withListener(telling -> Awaiting.await(hanging))) {
       node.becomeLeaderUnheard();
-      assertThat(RunningNode.next(node.events)).isInstanceOf(LeaderChanged.class);
+      assertThat(Awaiting.next(node.events)).isInstanceOf(LeaderChanged.class);
       // Less than a second: the store, which is quick in real time only, is not asked for a proof.
       for (int round = 0; round < 9; round++) {
         node.advance(Duration.ofMillis(100));

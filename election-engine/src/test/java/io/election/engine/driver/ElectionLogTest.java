@@ -6,6 +6,7 @@ import io.election.api.Impediment;
 import io.election.api.log.QueuedLogger;
 import io.election.api.transport.Refusal;
 import io.election.engine.named.NamedEffect;
+import io.election.fixtures.LogLines;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package io.election.engine.driver;
 
-import static io.election.engine.driver.RunningNode.await;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.LeadershipLost;
@@ -12,6 +12,7 @@ import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
+import io.election.fixtures.Awaiting;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -57,12 +58,12 @@ class ElectionLoopFaultsTest {
     try (RunningNode node = RunningNode.follower()) {
       node.store.failWith(new StoreException(StoreException.Problem.UNAVAILABLE, "disk full"));
       assertThat(isGranted(node, 2, 1)).isFalse();
-      assertThat(RunningNode.next(node.store.attempts()))
+      assertThat(Awaiting.next(node.store.attempts()))
           .extracting(PersistentState::term, PersistentState::votedFor)
           .containsExactly(1L, 2);
 
       node.advance(Duration.ofMillis(500));
-      assertThat(RunningNode.next(node.store.attempts()))
+      assertThat(Awaiting.next(node.store.attempts()))
           .extracting(PersistentState::term, PersistentState::votedFor)
           .containsExactly(1L, 2);
     }
@@ -81,7 +82,7 @@ class ElectionLoopFaultsTest {
       node.clock.advance(Duration.ofMillis(500));
       assertThat(node.election().isLeader()).isFalse();
 
-      assertThat(RunningNode.next(node.meter.stalls).getName()).isEqualTo("election-watchdog-1");
+      assertThat(Awaiting.next(node.meter.stalls).getName()).isEqualTo("election-watchdog-1");
       assertThat(node.status().impediment().detail())
           .contains("the election's thread does not return from");
 

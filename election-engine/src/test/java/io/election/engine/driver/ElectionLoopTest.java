@@ -1,6 +1,6 @@
 package io.election.engine.driver;
 
-import static io.election.engine.driver.RunningNode.await;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionStatus;
@@ -17,6 +17,7 @@ import io.election.api.transport.PromiseRequest;
 import io.election.api.transport.Refusal;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
+import io.election.fixtures.Awaiting;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -272,11 +273,11 @@ class ElectionLoopTest {
   @Test
   void closingEndsTheThreadOfTheStore() throws InterruptedException {
     RunningNode node = RunningNode.leader();
-    Thread writing = RunningNode.next(node.store.writers());
+    Thread writing = Awaiting.next(node.store.writers());
 
     node.close();
 
-    writing.join(Duration.ofSeconds(RunningNode.FAILURE_AFTER_SECONDS).toMillis());
+    writing.join(Duration.ofSeconds(Awaiting.FAILURE_AFTER_SECONDS).toMillis());
     assertThat(writing.isAlive()).isFalse();
   }
 

@@ -1,6 +1,6 @@
 package io.election.engine.driver;
 
-import static io.election.engine.driver.RunningNode.await;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Role;
@@ -13,6 +13,7 @@ import io.election.api.transport.Refusal;
 import io.election.api.transport.Sender;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
+import io.election.fixtures.Awaiting;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,7 @@ class ElectionMeterTest {
     try (RunningNode node = candidate()) {
       node.advance(LONGEST_TIMEOUT);
 
-      assertThat(RunningNode.next(node.meter.outcomes)).isEqualTo(ElectionOutcome.TIMED_OUT);
+      assertThat(Awaiting.next(node.meter.outcomes)).isEqualTo(ElectionOutcome.TIMED_OUT);
       assertThat(node.meter.roles)
           .startsWith(Role.PRE_CANDIDATE, Role.CANDIDATE, Role.PRE_CANDIDATE);
     }
@@ -76,7 +77,7 @@ class ElectionMeterTest {
       node.store.failWith(new StoreException(StoreException.Problem.UNAVAILABLE, "disk full"));
       node.advance(LONGEST_TIMEOUT);
 
-      assertThat(RunningNode.next(node.meter.outcomes)).isEqualTo(ElectionOutcome.LOST);
+      assertThat(Awaiting.next(node.meter.outcomes)).isEqualTo(ElectionOutcome.LOST);
     }
   }
 
@@ -86,7 +87,7 @@ class ElectionMeterTest {
       node.transport.neverAnswers(2);
       node.transport.neverAnswers(3);
       node.advance(LONGEST_TIMEOUT);
-      assertThat(RunningNode.next(node.meter.roles)).isEqualTo(Role.PRE_CANDIDATE);
+      assertThat(Awaiting.next(node.meter.roles)).isEqualTo(Role.PRE_CANDIDATE);
       node.advance(LONGEST_TIMEOUT);
       node.handles(heartbeat(2, 1));
 

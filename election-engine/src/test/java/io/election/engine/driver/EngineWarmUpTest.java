@@ -7,6 +7,8 @@ import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.TimeoutNowRequest;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.LogLines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +77,7 @@ class EngineWarmUpTest {
               new CountDownLatch(1).await();
             });
     warmUp.start();
-    Thread thread = RunningNode.await(sleeping);
+    Thread thread = Awaiting.await(sleeping);
 
     warmUp.close();
 

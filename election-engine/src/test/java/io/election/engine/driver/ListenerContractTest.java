@@ -1,6 +1,6 @@
 package io.election.engine.driver;
 
-import static io.election.engine.driver.RunningNode.await;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionEvent;
@@ -9,6 +9,8 @@ import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.api.Registration;
 import io.election.api.Role;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.LogLines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,7 +40,7 @@ class ListenerContractTest {
   @Test
   void firstEventOfANodeIsThatItStarted() {
     try (RunningNode node = RunningNode.notStarted()) {
-      assertThat(RunningNode.next(node.events))
+      assertThat(Awaiting.next(node.events))
           .isInstanceOfSatisfying(
               LeaderChanged.class,
               event -> {
@@ -56,7 +58,7 @@ class ListenerContractTest {
     try (RunningNode node = RunningNode.leader()) {
       BlockingQueue<ElectionEvent> late = listen(node);
 
-      assertThat(List.of(RunningNode.next(late), RunningNode.next(late)))
+      assertThat(List.of(Awaiting.next(late), Awaiting.next(late)))
           .isEqualTo(node.told.subList(1, 3))
           .hasExactlyElementsOfTypes(LeaderChanged.class, LeadershipAcquired.class);
     }
@@ -71,10 +73,10 @@ class ListenerContractTest {
 
       BlockingQueue<ElectionEvent> late = listen(node);
 
-      assertThat(RunningNode.next(late)).isEqualTo(nobody);
+      assertThat(Awaiting.next(late)).isEqualTo(nobody);
       node.becomeLeader();
-      assertThat(RunningNode.next(late)).isInstanceOf(LeaderChanged.class);
-      assertThat(RunningNode.next(late)).isInstanceOf(LeadershipAcquired.class);
+      assertThat(Awaiting.next(late)).isInstanceOf(LeaderChanged.class);
+      assertThat(Awaiting.next(late)).isInstanceOf(LeadershipAcquired.class);
     }
   }
 
@@ -132,7 +134,7 @@ class ListenerContractTest {
         node.awaitEvent(LeadershipLost.class);
       }
       over.set(true);
-      guests.forEach(RunningNode::await);
+      guests.forEach(Awaiting::await);
 
       assertThat(heard).isNotEmpty();
       heard.forEach(events -> assertUnbrokenPartOf(node.told, events));
@@ -185,7 +187,7 @@ class ListenerContractTest {
   // A listener that throws, hangs or is interrupted.
 
   @Test
-  @Timeout(RunningNode.FAILURE_AFTER_SECONDS)
+  @Timeout(Awaiting.FAILURE_AFTER_SECONDS)
   void runningNodeNoticesAListenerThatHangsAndGoesOn() {
     CountDownLatch hanging = new CountDownLatch(1);
     CountDownLatch hangs = new CountDownLatch(1);
@@ -234,7 +236,7 @@ class ListenerContractTest {
     try (RunningNode node = RunningNode.follower()) {
       BlockingQueue<ElectionEvent> heard = new LinkedBlockingQueue<>();
       Registration registration = node.election().subscribe(heard::add);
-      RunningNode.next(heard);
+      Awaiting.next(heard);
 
       registration.close();
       registration.close();
@@ -271,7 +273,7 @@ class ListenerContractTest {
                     heard.add(event);
                     await(own).close();
                   }));
-      RunningNode.next(heard);
+      Awaiting.next(heard);
       node.becomeLeader();
       tellAnotherListener(node);
 
@@ -320,7 +322,7 @@ class ListenerContractTest {
   }
 
   private static String next(BlockingQueue<String> queue) {
-    return RunningNode.next(queue);
+    return Awaiting.next(queue);
   }
 
   /** All that was to be told before this has been told after it. */

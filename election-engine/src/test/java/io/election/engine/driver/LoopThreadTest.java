@@ -13,6 +13,8 @@ import io.election.engine.Timings;
 import io.election.engine.View;
 import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -70,7 +72,7 @@ class LoopThreadTest {
   void stop() {
     inStep = () -> {};
     driver.put(new Input.Stop());
-    RunningNode.await(ended);
+    Awaiting.await(ended);
   }
 
   private void deliver() {
@@ -90,22 +92,22 @@ class LoopThreadTest {
 
     deliver();
 
-    assertThat(RunningNode.next(steppers)).isSameAs(own);
+    assertThat(Awaiting.next(steppers)).isSameAs(own);
   }
 
   @Test
   void deliveryDoesNotWaitForAnotherTurnAndIsNotLost() {
     CountDownLatch goOn = new CountDownLatch(1);
-    inStep = () -> RunningNode.await(goOn);
+    inStep = () -> Awaiting.await(goOn);
     Thread other = new Thread(this::deliver);
     other.start();
-    assertThat(RunningNode.next(steppers)).isSameAs(other).isSameAs(loop.turning());
+    assertThat(Awaiting.next(steppers)).isSameAs(other).isSameAs(loop.turning());
 
     deliver();
 
     assertThat(steppers).as("one step at a time").isEmpty();
     goOn.countDown();
-    assertThat(RunningNode.next(steppers)).isSameAs(own);
+    assertThat(Awaiting.next(steppers)).isSameAs(own);
   }
 
   @Test
@@ -118,8 +120,8 @@ class LoopThreadTest {
 
     deliver();
 
-    assertThat(RunningNode.next(steppers)).isSameAs(Thread.currentThread());
-    assertThat(RunningNode.next(steppers)).isSameAs(own);
+    assertThat(Awaiting.next(steppers)).isSameAs(Thread.currentThread());
+    assertThat(Awaiting.next(steppers)).isSameAs(own);
   }
 
   @Test
@@ -132,7 +134,7 @@ class LoopThreadTest {
 
     deliver();
 
-    assertThat(RunningNode.await(ended)).containsSame(fault);
+    assertThat(Awaiting.await(ended)).containsSame(fault);
     deliver();
     assertThat(steppers).hasSize(1);
   }

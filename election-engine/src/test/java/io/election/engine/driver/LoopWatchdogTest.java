@@ -2,6 +2,7 @@ package io.election.engine.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.LogLines;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

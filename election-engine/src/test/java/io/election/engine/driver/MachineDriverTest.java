@@ -29,6 +29,7 @@ import io.election.engine.Timings;
 import io.election.engine.View;
 import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
+import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

@@ -10,6 +10,7 @@ import io.election.engine.Mandate;
 import io.election.engine.named.NamedEffect;
 import io.election.engine.named.NamedElections;
 import io.election.engine.named.NamedInput;
+import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

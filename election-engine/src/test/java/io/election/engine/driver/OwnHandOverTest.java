@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.HandOverResult;
 import io.election.api.LeadershipAcquired;
 import io.election.api.transport.TimeoutNowRequest;
+import io.election.fixtures.Awaiting;
 import io.election.tasks.LeaderCalls;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,7 @@ class OwnHandOverTest {
   }
 
   private static void awaitTimeoutNow(RunningNode node) {
-    while (!(RunningNode.next(node.transport.sent()).request() instanceof TimeoutNowRequest)) {
+    while (!(Awaiting.next(node.transport.sent()).request() instanceof TimeoutNowRequest)) {
       // Heartbeats that were sent before.
     }
   }

@@ -1,6 +1,7 @@
 package io.election.engine.driver;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static io.election.fixtures.Awaiting.await;
+import static io.election.fixtures.Awaiting.next;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Configuration;
@@ -18,23 +19,23 @@ import io.election.engine.RestoredState;
 import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.engine.named.NamedSettings;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
 /**
  * Node 1 of 3 under a clock that only the test turns. Its threads are real; a test waits for what
- * it expects of them, and {@link #FAILURE_AFTER_SECONDS} bounds only how long a failure takes.
+ * it expects of them, and {@link Awaiting#FAILURE_AFTER_SECONDS} bounds only how long a failure
+ * takes.
  */
 final class RunningNode implements AutoCloseable {
-
-  static final long FAILURE_AFTER_SECONDS = 20;
 
   static final List<Member> MEMBERS =
       List.of(
@@ -183,28 +184,6 @@ final class RunningNode implements AutoCloseable {
       if (sent.peer() == peer && sent.request() instanceof HeartbeatRequest heartbeat) {
         return heartbeat;
       }
-    }
-  }
-
-  static <T> T next(BlockingQueue<T> queue) {
-    try {
-      T next = queue.poll(FAILURE_AFTER_SECONDS, SECONDS);
-      assertThat(next).as("awaited").isNotNull();
-      return next;
-    } catch (InterruptedException interrupted) {
-      throw new AssertionError(interrupted);
-    }
-  }
-
-  static <T> T await(CompletableFuture<T> future) {
-    return future.orTimeout(FAILURE_AFTER_SECONDS, SECONDS).join();
-  }
-
-  static void await(CountDownLatch latch) {
-    try {
-      assertThat(latch.await(FAILURE_AFTER_SECONDS, SECONDS)).as("awaited").isTrue();
-    } catch (InterruptedException interrupted) {
-      throw new AssertionError(interrupted);
     }
   }
 

@@ -1,13 +1,14 @@
 package io.election.engine.driver;
 
-import static io.election.engine.driver.RunningNode.await;
 import static io.election.engine.driver.ShownNode.LEASE;
+import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.LeaderTask;
 import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.transport.TimeoutNowRequest;
+import io.election.fixtures.Awaiting;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ class RunningTasksTest {
           .noneMatch(sent -> sent.request() instanceof TimeoutNowRequest);
 
       call.complete(null);
-      while (!(RunningNode.next(node.transport.sent()).request() instanceof TimeoutNowRequest)) {
+      while (!(Awaiting.next(node.transport.sent()).request() instanceof TimeoutNowRequest)) {
         // Heartbeats that were sent before.
       }
     }

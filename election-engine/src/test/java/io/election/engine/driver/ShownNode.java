@@ -3,6 +3,7 @@ package io.election.engine.driver;
 import io.election.api.Role;
 import io.election.engine.Timings;
 import io.election.engine.View;
+import io.election.fixtures.ManualClock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;

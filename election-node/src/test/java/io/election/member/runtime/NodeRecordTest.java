@@ -7,7 +7,6 @@ import io.election.api.Configuration;
 import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Member;
-import io.election.api.log.LogQueue;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.PersistentState;
@@ -27,6 +26,7 @@ import io.election.engine.RestoredState;
 import io.election.engine.TermFloor;
 import io.election.engine.Timings;
 import io.election.engine.loop.Container;
+import io.election.fixtures.LogLines;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import java.nio.file.Path;
@@ -35,14 +35,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** From the record of the last start to the first word of this one. */
@@ -55,46 +50,21 @@ class NodeRecordTest {
 
   private static final NodeTokenFloor NO_FLOOR = new NodeTokenFloor(new TermFloor(0));
 
-  /** What happened, in order. */
-  private final List<String> story = new CopyOnWriteArrayList<>();
-
-  private final Logger log = Logger.getLogger("io.election");
-
-  private final Handler handler =
-      new Handler() {
-
-        @Override
-        public void publish(LogRecord line) {
-          story.add(line.getLevel().getName().replace("WARNING", "WARN") + " " + line.getMessage());
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-      };
+  private final LogLines log = LogLines.open();
 
   private @Nullable PersistentState record;
   private @Nullable StoreException failure;
   private Hosting.Mode mode = Hosting.Mode.NORMAL;
   private List<Integer> members = List.of();
 
-  /** Waits for the log's thread. */
+  /** The log and the calls of the store and the transport, in order. */
   private List<String> story() {
-    LogQueue.shared().flush(Duration.ofMinutes(1));
-    return story;
-  }
-
-  @BeforeEach
-  void listen() {
-    LogQueue.shared().flush(Duration.ofMinutes(1));
-    log.addHandler(handler);
+    return log.told();
   }
 
   @AfterEach
   void stopListening() {
-    log.removeHandler(handler);
+    log.close();
   }
 
   @Test
@@ -187,7 +157,7 @@ class NodeRecordTest {
     assertThat(record.configuration()).isEqualTo(listing(3));
     assertThat(story())
         .contains(
-            "WARN configuration 0 on record in data/node-1 has the members 1, 2, 3; the files of node 1 list 1, 2, 3, 4, 5 and are ignored: change the members with `election members`");
+            "WARNING configuration 0 on record in data/node-1 has the members 1, 2, 3; the files of node 1 list 1, 2, 3, 4, 5 and are ignored: change the members with `election members`");
   }
 
   @Test
@@ -225,7 +195,7 @@ class NodeRecordTest {
 
     record = THIRD_START.withConfiguration(listing(5));
     start(3, "127.0.0.1:7101", "127.0.0.1:7102");
-    assertThat(story()).noneMatch(line -> line.startsWith("WARN"));
+    assertThat(story()).noneMatch(line -> line.startsWith("WARNING"));
   }
 
   @Test
@@ -235,7 +205,7 @@ class NodeRecordTest {
     start(1);
 
     assertThat(record.starts()).isEqualTo(2);
-    assertThat(story()).noneMatch(line -> line.startsWith("WARN"));
+    assertThat(story()).noneMatch(line -> line.startsWith("WARNING"));
   }
 
   @Test

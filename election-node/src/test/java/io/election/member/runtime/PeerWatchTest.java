@@ -10,7 +10,6 @@ import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.Role;
-import io.election.api.log.LogQueue;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.Incarnation;
@@ -20,13 +19,13 @@ import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PromiseRequest;
 import io.election.api.transport.Refusal;
 import io.election.api.transport.Sender;
+import io.election.fixtures.LogLines;
 import io.election.member.peer.ObservedTransport;
 import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,14 +33,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.logging.Handler;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -58,22 +52,7 @@ class PeerWatchTest {
   private final Node node = new Node();
   private final PeerWatch watch = new PeerWatch(node, troubles, Duration.ofSeconds(1));
 
-  private final List<String> warnings = new ArrayList<>();
-  private final Handler handler =
-      new Handler() {
-        @Override
-        public void publish(LogRecord message) {
-          if (message.getLevel().intValue() >= Level.WARNING.intValue()) {
-            warnings.add(message.getMessage());
-          }
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-      };
+  private final LogLines log = LogLines.open();
 
   /** Answers each call with what was put here last. */
   private static final class Transport implements PeerTransport {
@@ -135,19 +114,15 @@ class PeerWatchTest {
 
   /** Waits for the log's thread. */
   private List<String> warnings() {
-    LogQueue.shared().flush(Duration.ofMinutes(1));
-    return warnings;
-  }
-
-  @BeforeEach
-  void listen() {
-    LogQueue.shared().flush(Duration.ofMinutes(1));
-    Logger.getLogger("io.election").addHandler(handler);
+    return log.told().stream()
+        .filter(line -> !line.startsWith("INFO "))
+        .map(line -> line.substring(line.indexOf(' ') + 1))
+        .toList();
   }
 
   @AfterEach
   void close() {
-    Logger.getLogger("io.election").removeHandler(handler);
+    log.close();
     watch.close();
   }
 

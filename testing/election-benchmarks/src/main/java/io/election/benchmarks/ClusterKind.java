@@ -1,7 +1,6 @@
 package io.election.benchmarks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.election.fixtures.servers.ProcessCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,10 +53,7 @@ record ClusterKind(
       return ours(
           "plain member",
           Programs.plainMember(Programs.SMALL_HEAP, settings),
-          (cluster, from, to) -> {
-            cluster.process(from).getOutputStream().write((to + "\n").getBytes(UTF_8));
-            cluster.process(from).getOutputStream().flush();
-          });
+          (cluster, from, to) -> cluster.process(from).type(String.valueOf(to)));
     }
     Programs.require(Programs.CLASS_ARCHIVE, "run `./election class-data`");
     settings.add("election.transport=" + name);
@@ -65,7 +61,7 @@ record ClusterKind(
     flags.addAll(List.of("-XX:SharedArchiveFile=" + Programs.CLASS_ARCHIVE, "-Xshare:on"));
     return ours(
         "node.jar on `" + name + "`",
-        Programs.node(Programs.JAR, flags, settings),
+        Programs.node(flags, settings),
         (cluster, from, to) -> cluster.ask(from, "/election/transfer", "{\"to\":" + to + "}"));
   }
 
@@ -74,8 +70,8 @@ record ClusterKind(
     return new ClusterKind(
         name,
         launcher,
-        ProcessCluster.LEADS,
-        ProcessCluster.HANDS_OVER,
+        "this node leads",
+        "hands over to node",
         (cluster, node) -> !cluster.page(node, "/follower").isEmpty(),
         transfer);
   }

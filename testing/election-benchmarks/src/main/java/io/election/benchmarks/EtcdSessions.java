@@ -1,5 +1,6 @@
 package io.election.benchmarks;
 
+import io.election.fixtures.servers.ProcessCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;

@@ -1,5 +1,6 @@
 package io.election.benchmarks;
 
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -40,7 +41,7 @@ final class EventWatchers implements AutoCloseable {
   /** Until each has been told the present state. */
   void connect() throws Exception {
     thread.start();
-    long deadline = System.nanoTime() + ProcessCluster.PATIENCE.toNanos();
+    long deadline = System.nanoTime() + LoggedProcess.PATIENCE.toNanos();
     while (open < count) {
       if (System.nanoTime() > deadline || !thread.isAlive()) {
         Markdown.line("only %d of %d could connect", open, count);
@@ -60,10 +61,10 @@ final class EventWatchers implements AutoCloseable {
 
   /** When something came after that, and then nothing for half a second: when the last came. */
   long awaitSilence(long toldBefore, long begin) throws InterruptedException {
-    long deadline = begin + ProcessCluster.PATIENCE.toNanos();
+    long deadline = begin + LoggedProcess.PATIENCE.toNanos();
     while (told == toldBefore || System.nanoTime() - lastToldNanos < 500_000_000) {
       if (System.nanoTime() > deadline) {
-        throw new IllegalStateException("nothing was told within " + ProcessCluster.PATIENCE);
+        throw new IllegalStateException("nothing was told within " + LoggedProcess.PATIENCE);
       }
       Thread.sleep(10);
     }

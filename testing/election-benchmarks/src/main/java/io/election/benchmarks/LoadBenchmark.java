@@ -2,6 +2,8 @@ package io.election.benchmarks;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.ProcessCluster;
 import java.io.IOException;
 import java.util.List;
 
@@ -27,7 +29,7 @@ final class LoadBenchmark {
     handOvers = options.number("--hand-overs", 20);
     options.check();
     Programs.require("wrk");
-    nodes = new ProcessCluster(Programs.node(Programs.JAR, List.of("-Xmx1g"), List.of()));
+    nodes = new ProcessCluster(Programs.node(List.of("-Xmx1g"), List.of()));
   }
 
   void run() throws Exception {
@@ -71,8 +73,10 @@ final class LoadBenchmark {
     String url = nodes.url(leader) + path;
     LoadObserver observation = new LoadObserver(nodes, leader);
     List<String> output =
-        Programs.output(
-            "wrk", "--threads", "2", "--connections", "64", "--duration", seconds + "s", url);
+        LoggedProcess.run(
+                "wrk", "--threads", "2", "--connections", "64", "--duration", seconds + "s", url)
+            .lines()
+            .toList();
     String speed =
         output.stream()
             .filter(line -> line.startsWith("Requests/sec:"))

@@ -1,5 +1,7 @@
 package io.election.benchmarks;
 
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.ProcessCluster;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,10 +60,8 @@ final class LoadObserver {
 
   /** The heap that is in use after a collection. */
   private long heapKiB() throws Exception {
-    Programs.output(Programs.ofJdk("jcmd"), String.valueOf(nodes.pid(leader)), "GC.run");
-    for (String line :
-        Programs.output(
-            Programs.ofJdk("jcmd"), String.valueOf(nodes.pid(leader)), "GC.heap_info")) {
+    LocalHost.jcmd(nodes.pid(leader), "GC.run");
+    for (String line : LocalHost.jcmd(nodes.pid(leader), "GC.heap_info").lines().toList()) {
       Matcher used = Pattern.compile("heap +total \\d+K, used (\\d+)K").matcher(line);
       if (used.find()) {
         return Long.parseLong(used.group(1));

@@ -1,12 +1,18 @@
 package io.election.benchmarks;
 
+import io.election.fixtures.servers.ProcessCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A running contender. Times are read from its logs, so that no request disturbs what is measured.
@@ -14,6 +20,7 @@ import java.util.Random;
 final class LoggedCluster implements AutoCloseable {
 
   private static final int PAUSE_MILLIS = 200;
+  private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T][\\d:]{8}\\.\\d{3}");
 
   private final ClusterKind contender;
   private final ProcessCluster cluster;
@@ -61,7 +68,7 @@ final class LoggedCluster implements AutoCloseable {
     return millis;
   }
 
-  void restartKilled() throws IOException {
+  void restartKilled() {
     cluster.start(signalled);
   }
 
@@ -87,13 +94,32 @@ final class LoggedCluster implements AutoCloseable {
   }
 
   private double gapAfter(int former, Instant since) throws IOException {
-    return cluster.gapInLogs(since, former, contender.handsOver(), leader, contender.leads());
+    Instant end = lastLogged(former, contender.handsOver());
+    if (end.isBefore(since.minusMillis(1))) {
+      throw cluster.timedOut("node " + former + " logs '" + contender.handsOver() + "'");
+    }
+    return (double) Duration.between(end, led(leader)).toMillis();
+  }
+
+  /** The times of the lines of a node's log that have these words. */
+  private List<Instant> logged(int node, String words) throws IOException {
+    return Files.readAllLines(cluster.log(node)).stream()
+        .filter(line -> line.contains(words))
+        .map(TIME::matcher)
+        .filter(Matcher::find)
+        .map(time -> LocalDateTime.parse(time.group().replace(' ', 'T')).toInstant(ZoneOffset.UTC))
+        .toList();
+  }
+
+  /** The time of the last such line, or the epoch. */
+  private Instant lastLogged(int node, String words) throws IOException {
+    return logged(node, words).stream().reduce(Instant.EPOCH, (earlier, later) -> later);
   }
 
   int leaderships() throws IOException {
     int count = 0;
     for (int node : ProcessCluster.NODES) {
-      count += cluster.logged(node, contender.leads()).size();
+      count += logged(node, contender.leads()).size();
     }
     return count;
   }
@@ -136,7 +162,7 @@ final class LoggedCluster implements AutoCloseable {
   }
 
   private Instant led(int node) throws IOException {
-    return cluster.lastLogged(node, contender.leads());
+    return lastLogged(node, contender.leads());
   }
 
   private double awaitLeader(Instant since) throws Exception {

@@ -2,6 +2,8 @@ package io.election.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.ProcessCluster;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -137,7 +139,9 @@ final class NamedElectionsBenchmark {
         Readings.machine(),
         transport,
         String.join(" ", flags),
-        contenders.contains("etcd") ? Programs.output("etcd", "--version").get(0) : "no etcd",
+        contenders.contains("etcd")
+            ? LoggedProcess.run("etcd", "--version").split("\n", 2)[0]
+            : "no etcd",
         Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir"))).type());
     Markdown.line(
         "%d sessions with a ttl of %d ms; %.0f s in all, in which other processes took %.0f %% of a core.",

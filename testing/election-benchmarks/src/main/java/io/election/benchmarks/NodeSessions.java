@@ -6,6 +6,7 @@ import io.election.api.named.Client;
 import io.election.api.named.NamedResponse;
 import io.election.client.named.Change;
 import io.election.client.named.ClientSession;
+import io.election.fixtures.servers.ProcessCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -38,7 +39,7 @@ final class NodeSessions extends SessionLoad {
   NodeSessions(List<String> flags, String transport, Vertx vertx, int sessions, int ttlMillis)
       throws IOException {
     super(
-        Programs.node(Programs.JAR, flags, List.of("election.transport=" + transport)),
+        Programs.node(flags, List.of("election.transport=" + transport)),
         vertx,
         sessions,
         ttlMillis);

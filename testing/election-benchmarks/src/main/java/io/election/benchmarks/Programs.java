@@ -1,11 +1,8 @@
 package io.election.benchmarks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.election.fixtures.servers.LocalHost;
-import java.io.BufferedReader;
+import io.election.fixtures.servers.ProcessCluster;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The command lines of the measured programs, and of the tools that look at them. */
+/** The command lines of the measured programs. */
 final class Programs {
 
   /** The script {@code run} starts a benchmark in the directory of this module. */
@@ -43,14 +40,10 @@ final class Programs {
     }
   }
 
-  static String ofJdk(String program) {
-    return Path.of(System.getProperty("java.home"), "bin", program).toString();
-  }
-
-  /** A node from a jar. The settings are of the form {@code key=value}. */
-  static ProcessCluster.Launcher node(Path jar, List<String> flags, List<String> settings) {
-    require(jar, "run `mvn -DskipTests package`");
-    return member(flags, List.of("-jar", jar.toString()), settings);
+  /** A node from node.jar. The settings are of the form {@code key=value}. */
+  static ProcessCluster.Launcher node(List<String> flags, List<String> settings) {
+    require(JAR, "run `mvn -DskipTests package`");
+    return member(flags, List.of("-jar", JAR.toString()), settings);
   }
 
   /** A member without a framework, which has only our own jars on its class path. */
@@ -67,13 +60,10 @@ final class Programs {
   private static ProcessCluster.Launcher member(
       List<String> flags, List<String> program, List<String> settings) {
     return (cluster, node) -> {
-      List<String> command = new ArrayList<>(List.of(ofJdk("java")));
+      List<String> command = new ArrayList<>(List.of(LocalHost.jdk("java")));
       command.addAll(flags);
       command.addAll(program);
-      command.add("-Dnode.id=" + node);
-      for (int member : ProcessCluster.NODES) {
-        command.add("-Delection.members." + member + "=127.0.0.1:" + cluster.port(member));
-      }
+      command.addAll(cluster.memberArguments(node));
       settings.forEach(setting -> command.add("-D" + setting));
       return command;
     };
@@ -82,33 +72,9 @@ final class Programs {
   static ProcessCluster.Launcher etcd(int heartbeatMillis, int timeoutMillis, String... options) {
     require("etcd");
     return (cluster, node) -> {
-      List<String> command =
-          new ArrayList<>(
-              List.of(
-                  "etcd",
-                  "--name=n" + node,
-                  "--listen-client-urls=" + cluster.url(node),
-                  "--advertise-client-urls=" + cluster.url(node),
-                  "--listen-peer-urls=" + cluster.peerUrl(node),
-                  "--initial-advertise-peer-urls=" + cluster.peerUrl(node),
-                  "--initial-cluster="
-                      + ProcessCluster.NODES.stream()
-                          .map(member -> "n" + member + "=" + cluster.peerUrl(member))
-                          .collect(Collectors.joining(",")),
-                  "--heartbeat-interval=" + heartbeatMillis,
-                  "--election-timeout=" + timeoutMillis));
+      List<String> command = cluster.etcdCommand(node, heartbeatMillis, timeoutMillis);
       command.addAll(List.of(options));
       return command;
     };
-  }
-
-  /** Runs a program to its end, and returns the lines that it printed. */
-  static List<String> output(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    try (BufferedReader output = process.inputReader(UTF_8)) {
-      List<String> lines = output.lines().toList();
-      process.waitFor();
-      return lines;
-    }
   }
 }

@@ -1,6 +1,8 @@
 package io.election.benchmarks;
 
 import io.election.client.finder.LeaderFinder;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.ProcessCluster;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -59,7 +61,7 @@ abstract class SessionLoad implements AutoCloseable {
 
   void kill(int node) throws IOException {
     ticksOfTheDead += Readings.ticks(processes.pid(node));
-    processes.process(node).destroyForcibly().onExit().join();
+    processes.kill(node);
   }
 
   /** Waits until one node leads and the two others follow, and returns the leader. */
@@ -170,7 +172,7 @@ abstract class SessionLoad implements AutoCloseable {
                   }
                 }));
     try {
-      isSo.get(ProcessCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      isSo.get(LoggedProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException tooLate) {
       throw processes.timedOut(what);
     }

@@ -2,7 +2,7 @@ package io.election.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.Ports;
 import io.quarkus.test.QuarkusUnitTest;
 import io.quarkus.test.common.http.TestHTTPResource;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ class ReleasedApplicationTest {
 
   private static final File JAR = new File("../../release/applications/dd7a6e4/application.jar");
 
-  private static final int PORT = LocalHost.freePorts(1).get(0);
+  private static final int PORT = Ports.free();
 
   @RegisterExtension
   static final QuarkusUnitTest QUARKUS =

@@ -1,10 +1,9 @@
 package io.election.engines;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.election.fixtures.servers.LocalHost;
-import java.io.BufferedReader;
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +24,7 @@ public final class Candidates implements AutoCloseable {
 
   private final String engine;
   private final Duration ttl;
-  private final List<Process> processes = new ArrayList<>();
+  private final List<LoggedProcess> processes = new ArrayList<>();
   private final Semaphore takesPart = new Semaphore(0);
 
   /** By token. Guarded by this. */
@@ -40,7 +39,7 @@ public final class Candidates implements AutoCloseable {
    * @param fromNanos the process led at this time at the latest
    * @param untilNanos and still at this time at the earliest
    */
-  public record Reign(Process leader, long token, long fromNanos, long untilNanos) {}
+  public record Reign(LoggedProcess leader, long token, long fromNanos, long untilNanos) {}
 
   public Candidates(String engine, Duration ttl) {
     this.engine = engine;
@@ -48,7 +47,7 @@ public final class Candidates implements AutoCloseable {
   }
 
   /** Starts one more, and waits until it knows who leads. */
-  public Process start(List<Integer> ports) throws IOException, InterruptedException {
+  public LoggedProcess start(List<Integer> ports) throws IOException {
     List<String> command =
         LocalHost.java(
             "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n",
@@ -58,13 +57,9 @@ public final class Candidates implements AutoCloseable {
             engine,
             ttl.toString());
     ports.forEach(port -> command.add(port.toString()));
-    Process process =
-        new ProcessBuilder(command).redirectError(log(processes.size()).toFile()).start();
+    LoggedProcess process = LoggedProcess.reporting(command, log(processes.size()), this::hear);
     processes.add(process);
-    Thread thread = new Thread(() -> hear(process));
-    thread.setDaemon(true);
-    thread.start();
-    takesPart.acquire();
+    process.await(takesPart::tryAcquire);
     return process;
   }
 
@@ -73,22 +68,16 @@ public final class Candidates implements AutoCloseable {
     return Path.of("target", "candidate-" + engine + "-" + number + ".txt");
   }
 
-  private void hear(Process process) {
-    try (BufferedReader output = process.inputReader(UTF_8)) {
-      for (String line = output.readLine(); line != null; line = output.readLine()) {
-        if (line.equals(TAKES_PART)) {
-          takesPart.release();
-          continue;
-        }
-        String[] words = line.split(" ");
-        add(process, Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
-      }
-    } catch (IOException | RuntimeException cutShort) {
-      // It was killed while it wrote.
+  private void hear(LoggedProcess process, String line) {
+    if (line.equals(TAKES_PART)) {
+      takesPart.release();
+      return;
     }
+    String[] words = line.split(" ");
+    add(process, Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
   }
 
-  private synchronized void add(Process process, long token, long before, long after) {
+  private synchronized void add(LoggedProcess process, long token, long before, long after) {
     Reign known = reigns.get(token);
     if (known != null && known.leader() != process) {
       violation = "two have the token " + token;
@@ -145,6 +134,6 @@ public final class Candidates implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.forEach(Process::destroyForcibly);
+    processes.forEach(LoggedProcess::kill);
   }
 }

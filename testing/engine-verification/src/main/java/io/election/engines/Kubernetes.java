@@ -1,10 +1,11 @@
 package io.election.engines;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -34,13 +35,13 @@ final class Kubernetes implements Server {
   private final EtcdServers etcd;
   private final int port;
   private final KubernetesClient administrator;
-  private final List<Process> controllers = new ArrayList<>();
-  private Process process;
+  private final List<LoggedProcess> controllers = new ArrayList<>();
+  private LoggedProcess process;
 
   Kubernetes() throws IOException, GeneralSecurityException {
     assumeTrue(LocalHost.has("kube-apiserver"), "kube-apiserver is not installed here");
     etcd = Etcd.started(1);
-    port = LocalHost.freePorts(1).get(0);
+    port = Ports.free();
     directory = Files.createTempDirectory("election-kubernetes-");
     Files.write(
         directory.resolve("tokens"),
@@ -85,7 +86,7 @@ final class Kubernetes implements Server {
   @Override
   public void start() {
     process =
-        LocalHost.start(
+        new LoggedProcess(
             List.of(
                 "kube-apiserver",
                 "--etcd-servers=" + etcd.addresses(),
@@ -101,7 +102,7 @@ final class Kubernetes implements Server {
                 "--service-account-signing-key-file=" + directory.resolve("key"),
                 "--service-cluster-ip-range=10.0.0.0/24"),
             Path.of("target", "kube-apiserver.txt"));
-    LocalHost.await(this::isReady);
+    process.await(this::isReady);
   }
 
   /** Starts one of the controllers of Kubernetes, which runs until this is closed. */
@@ -119,7 +120,7 @@ final class Kubernetes implements Server {
                 .replace("PORT", String.valueOf(port))
                 .replace("TOKEN", ADMINISTRATOR));
     controllers.add(
-        LocalHost.start(
+        new LoggedProcess(
             List.of(
                 "kube-controller-manager",
                 "--kubeconfig=" + kubeconfig,
@@ -130,7 +131,6 @@ final class Kubernetes implements Server {
   }
 
   private boolean isReady() {
-    assertThat(process.isAlive()).as("it runs; see target/kube-apiserver.txt").isTrue();
     try {
       return "ok".equals(administrator.raw("/readyz"))
           && administrator.namespaces().withName("default").get() != null;
@@ -141,7 +141,7 @@ final class Kubernetes implements Server {
 
   @Override
   public void kill() {
-    process.destroyForcibly().onExit().join();
+    process.kill();
   }
 
   /** With those for its own lease, one in ten seconds. */
@@ -154,7 +154,7 @@ final class Kubernetes implements Server {
   @Override
   public void close() {
     administrator.close();
-    controllers.forEach(controller -> controller.destroyForcibly().onExit().join());
+    controllers.forEach(LoggedProcess::kill);
     kill();
     etcd.close();
     LocalHost.delete(directory);

@@ -3,21 +3,19 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.ProcessCluster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A cluster of three of our nodes. */
 final class Nodes implements Server {
 
-  private final Path directory = Files.createTempDirectory("election-nodes-");
-  private final List<Integer> ports = LocalHost.freePorts(3);
-  private List<Process> processes = List.of();
+  private final ProcessCluster nodes = new ProcessCluster(Nodes::command);
 
   Nodes() throws IOException {
+    nodes.logTo(Path.of("target"));
     start();
   }
 
@@ -25,41 +23,38 @@ final class Nodes implements Server {
   static String jar() {
     Path jar = Path.of("../../distribution/node.jar");
     assertThat(jar).as("build it first: mvn -DskipTests package").exists();
-    return jar.toString();
+    return jar.toAbsolutePath().normalize().toString();
   }
 
   @Override
   public List<Integer> ports() {
-    return ports;
+    return ProcessCluster.NODES.stream().map(nodes::port).toList();
   }
 
   @Override
   public void start() {
-    processes = new ArrayList<>(Stream.of(1, 2, 3).map(this::start).toList());
+    nodes.startAll();
     LocalHost.await(() -> sum("election_leader\\{") == 1);
   }
 
-  private Process start(int id) {
-    List<String> command =
-        LocalHost.java("-jar", jar(), "-Dnode.id=" + id, "-Delection.data-dir=" + directory);
-    for (int member = 1; member <= ports.size(); member++) {
-      command.add("-Delection.members." + member + "=127.0.0.1:" + ports.get(member - 1));
-    }
-    return LocalHost.start(command, Path.of("target", "node-" + id + ".txt"));
+  private static List<String> command(ProcessCluster cluster, int node) {
+    List<String> command = LocalHost.java("-jar", jar());
+    command.addAll(cluster.memberArguments(node));
+    return command;
   }
 
   @Override
   public void kill() {
-    processes.forEach(process -> process.destroyForcibly().onExit().join());
+    ProcessCluster.NODES.forEach(nodes::kill);
   }
 
   /** Ends the leader's process as in a crash, and starts it again. */
   void crashLeader() {
     List<Integer> leaders = new ArrayList<>();
-    LocalHost.await(() -> leaders.addAll(ports.stream().filter(Nodes::leads).toList()));
-    int node = ports.indexOf(leaders.get(0));
-    processes.get(node).destroyForcibly().onExit().join();
-    processes.set(node, start(node + 1));
+    LocalHost.await(() -> leaders.addAll(ports().stream().filter(Nodes::leads).toList()));
+    int node = nodes.nodeAt(leaders.get(0));
+    nodes.kill(node);
+    nodes.start(node);
   }
 
   private static boolean leads(int port) {
@@ -72,14 +67,14 @@ final class Nodes implements Server {
   }
 
   private long sum(String series) {
-    return ports.stream()
+    nodes.assertAlive();
+    return ports().stream()
         .mapToLong(port -> LocalHost.sum(LocalHost.page(port, "/q/metrics"), series))
         .sum();
   }
 
   @Override
   public void close() {
-    kill();
-    LocalHost.delete(directory);
+    nodes.close();
   }
 }

@@ -3,6 +3,7 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

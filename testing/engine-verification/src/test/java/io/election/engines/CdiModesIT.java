@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,14 @@
 package io.election.engines;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -68,7 +70,7 @@ class ConsumerTest {
 
   @Test
   void memberNeedsNoJarButOurs() throws Exception {
-    electsAndExits("member", "AsMember", String.valueOf(LocalHost.freePorts(1).get(0)));
+    electsAndExits("member", "AsMember", String.valueOf(Ports.free()));
 
     assertThat(build.thirdParties("member")).isEmpty();
   }
@@ -99,25 +101,17 @@ class ConsumerTest {
 
   private static void electsAndExits(String engine, String main, String server) throws Exception {
     assertThat(build.thirdParties(engine)).noneMatch(jar -> jar.contains("quarkus"));
-    Path log = directory.resolve(engine + ".txt");
-    Process program =
-        LocalHost.start(
-            LocalHost.java(
-                "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
-                "-Djava.io.tmpdir=" + directory,
-                "-cp",
-                build.classPath(engine),
-                "org.acme." + main,
-                server),
-            log);
-    try {
-      boolean hasEnded = program.waitFor(100, SECONDS);
-      String output = Files.readString(log);
-      assertThat(output).contains("won with token ").doesNotContain("\tat ");
-      assertThat(hasEnded).as("the JVM ends by itself:%n%s", output).isTrue();
-      assertThat(program.exitValue()).as("its exit code:%n%s", output).isZero();
-    } finally {
-      program.destroyForcibly();
+    List<String> command =
+        LocalHost.java(
+            "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
+            "-Djava.io.tmpdir=" + directory,
+            "-cp",
+            build.classPath(engine),
+            "org.acme." + main,
+            server);
+    try (LoggedProcess program = new LoggedProcess(command, directory.resolve(engine + ".txt"))) {
+      assertThat(program.exitCode(Duration.ofSeconds(100))).as(program::report).isZero();
+      assertThat(program.output()).contains("won with token ").doesNotContain("\tat ");
     }
   }
 }

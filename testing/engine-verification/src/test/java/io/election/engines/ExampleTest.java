@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LocalHost;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import io.election.fixtures.servers.LoggedProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,16 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class ExampleTest {
 
-  private final int basePort = LocalHost.freePorts(4).get(0);
   @TempDir private Path directory;
-  private Path output;
-  private Process example;
+  private ExampleProcess example;
 
   @AfterEach
   void stop() {
     if (example != null) {
-      example.destroy();
-      example.onExit().join();
+      example.stop();
     }
   }
 
@@ -64,21 +59,10 @@ class ExampleTest {
   }
 
   private void tryOut(String engine, String... environment) throws Exception {
-    output = Path.of("target", "example-" + engine + ".txt");
-    Files.writeString(output, "");
-    List<String> command = new ArrayList<>(List.of("env", "JOB_WORK=900ms"));
-    command.addAll(List.of(environment));
-    command.addAll(
-        List.of(
-            "../../examples/scheduled-job/run",
-            "--engine",
-            engine,
-            "--base-port",
-            basePort + "",
-            "--data-dir",
-            directory.toString()));
-    example = LocalHost.start(command, output);
-    LocalHost.await(() -> output().contains("issued invoice 3 "));
+    List<String> variables = new ArrayList<>(List.of(environment));
+    variables.add("JOB_WORK=900ms");
+    example = new ExampleProcess(directory, engine, variables);
+    example.awaitOutput("issued invoice 3 ");
 
     int leader = awaitLeaderOtherThan(0);
     assertThat(election(0, "status", leader))
@@ -90,15 +74,14 @@ class ExampleTest {
         .containsPattern("token \\d+");
     assertThat(LocalHost.sum(page(leader, "/q/metrics"), "election_leader\\{")).isOne();
 
-    while (!output().contains("was REFUSED")) {
+    while (!example.output().contains("was REFUSED")) {
       freezeLeaderUntilAnotherHasWritten();
     }
   }
 
   private void freezeLeaderUntilAnotherHasWritten() throws Exception {
     int frozen = awaitLeaderOtherThan(0);
-    long process =
-        Long.parseLong(Files.readString(directory.resolve("node-" + frozen + ".pid")).strip());
+    long process = example.pid(frozen);
     awaitInvoiceOf(frozen);
     // Into the middle of the next one.
     TimeUnit.MILLISECONDS.sleep(500);
@@ -110,14 +93,14 @@ class ExampleTest {
   }
 
   private void awaitInvoiceOf(int node) {
-    int known = output().length();
-    LocalHost.await(() -> output().indexOf("node " + node + " issued invoice", known) >= 0);
+    int known = example.output().length();
+    example.await(() -> example.output().indexOf("node " + node + " issued invoice", known) >= 0);
   }
 
   private void takeAway(Server server, String cause) throws Exception {
     int leader = awaitLeaderOtherThan(0);
     server.kill();
-    LocalHost.await(() -> page(leader, "/election").contains("\"isLeader\":false"));
+    example.await(() -> page(leader, "/election").contains("\"isLeader\":false"));
 
     assertThat(election(4, "status", leader)).contains("nobody leads", cause);
     assertThat(page(leader, "/q/health/ready")).contains("ENGINE").doesNotContain("DOWN");
@@ -129,7 +112,7 @@ class ExampleTest {
 
   private int awaitLeaderOtherThan(int former) {
     int[] node = {0};
-    LocalHost.await(
+    example.await(
         () -> {
           node[0] = node[0] % 3 + 1;
           return node[0] != former && page(node[0], "/election").contains("\"isLeader\":true");
@@ -138,26 +121,18 @@ class ExampleTest {
   }
 
   private String page(int node, String path) {
-    return LocalHost.page(basePort + node, path);
+    return LocalHost.page(example.port(node), path);
   }
 
   private String election(int exitCode, String name, int node, String... more) throws Exception {
     List<String> command =
-        LocalHost.java("-jar", Nodes.jar(), name, "--url", "http://127.0.0.1:" + (basePort + node));
+        LocalHost.java(
+            "-jar", Nodes.jar(), name, "--url", "http://127.0.0.1:" + example.port(node));
     command.addAll(List.of(more));
-    Path printed = Files.createTempFile(directory, name, ".txt");
-    assertThat(LocalHost.start(command, printed).waitFor())
-        .as(Files.readString(printed))
-        .isEqualTo(exitCode);
-    System.out.print(Files.readString(printed));
-    return Files.readString(printed);
-  }
-
-  private String output() {
-    try {
-      return Files.readString(output);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
+    try (LoggedProcess program = new LoggedProcess(command, directory.resolve("commands.txt"))) {
+      assertThat(program.exitCode()).as(program::report).isEqualTo(exitCode);
+      System.out.print(program.output());
+      return program.output();
     }
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.election.contracts.FaultyLink.State;
 import io.election.engines.Candidates.Reign;
 import io.election.fixtures.servers.EtcdServers;
-import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.PostgreSql;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class FailOverTest {
         Links one = new Links();
         Links other = new Links();
         Candidates candidates = new Candidates(engine, TTL)) {
-      Map<Process, Links> links =
+      Map<LoggedProcess, Links> links =
           Map.of(
               candidates.start(one.to(server.ports())),
               one,
@@ -41,15 +41,15 @@ class FailOverTest {
               other);
 
       Reign frozen = candidates.awaitLeaderAt(System.nanoTime());
-      LocalHost.signal("STOP", frozen.leader().pid());
+      frozen.leader().signal("STOP");
       Reign cutOff = successor(candidates, frozen);
-      LocalHost.signal("CONT", frozen.leader().pid());
+      frozen.leader().signal("CONT");
 
       links.get(cutOff.leader()).become(State.SILENT);
       Reign killed = successor(candidates, cutOff);
       links.get(cutOff.leader()).become(State.WORKING);
 
-      killed.leader().destroyForcibly();
+      killed.leader().signal("KILL");
       successor(candidates, killed);
       candidates.requireNeverTwo();
     }
@@ -146,7 +146,7 @@ class FailOverTest {
       standby.promote();
       Reign afterwards = candidates.awaitRenewal();
 
-      afterwards.leader().destroyForcibly();
+      afterwards.leader().signal("KILL");
       successor(candidates, afterwards);
       candidates.requireNeverTwo();
     }

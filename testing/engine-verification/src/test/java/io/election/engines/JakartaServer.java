@@ -3,9 +3,9 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -67,7 +67,7 @@ final class JakartaServer extends LoggedProcess {
             .replace(
                 "<profile>",
                 "<profile><subsystem xmlns=\"urn:wildfly:microprofile-health-smallrye:3.0\" security-enabled=\"false\"/>"));
-    List<Integer> ports = LocalHost.freePorts(3);
+    List<Integer> ports = Ports.consecutive(3);
     return new JakartaServer(
         List.of(
             "-Djboss.home.dir=" + home,
@@ -125,7 +125,7 @@ final class JakartaServer extends LoggedProcess {
             "create-jdbc-connection-pool --idletimeout 0 --datasourceclassname org.h2.jdbcx.JdbcDataSource --restype javax.sql.DataSource --property user=sa:password=sa:URL="
                 + database.replace(":", "\\:")
                 + " orders\ncreate-jdbc-resource --connectionpoolid orders jdbc/orders\n");
-    int port = LocalHost.freePorts(1).get(0);
+    int port = Ports.free();
     return new JakartaServer(
         List.of(
             "-Delection.jdbc.datasource=jdbc/orders",
@@ -203,14 +203,6 @@ final class JakartaServer extends LoggedProcess {
   }
 
   private Stream<String> ask(String command) {
-    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    try {
-      Process asking = new ProcessBuilder(jcmd, Long.toString(pid()), command).start();
-      String answer = new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(asking.onExit().join().exitValue()).as(answer).isZero();
-      return answer.lines();
-    } catch (IOException unusable) {
-      throw new UncheckedIOException(unusable);
-    }
+    return LocalHost.jcmd(pid(), command).lines();
   }
 }

@@ -2,6 +2,7 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.H2Server;
 import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ class JakartaServersIT {
   @Test
   void onlyTheLeaderRunsTheJobAndRedeploymentsLeakNothing() throws Exception {
     Path war = buildWar();
-    try (H2Server database = new H2Server(war.resolveSibling("h2.jar"), WORK);
+    try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK);
         JakartaServer wildFly = JakartaServer.wildFly(war, database.url());
         JakartaServer payara = JakartaServer.payara(war, database.url())) {
       wildFly.awaitLines("WFLYSRV0025", 1);

@@ -2,7 +2,7 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,13 +23,11 @@ final class OutsideBuild {
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
   private final Path repository;
-  private final Path log;
   private final String version;
 
   /** Makes the repository in this directory. */
   OutsideBuild(Path directory) throws IOException {
     this.repository = directory.resolve("repository");
-    this.log = directory.resolve("maven.txt");
     String parent = Files.readString(ROOT.resolve("pom.xml"));
     this.version = values(parent, "version").get(0);
     publish(ROOT);
@@ -88,7 +86,7 @@ final class OutsideBuild {
   }
 
   /** Builds the project in this folder, and fails with Maven's output if that does. */
-  void run(Path project, String... arguments) throws IOException, InterruptedException {
+  void run(Path project, String... arguments) {
     String home = System.getProperty("maven.home", "");
     List<String> command =
         new ArrayList<>(
@@ -102,12 +100,6 @@ final class OutsideBuild {
                 "--file=" + project.resolve("pom.xml"),
                 "-Dmaven.repo.local=" + repository));
     command.addAll(List.of(arguments));
-    Process maven = LocalHost.start(command, log);
-    try {
-      int status = maven.waitFor();
-      assertThat(status).as("Maven says:%n%s", Files.readString(log)).isZero();
-    } finally {
-      maven.destroyForcibly();
-    }
+    LoggedProcess.run(Path.of("."), command);
   }
 }

@@ -2,7 +2,7 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ class PartitionFiguresTest {
   private static final Duration CALM =
       Duration.parse(System.getProperty("partitions.calm", "PT10M"));
 
-  private final List<Process> running = new ArrayList<>();
+  private final List<LoggedProcess> running = new ArrayList<>();
 
   static Stream<String> engines() {
     String all = "raft,jdbc,etcd,kubernetes";
@@ -49,7 +49,7 @@ class PartitionFiguresTest {
       Duration afterStop = end(workers, running.get(8), "TERM");
 
       before = workers.moves();
-      for (Process old : List.copyOf(running)) {
+      for (LoggedProcess old : List.copyOf(running)) {
         Duration gap = end(workers, old, "TERM");
         afterStop = gap.compareTo(afterStop) > 0 ? gap : afterStop;
         start(workers, 1);
@@ -77,9 +77,9 @@ class PartitionFiguresTest {
         PartitionWorkers workers = new PartitionWorkers(engine, TTL, server.ports(), 24, 1)) {
       start(workers, 4);
 
-      Process frozen = running.get(0);
+      LoggedProcess frozen = running.get(0);
       end(workers, frozen, "STOP");
-      LocalHost.signal("CONT", frozen.pid());
+      frozen.signal("CONT");
       running.add(frozen);
       workers.awaitEven(running);
 
@@ -92,7 +92,7 @@ class PartitionFiguresTest {
       running.add(workers.start());
       crash(server);
       workers.awaitEven(running, TTL);
-      LocalHost.signal("CONT", frozen.pid());
+      frozen.signal("CONT");
       running.add(frozen);
       workers.awaitEven(running);
 
@@ -136,13 +136,14 @@ class PartitionFiguresTest {
     workers.awaitEven(running);
   }
 
-  private void signal(Process worker, String signal) throws Exception {
-    LocalHost.signal(signal, worker.pid());
+  private void signal(LoggedProcess worker, String signal) throws Exception {
+    worker.signal(signal);
     running.remove(worker);
   }
 
   /** Returns how long a partition of this worker was without an owner. */
-  private Duration end(PartitionWorkers workers, Process worker, String signal) throws Exception {
+  private Duration end(PartitionWorkers workers, LoggedProcess worker, String signal)
+      throws Exception {
     long sinceNanos = System.nanoTime();
     signal(worker, signal);
     workers.awaitEven(running);

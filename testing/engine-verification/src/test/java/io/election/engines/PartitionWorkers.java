@@ -3,7 +3,7 @@ package io.election.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LocalHost;
-import java.io.BufferedReader;
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,14 +23,14 @@ final class PartitionWorkers implements AutoCloseable {
   private final Duration ttl;
   private final List<Integer> ports;
   private final int workersInProcess;
-  private final List<Process> processes = new ArrayList<>();
+  private final List<LoggedProcess> processes = new ArrayList<>();
 
   /** For each partition, its ownerships by token. Guarded by this. */
   private final List<NavigableMap<Long, Tenure>> tenures;
 
   private boolean isTokenShared;
 
-  private record Worker(Process process, int number) {}
+  private record Worker(LoggedProcess process, int number) {}
 
   /** The worker owned the partition at the first time at the latest, and still at the second. */
   private record Tenure(Worker worker, long fromNanos, long untilNanos, boolean hasEnded) {}
@@ -45,7 +45,7 @@ final class PartitionWorkers implements AutoCloseable {
         Stream.<NavigableMap<Long, Tenure>>generate(TreeMap::new).limit(partitions).toList();
   }
 
-  Process start() throws IOException {
+  LoggedProcess start() throws IOException {
     List<String> command =
         LocalHost.java(
             "-cp",
@@ -57,25 +57,13 @@ final class PartitionWorkers implements AutoCloseable {
             String.valueOf(workersInProcess));
     ports.forEach(port -> command.add(port.toString()));
     Path log = Path.of("target", "partitions-" + engine + "-" + processes.size() + ".txt");
-    Process process = new ProcessBuilder(command).redirectError(log.toFile()).start();
+    LoggedProcess process = LoggedProcess.reporting(command, log, this::add);
     processes.add(process);
-    Thread thread = new Thread(() -> hear(process));
-    thread.setDaemon(true);
-    thread.start();
     return process;
   }
 
-  private void hear(Process process) {
-    try (BufferedReader output = process.inputReader()) {
-      for (String line = output.readLine(); line != null; line = output.readLine()) {
-        add(process, line.split(" ", -1));
-      }
-    } catch (IOException | RuntimeException cutShort) {
-      // It was killed while it wrote.
-    }
-  }
-
-  private synchronized void add(Process process, String[] words) {
+  private synchronized void add(LoggedProcess process, String line) {
+    String[] words = line.split(" ", -1);
     Worker worker = new Worker(process, Integer.parseInt(words[0]));
     NavigableMap<Long, Tenure> ofPartition = tenures.get(Integer.parseInt(words[1]));
     long token = Long.parseLong(words[2]);
@@ -87,17 +75,18 @@ final class PartitionWorkers implements AutoCloseable {
   }
 
   /** Waits until the workers of these processes run all partitions, in even shares. */
-  void awaitEven(List<Process> running) {
+  void awaitEven(List<LoggedProcess> running) {
     awaitEven(running, Duration.ZERO);
   }
 
   /** The same, but only reports count that are made when this time has passed. */
-  void awaitEven(List<Process> running, Duration after) {
+  void awaitEven(List<LoggedProcess> running, Duration after) {
     long sinceNanos = System.nanoTime() + after.toNanos();
     LocalHost.await(() -> System.nanoTime() > sinceNanos && isEven(running, sinceNanos));
   }
 
-  private synchronized boolean isEven(List<Process> running, long sinceNanos) {
+  private synchronized boolean isEven(List<LoggedProcess> running, long sinceNanos) {
+    running.forEach(LoggedProcess::assertAlive);
     Map<Worker, Integer> shares = new HashMap<>();
     for (NavigableMap<Long, Tenure> ofPartition : tenures) {
       Tenure last = ofPartition.isEmpty() ? null : ofPartition.lastEntry().getValue();
@@ -121,7 +110,7 @@ final class PartitionWorkers implements AutoCloseable {
   }
 
   /** The longest time that a partition was without an owner after this process had it. */
-  synchronized Duration longestGapAfter(Process process, long sinceNanos) {
+  synchronized Duration longestGapAfter(LoggedProcess process, long sinceNanos) {
     long longest = 0;
     for (NavigableMap<Long, Tenure> ofPartition : tenures) {
       Tenure former = null;
@@ -152,6 +141,6 @@ final class PartitionWorkers implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.forEach(process -> process.destroyForcibly().onExit().join());
+    processes.forEach(LoggedProcess::kill);
   }
 }

@@ -15,9 +15,9 @@ import java.sql.Driver;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +43,6 @@ class RollingRestartTest {
           "ELECTION_HEARTBEAT_INTERVAL=500ms",
           "ELECTION_CLIENT_TTL=10s");
 
-  private final int basePort = LocalHost.freePorts(4).get(0);
   @TempDir private Path directory;
 
   @Test
@@ -64,23 +63,22 @@ class RollingRestartTest {
   }
 
   private void restartLeaders(String engine, String... environment) throws Exception {
-    Process example = start(engine, environment);
+    List<String> variables = Stream.concat(SETTINGS.stream(), Stream.of(environment)).toList();
+    ExampleProcess example = new ExampleProcess(directory, engine, variables);
     try (URLClassLoader h2 = new URLClassLoader(new URL[] {h2Jar()})) {
-      LocalHost.await(() -> LocalHost.page(basePort + 1, "/invoices").contains("latest"));
-      try (Connection database = connect(h2)) {
+      example.await(() -> LocalHost.page(example.port(1), "/invoices").contains("latest"));
+      try (Connection database = connect(h2, example.port(0))) {
         long term = 0;
         for (int restart = 0; restart < RESTARTS; restart++) {
           term = awaitRunAfter(database, term);
           long node = number(database, "select max(node) from job_run where term = " + term);
-          String process = Files.readString(directory.resolve("node-" + node + ".pid"));
-          LocalHost.signal("TERM", Long.parseLong(process.strip()));
+          example.signal("TERM", (int) node);
         }
         awaitRunAfter(database, term);
         checkRuns(database);
       }
     } finally {
-      example.destroy();
-      example.onExit().join();
+      example.stop();
     }
   }
 
@@ -102,17 +100,6 @@ class RollingRestartTest {
     return number(database, latest);
   }
 
-  private Process start(String engine, String... environment) throws IOException {
-    Path output = Path.of("target", "rolling-restart-" + engine + ".txt");
-    Files.writeString(output, "");
-    List<String> command = new ArrayList<>(List.of("env"));
-    command.addAll(SETTINGS);
-    command.addAll(List.of(environment));
-    command.addAll(List.of(EXAMPLE.resolve("run").toString(), "--engine", engine));
-    command.addAll(List.of("--base-port", basePort + "", "--data-dir", directory.toString()));
-    return LocalHost.start(command, output);
-  }
-
   /** The driver that the example itself uses. */
   private static URL h2Jar() throws IOException {
     Path libraries = EXAMPLE.resolve("target/quarkus-app/lib/main");
@@ -121,13 +108,14 @@ class RollingRestartTest {
     }
   }
 
-  private Connection connect(ClassLoader h2) throws ReflectiveOperationException, SQLException {
+  private static Connection connect(ClassLoader h2, int port)
+      throws ReflectiveOperationException, SQLException {
     Properties login = new Properties();
     login.setProperty("user", "job");
     login.setProperty("password", "job");
     Driver driver =
         h2.loadClass("org.h2.Driver").asSubclass(Driver.class).getConstructor().newInstance();
-    return driver.connect("jdbc:h2:tcp://127.0.0.1:" + basePort + "/invoices", login);
+    return driver.connect("jdbc:h2:tcp://127.0.0.1:" + port + "/invoices", login);
   }
 
   private static long number(Connection database, String query) {

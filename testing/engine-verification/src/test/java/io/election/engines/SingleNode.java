@@ -1,6 +1,8 @@
 package io.election.engines;
 
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,7 +19,7 @@ final class SingleNode {
 
   /** Runs the clients without waiting for the node's start. A failure shows the node's output. */
   static void serve(Path directory, Clients clients) throws Exception {
-    String address = "127.0.0.1:" + LocalHost.freePorts(1).get(0);
+    String address = "127.0.0.1:" + Ports.free();
     List<String> command =
         LocalHost.java(
             "-Dnode.id=1",

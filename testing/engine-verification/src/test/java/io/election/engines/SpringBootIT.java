@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.engines.BootBuild.Kind;
 import io.election.engines.BootBuild.Variant;
+import io.election.fixtures.servers.HttpCalls;
 import io.election.fixtures.servers.LocalHost;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +45,7 @@ class SpringBootIT {
 
   @Test
   void replicasOnBoot3AndBoot4HandOverToEachOther() throws Exception {
-    List<Integer> ports = LocalHost.freePorts(2);
+    List<Integer> ports = Ports.consecutive(2);
     try (Server.Database database = new Server.Database();
         BootReplica old = start(OLD, database, ports.get(0))) {
       long token = old.awaitNextRun();
@@ -82,13 +80,7 @@ class SpringBootIT {
   }
 
   private static int transfer(int port, Variant to) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/election"))
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString("{\"to\":\"" + to.name() + "\"}"))
-            .build();
-    return HttpClient.newHttpClient()
-        .send(request, HttpResponse.BodyHandlers.discarding())
+    return HttpCalls.post(port, "/actuator/election", "{\"to\":\"" + to.name() + "\"}")
         .statusCode();
   }
 

@@ -6,6 +6,7 @@ import io.election.engines.BootBuild.Kind;
 import io.election.engines.BootBuild.Variant;
 import io.election.fixtures.servers.EtcdServers;
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,7 @@ class SpringBootModesIT {
 
   @Test
   void threeReplicasAreTheMembersWithoutADatabase() throws Exception {
-    List<Integer> ports = LocalHost.freePorts(3);
+    List<Integer> ports = Ports.consecutive(3);
     IntFunction<List<String>> keys =
         id ->
             List.of(

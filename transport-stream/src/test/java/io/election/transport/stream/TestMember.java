@@ -29,11 +29,10 @@ import io.election.api.transport.TableRequest;
 import io.election.api.transport.TableResponse;
 import io.election.api.transport.TransferToken;
 import io.election.api.transport.TransportSettings;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.servers.Ports;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +44,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -60,7 +58,7 @@ final class TestMember
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
   final int id;
-  final int port = freePort();
+  final int port = Ports.free();
   final BlockingQueue<PeerRequest> requests = new LinkedBlockingQueue<>();
   final BlockingQueue<Refusal> refusals = new LinkedBlockingQueue<>();
   final BlockingQueue<TransferToken> lastWords = new LinkedBlockingQueue<>();
@@ -103,25 +101,13 @@ final class TestMember
         sender(from), 5, round, Set.of(1), "seal", new PromiseRequest(1, 2, 3));
   }
 
-  static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException none) {
-      throw new UncheckedIOException(none);
-    }
-  }
-
   static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
     return Objects.requireNonNull(
         queue.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), "nothing came");
   }
 
   static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(deadline - System.nanoTime()).as("time left for the condition").isPositive();
-      LockSupport.parkNanos(10_000_000);
-    }
+    Awaiting.await("the condition holds", PATIENCE, condition);
   }
 
   TransportSettings settings(Member... peers) {

@@ -13,6 +13,7 @@ import io.election.api.transport.PeerTransport;
 import io.election.api.transport.Sender;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
+import io.election.fixtures.servers.Ports;
 import io.election.transport.rest.server.RecordingHandler;
 import io.election.transport.stream.StreamTransport;
 import io.election.transport.stream.StreamTransportFactory;
@@ -22,7 +23,6 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,10 +116,7 @@ class FallbackTransportTest {
 
   @Test
   void aMemberWithoutAnHttpServerIsCalledByStream() throws IOException {
-    InetSocketAddress address;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      address = (InetSocketAddress) free.getLocalSocketAddress();
-    }
+    InetSocketAddress address = new InetSocketAddress("127.0.0.1", Ports.free());
     started(
         new StreamTransportFactory()
             .open(TestNode.settings(1), new TestNode(byStream, Optional.of(address))));
