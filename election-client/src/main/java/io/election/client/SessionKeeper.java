@@ -208,6 +208,17 @@ final class SessionKeeper extends LeaseKeeper {
     }
   }
 
+  /** N13: the log explains why this client is granted nothing yet. */
+  static String describe(NamedResponse.Attached attached) {
+    String line = "attached to the leader of term " + Numbered.term(attached.incarnation());
+    return attached.inheritingMillis() == 0
+        ? line
+        : line
+            + "; no name is granted for "
+            + attached.inheritingMillis()
+            + " ms, until the leases of earlier terms have expired";
+  }
+
   private void answered(Sent sent, NamedResponse response) {
     trouble =
         response instanceof NamedResponse.Refused refused
@@ -218,7 +229,7 @@ final class SessionKeeper extends LeaseKeeper {
       warnIfShortened(attached.leaseMillis());
       leaseNanos = attached.leaseMillis() * 1_000_000;
       hasNoTrouble();
-      say(Level.INFO, "attached to the leader of term " + Numbered.term(attached.incarnation()));
+      say(Level.INFO, describe(attached));
     } else if (response instanceof NamedResponse.KeptAlive) {
       hasNoTrouble();
     } else if (response instanceof NamedResponse.Refused refused) {

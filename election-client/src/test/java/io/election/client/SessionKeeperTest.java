@@ -11,6 +11,8 @@ import io.election.api.LeadershipAtRisk;
 import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.named.Client;
+import io.election.api.named.NamedResponse.Attached;
+import io.election.api.named.Numbered;
 import io.election.client.named.ClientSession;
 import io.election.engine.loop.Container;
 import io.election.fixtures.nodes.ScriptedLeader;
@@ -77,6 +79,14 @@ class SessionKeeperTest {
         .asString()
         .contains("60000 ms instead of 120000 ms", "election.named.max-ttl");
     assertThat(warningsFor(LEASE.plusSeconds(3))).as("the allowance for drift").isEmpty();
+  }
+
+  @Test
+  void logLineOfAnAttachGivesTheLeadersWait() {
+    assertThat(SessionKeeper.describe(new Attached(Numbered.of(7, 1), 4_750, 0)))
+        .isEqualTo("attached to the leader of term 7");
+    assertThat(SessionKeeper.describe(new Attached(Numbered.of(7, 1), 4_750, 3_200)))
+        .contains("no name is granted for 3200 ms");
   }
 
   @Test

@@ -114,6 +114,22 @@ class SuspensionAwareClockTest {
   }
 
   @Test
+  void stallBetweenTheMonotonicAndTheWallClockCountsOnce() {
+    Queue<Runnable> beforeWallReading = new ArrayDeque<>();
+    SuspensionAwareClock stalled =
+        new SuspensionAwareClock(
+            () -> machine.monotonicNanos,
+            () -> {
+              SimulatedMachine.happens(beforeWallReading.poll());
+              return machine.wallMillis;
+            },
+            machine::readBootClock);
+    beforeWallReading.add(() -> machine.runs(Duration.ofSeconds(1)));
+
+    assertThat(stalled.getAsLong()).isEqualTo(Duration.ofSeconds(1).toNanos());
+  }
+
+  @Test
   void threadThatWaitedForAProcessorAtTheStartFindsShortSuspensions() {
     machine.beforeBootReading.add(() -> machine.runs(Duration.ofMillis(200)));
     SuspensionAwareClock disturbed = machine.clock();

@@ -132,6 +132,11 @@ final class ElectionLog {
                 conflict.lost())));
   }
 
+  void grantsDelayed(long millis) {
+    info(
+        "no name is granted for " + millis + " ms, until the leases of earlier terms have expired");
+  }
+
   void tableDropped(String cause) {
     log.log(
         Level.WARNING,

@@ -393,6 +393,8 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
         log.conflict(conflict);
       } else if (effect instanceof NamedEffect.TableDropped dropped) {
         log.tableDropped(dropped.cause());
+      } else if (effect instanceof NamedEffect.GrantsDelayed delay) {
+        log.grantsDelayed(delay.millis());
       }
     }
   }

@@ -2,6 +2,7 @@ package io.election.engine.driver;
 
 import io.election.api.LeaderTask;
 import io.election.api.LossReason;
+import io.election.api.Role;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.named.NamedResponse;
@@ -362,6 +363,10 @@ public final class MachineDriver {
       forNamed.add(new NamedInput.TableWanted(wish.isFirst(), wish.workHasStopped()));
     } else if (effect instanceof Effect.TableInherited table) {
       forNamed.add(new NamedInput.TableInherited(table.parts()));
+    } else if (effect instanceof Effect.LeaderKnown known) {
+      if (known.leaderId() != null && known.role() != Role.LEADER) {
+        forNamed.add(new NamedInput.OtherLeaderKnown());
+      }
     } else if (effect instanceof Effect.HeirsNamed named) {
       lastWill.name(named.heirs());
     } else if (effect instanceof Effect.LeadershipBegan began) {

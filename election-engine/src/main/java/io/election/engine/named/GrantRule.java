@@ -20,6 +20,12 @@ final class GrantRule {
     this.servedUpTo = reign.inherits() || reign.readsTable() ? "" : null;
   }
 
+  /** N19: each term counts its own tokens, and serves names for which the last one had none. */
+  void beginTerm() {
+    grants = 0;
+    servedUpTo = "";
+  }
+
   /** N13: while holders of an earlier leader may still come, a name that seems free may not be. */
   void serve(NamedElection election) {
     Waiting next = election.next();

@@ -43,6 +43,9 @@ public sealed interface NamedEffect {
         "it is too large for this heap; give all members the same heap";
   }
 
+  /** This new leader grants nothing for so many milliseconds (rule N13). */
+  record GrantsDelayed(long millis) implements NamedEffect {}
+
   /** This term has no number left for another grant: only another one has (rule N19). */
   record TermUsedUp() implements NamedEffect {}
 }

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * leader decides them alone and in memory: nothing is replicated and nothing written, for when it
  * dies the holders tell its successor (rules N12 to N15).
  *
- * <p>Where to find a rule: who may decide (N1, N18) here; sessions (N3, N6, N22, N23) in {@link
- * SessionRule}, what they say (N7, N10) in {@link OperationRule}, who leads next (N11, N13, N19) in
- * {@link GrantRule}, holders of an earlier leader (N12 to N16) in {@link InheritanceRule}, what one
- * leader tells the next (N17) in {@link Shipment}, {@link Table} and (N24) {@link Deadlines}, pages
- * of events (N21) in {@link Session}, the longest lease (N4) in {@link TtlRule}; limits (N20) where
- * what they limit grows. What a client has to keep to is the client's own.
+ * <p>Where to find a rule: who may decide (N1, N18, N25) here; sessions (N3, N6, N22, N23) in
+ * {@link SessionRule}, what they say (N7, N10) in {@link OperationRule}, who leads next (N11, N13,
+ * N19) in {@link GrantRule}, holders of an earlier leader (N12 to N16) in {@link InheritanceRule},
+ * what one leader tells the next (N17) in {@link Shipment}, {@link Table} and (N24) {@link
+ * Deadlines}, pages of events (N21) in {@link Session}, the longest lease (N4) in {@link TtlRule};
+ * limits (N20) where what they limit grows. What a client has to keep to is the client's own.
  *
  * <p>Not safe for use by several threads: the one that feeds the election feeds this too, with the
  * same time.
@@ -35,8 +35,11 @@ public final class NamedElections {
   /** What the heir is told, once this node hands over. */
   private @Nullable Shipment shipment;
 
-  /** N18: what was decided in this term and before is gone. */
+  /** N18: nothing more is decided in this term and before. */
   private long closedTerm;
+
+  /** N25: the sessions of the closed term, kept until the next leader is known. */
+  private @Nullable Office paused;
 
   public NamedElections(NamedSettings settings) {
     this.settings = settings;
@@ -54,6 +57,8 @@ public final class NamedElections {
     Office present = officeAt(nowNanos, mandate, input, effects);
     if (input instanceof NamedInput.TableWanted wish) {
       ship(present, wish, effects);
+    } else if (input instanceof NamedInput.OtherLeaderKnown) {
+      paused = null;
     } else if (present == null) {
       if (input instanceof NamedInput.Asked asked) {
         effects.add(new NamedEffect.Answer(asked.exchange(), NOT_LEADING));
@@ -101,6 +106,9 @@ public final class NamedElections {
         present.reign.advanceTo(nowNanos, valid);
       }
     }
+    if (office != present && present.reign.inherits()) {
+      effects.add(new NamedEffect.GrantsDelayed(present.reign.inheritsForMillis()));
+    }
     office = present;
     return present;
   }
@@ -108,6 +116,12 @@ public final class NamedElections {
   /** N17: a table that is not complete counts for nothing. */
   private Office open(Mandate mandate, NamedInput input, List<NamedEffect> effects) {
     shipment = null;
+    Office own = paused;
+    paused = null;
+    if (own != null && own.reign.directlyPrecedes(mandate)) {
+      own.resume(mandate.term());
+      return own;
+    }
     if (input instanceof NamedInput.TableInherited table) {
       try {
         return new Office(settings, mandate, Table.read(table.parts()));
@@ -127,6 +141,7 @@ public final class NamedElections {
     closed.close(NOT_LEADING);
     effects.addAll(closed.reign.takeEffects());
     closedTerm = closed.reign.term;
+    paused = closed;
     office = null;
   }
 

@@ -26,6 +26,9 @@ public sealed interface NamedInput {
   /** This node leads right after a leader that has written this (rule N17). */
   record TableInherited(List<String> parts) implements NamedInput {}
 
+  /** Another node leads, so the sessions of this node's last term can be freed (rule N25). */
+  record OtherLeaderKnown() implements NamedInput {}
+
   /** The time has come that was asked for. Coming early or twice does no harm. */
   record WakeUp() implements NamedInput {}
 }

@@ -95,7 +95,15 @@ final class Office {
   /** N18: whoever waits for an answer asks the next leader. */
   void close(NamedResponse refusal) {
     early.forEach(asked -> reign.answer(asked.exchange(), refusal));
+    early.clear();
     reign.sessions.values().forEach(session -> reign.answerPoll(session, refusal));
+  }
+
+  /** N25: continues in the next term. All deadlines stay, because the clock is the same. */
+  void resume(long term) {
+    reign.beginTerm(term);
+    grantRule.beginTerm();
+    ttlRule.beginTerm();
   }
 
   /** Whether somebody relies on it. */

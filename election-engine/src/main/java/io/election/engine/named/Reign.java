@@ -16,13 +16,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of named elections in one term: all of it is in memory, and gone with its
- * lease (rule N18). What to do with it is for the rules to say; they are the callers.
+ * What a leader knows of named elections in one term, or in consecutive terms of its own (rules
+ * N18, N25). All of it is in memory. What to do with it is for the rules to say; they are the
+ * callers.
  */
 final class Reign {
 
   final NamedSettings settings;
-  final long term;
+  long term;
   final Tickets tickets;
   final NavigableMap<String, NamedElection> elections = new TreeMap<>();
   final Map<Session.Key, Session> sessions = new HashMap<>();
@@ -89,6 +90,16 @@ final class Reign {
   /** N17: until all of it is read, a name that seems free may not be. */
   boolean readsTable() {
     return !unread.isEmpty();
+  }
+
+  /** N25: whether no other node can have led between this term and that of the mandate. */
+  boolean directlyPrecedes(Mandate next) {
+    return next.birth() == mandate.birth() && next.term() == term + 1;
+  }
+
+  void beginTerm(long next) {
+    term = next;
+    incarnations = 0;
   }
 
   void advanceTo(long nanos, Mandate present) {

@@ -24,6 +24,11 @@ final class TtlRule {
     judgedAtNanos = reign.inheritsUntilNanos + capMillis * 1_000_000;
   }
 
+  /** A request for a longer lease ended with the last term, and must be made again. */
+  void beginTerm() {
+    awaitedMillis = 0;
+  }
+
   /** What somebody gets who asks for this. */
   long atMost(long wishedMillis) {
     return Math.min(wishedMillis, reign.settings.longestTtl().toMillis());

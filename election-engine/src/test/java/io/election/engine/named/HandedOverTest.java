@@ -148,7 +148,7 @@ class HandedOverTest {
 
   @Test
   void heirWaitsForWhomeverTheLeaderStillWaitedFor() {
-    leader.elected(8, 5_000);
+    leader.replaced(8, 5_000);
     leader.after(3_200);
     write();
     inherit(9);
@@ -164,7 +164,7 @@ class HandedOverTest {
   /** Or else each hand-over would stretch the wait by the margin for drift again. */
   @Test
   void heirWaitsNoLongerThanOneThatWasToldNothing() {
-    leader.elected(8, 5_000);
+    leader.replaced(8, 5_000);
     write();
 
     inherit(9);

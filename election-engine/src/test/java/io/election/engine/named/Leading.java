@@ -25,7 +25,8 @@ final class Leading {
 
   final List<NamedEffect> effects = new ArrayList<>();
   final Map<Long, NamedResponse> answers = new HashMap<>();
-  private final NamedElections elections;
+  private final NamedSettings settings;
+  private NamedElections elections;
   private final Map<UUID, Long> incarnations = new HashMap<>();
   private final Map<UUID, Long> operations = new HashMap<>();
   long nowMillis;
@@ -33,8 +34,8 @@ final class Leading {
   private long exchange;
 
   Leading(NamedSettings.Limits limits) {
-    elections =
-        new NamedElections(new NamedSettings(Duration.ofSeconds(5), 0.1, List.of(), limits));
+    settings = new NamedSettings(Duration.ofSeconds(5), 0.1, List.of(), limits);
+    elections = new NamedElections(settings);
   }
 
   /** Leads in term 7 of a cluster in which nobody ever led a name. */
@@ -47,6 +48,12 @@ final class Leading {
   /** It has its lease, and 5 s is on record as the longest of a client. */
   void elected(long term, long inheritedMillis) {
     mandate = new Mandate(42, term, nowMillis * 1_000_000, Long.MAX_VALUE, inheritedMillis, 5_000);
+  }
+
+  /** Another node leads from now on, and has no table. */
+  void replaced(long term, long inheritedMillis) {
+    elections = new NamedElections(settings);
+    elected(term, inheritedMillis);
   }
 
   void after(long millis) {

@@ -244,7 +244,7 @@ class NamedElectionsTest {
   @Test
   void n12TicketOfSomebodyElseIsWorthNothing() {
     Hold hold = leads(ALICE, "billing");
-    leader.elected(8, 5_000);
+    leader.replaced(8, 5_000);
     leader.attach(BOB);
 
     assertThat(leader.say(BOB, new Operation.Reassert(hold)))
@@ -253,7 +253,7 @@ class NamedElectionsTest {
 
   @Test
   void n13NewLeaderGrantsNothingUntilNoEarlierHolderCanCome() {
-    leader.elected(8, 5_000);
+    leader.replaced(8, 5_000);
     leader.attach(ALICE);
 
     assertThat(leader.say(ALICE, want(1, "billing"))).isEmpty();
@@ -268,7 +268,7 @@ class NamedElectionsTest {
 
   @Test
   void j4OlderWishGoesFirstAlsoAtTheNextLeader() {
-    leader.elected(8, 2_000);
+    leader.replaced(8, 2_000);
     leader.attach(ALICE);
     leader.say(ALICE, new Operation.Want(new Wish(1, "billing", 0, 100)));
     leader.attach(BOB);
@@ -282,12 +282,12 @@ class NamedElectionsTest {
   @Test
   void n14HolderOfAnEarlierLeaderLeadsOnByItsTokenIfItComesInTime() {
     Hold hold = leads(ALICE, "billing");
-    leader.elected(8, 5_000);
+    leader.replaced(8, 5_000);
     leader.attach(ALICE);
     assertThat(leader.say(ALICE, new Operation.Reassert(hold)))
         .containsExactly(new SessionEvent.Kept("billing", hold.token()));
 
-    leader.elected(9, 5_000);
+    leader.replaced(9, 5_000);
     leader.after(5_000);
     leader.attach(ALICE);
     assertThat(leader.say(ALICE, new Operation.Reassert(hold)))
@@ -299,7 +299,7 @@ class NamedElectionsTest {
     Hold earlier = leads(ALICE, "billing");
     leader.say(ALICE, new Operation.Release("billing", earlier.token()));
     Hold later = leads(BOB, "billing");
-    leader.elected(8, 5_000);
+    leader.replaced(8, 5_000);
     leader.attach(ALICE);
     leader.attach(BOB);
     leader.say(ALICE, new Operation.Reassert(earlier));
@@ -312,7 +312,7 @@ class NamedElectionsTest {
   }
 
   @Test
-  void n18WhatWasDecidedIsGoneWithTheLease() {
+  void n18DecidesNothingMoreInATermWhoseLeaseHasEnded() {
     leads(ALICE, "billing");
     Mandate mandate = leader.mandate;
     leader.mandate = null;
@@ -411,7 +411,7 @@ class NamedElectionsTest {
     leader.after(TTL - 1);
     assertThat(leader.ask(candidacy("x", 2, null))).isEqualTo(first);
 
-    leader.elected(8, 5_000);
+    leader.replaced(8, 5_000);
     assertThat(refusal(candidacy("x", 3, null))).isEqualTo(Reason.INHERITING);
     NamedRequest.Held held = new NamedRequest.Held(7, hold.token(), hold.ticket());
     assertThat(refusal(candidacy("x", 3, held))).isEqualTo(Reason.WRONG_TERM);
@@ -439,7 +439,7 @@ class NamedElectionsTest {
     assertThat(((NamedResponse.Elections) page).names()).isEqualTo(4);
     assertThat(((NamedResponse.Elections) page).inheritingMillis()).isZero();
 
-    leader.elected(8, 5_000);
+    leader.replaced(8, 5_000);
     page = leader.ask(new NamedRequest.Browse("", "", 9));
     assertThat(((NamedResponse.Elections) page).names()).isZero();
     assertThat(((NamedResponse.Elections) page).inheritingMillis()).isEqualTo(5_000);

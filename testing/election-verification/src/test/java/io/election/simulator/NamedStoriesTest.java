@@ -196,7 +196,7 @@ class NamedStoriesTest {
     after(TTL + 100, bob);
     assertThat(leads(bob)).isTrue();
 
-    mandate = mandate(8, TTL);
+    mandate = mandate(9, TTL);
     arrives(keepAlive);
     alice.failed(keepAlive.sent(), now());
     after(TTL / 4, bob);

@@ -185,9 +185,9 @@ final class ClientWitness {
             && !(answer.response() instanceof NamedResponse.Refused);
   }
 
-  /** N13, N17: who knows nothing of names waits for their holders, before it grants any. */
+  /** N13, N17, N25: who knows nothing of names waits for their holders, before it grants any. */
   private void granted(ElectionChange change) {
-    long term = Numbered.term(change.token());
+    long term = cluster.firstTermOfLeader(Numbered.term(change.token()));
     long shortestTtl = clients.stream().mapToLong(Contender::ttlMillis).min().orElseThrow();
     double worth = Math.pow(1 - cluster.setting().timings().maxClockDrift(), 2) * 1_000_000;
     long sinceNanos = cluster.agenda().now() - cluster.leadsSince(term);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Clients lead names while everything fails, the cluster and themselves; then everything is mended,
  * each name that somebody wants has a leader soon, and no change of the cluster's leader takes a
- * name from anybody (rules N1 to N24).
+ * name from anybody (rules N1 to N25).
  */
 public final class NamedElectionsTrial implements Trial {
 
@@ -179,6 +179,8 @@ public final class NamedElectionsTrial implements Trial {
       for (int i = 0; i < CHANGES_OF_LEADER; i++) {
         changeLeader();
       }
+      leaderSucceedsItself();
+      settle();
       return Outcome.of(cluster);
     }
 
@@ -372,7 +374,24 @@ public final class NamedElectionsTrial implements Trial {
       clients.get(0).leave("late");
     }
 
-    private void awaitLeaderAfter(SimulatedNode last) {
+    /** N25: a leader stalls until its lease is over, and no other node stands. */
+    private void leaderSucceedsItself() {
+      SimulatedNode leader = cluster.leader().orElseThrow();
+      long term = cluster.viewOf(leader).term();
+      cluster.nodes().stream()
+          .filter(node -> node != leader)
+          .forEach(node -> node.steer(ElectionControl::pause));
+      leader.standStill();
+      changeMind();
+      cluster.run(cluster.setting().timeoutMaxNanos() + random.nextLong(longestTtlNanos));
+      leader.goOn();
+      awaitLeaderAfter(null);
+      if (leader.isLeader() && cluster.viewOf(leader).term() == term + 1) {
+        requireState(leader, State.FREE);
+      }
+    }
+
+    private void awaitLeaderAfter(@Nullable SimulatedNode last) {
       long begin = cluster.agenda().now();
       do {
         cluster.run(SECOND / 200);
@@ -419,7 +438,7 @@ public final class NamedElectionsTrial implements Trial {
           answer ->
               require(
                   answer instanceof NamedResponse.Election election && election.state() == state,
-                  "N17: a new leader should say that a name is %s, and says %s",
+                  "N17, N25: a new leader should say that a name is %s, and says %s",
                   state,
                   answer));
     }

@@ -1,6 +1,7 @@
 package io.election.simulator;
 
 import io.election.api.Configuration;
+import io.election.api.transport.Incarnation;
 import io.election.engine.Effect;
 import io.election.engine.View;
 import io.election.engine.named.NamedEffect;
@@ -34,6 +35,7 @@ public final class SimulatedCluster {
   private BiConsumer<SimulatedNode, Effect> afterEffect = (node, effect) -> {};
   private BiConsumer<SimulatedNode, NamedEffect> beforeNamedEffect = (node, effect) -> {};
   private final Map<Long, Long> leadsSince = new HashMap<>();
+  private final Map<Long, Incarnation> leadingProcess = new HashMap<>();
   private BiConsumer<SimulatedNode, Message> afterRequest = (node, request) -> {};
   private Function<Message, Optional<SimulatedNode>> address =
       message -> Optional.of(node(message.to()));
@@ -207,6 +209,12 @@ public final class SimulatedCluster {
     return Objects.requireNonNull(leadsSince.get(term));
   }
 
+  /** The first of the consecutive terms, up to this one, that one process has led (rule N25). */
+  long firstTermOfLeader(long term) {
+    Incarnation process = Objects.requireNonNull(leadingProcess.get(term));
+    return process.equals(leadingProcess.get(term - 1)) ? firstTermOfLeader(term - 1) : term;
+  }
+
   void carriedOut(SimulatedNode node, NamedEffect effect) {
     beforeNamedEffect.accept(node, effect);
   }
@@ -214,6 +222,7 @@ public final class SimulatedCluster {
   void carriedOut(SimulatedNode node, Effect effect) {
     if (effect instanceof Effect.LeadershipBegan began) {
       leadsSince.put(began.term(), agenda.now());
+      leadingProcess.put(began.term(), node.signature().incarnation());
     }
     afterEffect.accept(node, effect);
   }
