@@ -24,6 +24,9 @@ final class SingleNode {
         LocalHost.java(
             "-Dnode.id=1",
             "-Delection.members.1=" + address,
+            // A stall of a second must not end its leadership.
+            "-Delection.timeout.min=2s",
+            "-Delection.timeout.max=2100ms",
             "-Delection.data-dir=" + directory.resolve("node"),
             "-jar",
             Nodes.jar());

@@ -145,6 +145,9 @@ class ClientApplicationTest {
         MEMBER,
         "-Dnode.id=1",
         "-Delection.members.1=" + MEMBER + ":7101",
+        // The member must still lead when the first client gives its name back.
+        "-Delection.timeout.min=4s",
+        "-Delection.timeout.max=5s",
         "-Delection.client.ttl=" + TTL,
         "-Delection.named.max-ttl=" + TTL);
     String one = NETWORK + "12";
