@@ -77,8 +77,14 @@
     <short.runs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</short.runs>
     <!-- Tests that draw the pictures of the documentation, and those of .ci/long. -->
     <excluded.tests>pictures,long</excluded.tests>
-    <!-- A module lists here the test classes that take long or need root or other programs. `mvn test` leaves them to `mvn verify`. -->
+    <!-- A module lists here the test classes that take long or need root or other programs. `mvn test` leaves them out. -->
     <slow.tests>NoSlowTest</slow.tests>
+    <!-- The slow classes and the *IT classes that a plain `mvn verify` runs. They need neither root nor other programs. -->
+    <smoke.tests>NoSmokeTest</smoke.tests>
+    <smoke.its>NoSmokeIT</smoke.its>
+    <!-- The profile all-tests widens these two. -->
+    <verify.tests>${smoke.tests}</verify.tests>
+    <verify.its>${smoke.its}</verify.its>
     <spotbugs.version>4.9.8</spotbugs.version>
     <!-- The last that runs on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -366,7 +372,7 @@
   </build>
 
   <profiles>
-    <!-- Splits the tests into two tiers. With -Dtest there is one tier, so that a named test runs in `mvn test`, and once.
+    <!-- Splits the tests into tiers. With -Dtest there is one tier, so that a named test runs in `mvn test`, and once.
          Class names select the tier because a tag would cost each module a second JVM, only to look for it. -->
     <profile>
       <id>tiers</id>
@@ -376,6 +382,19 @@
         </property>
       </activation>
       <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <includes>
+                  <include>${verify.its}</include>
+                </includes>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -398,8 +417,45 @@
                 </goals>
                 <configuration>
                   <includes>
-                    <include>${slow.tests}</include>
+                    <include>${verify.tests}</include>
                   </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs every test that is not tagged long or pictures, and fails if a class was left out. -->
+    <profile>
+      <id>all-tests</id>
+      <activation>
+        <property>
+          <name>env.CI</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <verify.tests>${slow.tests}</verify.tests>
+        <verify.its>*IT</verify.its>
+        <build.started>${maven.build.timestamp}</build.started>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>require-reports</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="${maven.multiModuleProjectDirectory}/.ci/require-reports.xml"/>
+                  </target>
                 </configuration>
               </execution>
             </executions>

@@ -20,6 +20,7 @@
     <java.under.faults>${java.home}/bin/java</java.under.faults>
     <!-- Each starts Quarkus with a configuration of its own. -->
     <slow.tests>DashboardFilesTest,Metrics*Test,NodeHttpTest,OpenApi*Test</slow.tests>
+    <smoke.its>StoryIT</smoke.its>
   </properties>
 
   <dependencies>

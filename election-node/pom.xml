@@ -15,6 +15,7 @@
   <properties>
     <module.name>election.node</module.name>
     <slow.tests>ElectionNodeTest</slow.tests>
+    <smoke.its>PlainMembersIT</smoke.its>
   </properties>
 
   <dependencies>

@@ -20,6 +20,7 @@
     <interceptors.version>2.1.0</interceptors.version>
     <weld.version>5.1.6.Final</weld.version>
     <slow.tests>CdiContractTest,ReplicasTest</slow.tests>
+    <smoke.tests>CdiContractTest</smoke.tests>
   </properties>
 
   <!-- An application gets our jars alone. The server has all others. -->

@@ -18,6 +18,7 @@
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <smoke.tests>${slow.tests}</smoke.tests>
   </properties>
 
   <dependencies>

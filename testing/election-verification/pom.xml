@@ -17,7 +17,8 @@
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <slow.tests>CampaignTest,*SearchTest,Figure16Test,LastWordsTest,LeaderFindingTest,LeadersWorkTest,NamedStoriesTest,PartitionsTest,PriorityTest,SpecificationTest,StudyTest,TunedTimingsTest,WiderWorldTest</slow.tests>
+    <slow.tests>CampaignTest,*SearchTest,Figure16Test,LastWordsTest,LeaderFindingTest,LeadersWorkTest,MutantsAreCaughtTest,NamedStoriesTest,PartitionsTest,PriorityTest,SpecificationTest,StudyTest,TunedTimingsTest,WiderWorldTest</slow.tests>
+    <smoke.tests>CampaignTest</smoke.tests>
   </properties>
 
   <dependencies>
@@ -114,8 +115,19 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
+                <id>slow-tests</id>
+                <configuration>
+                  <excludedGroups>mutants,${excluded.tests}</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
                 <id>mutants</id>
                 <phase>integration-test</phase>
+                <configuration>
+                  <includes>
+                    <include>${verify.tests}</include>
+                  </includes>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -16,6 +16,8 @@
   <properties>
     <module.name>quarkus.election.deployment</module.name>
     <slow.tests>*Test</slow.tests>
+    <!-- The classes of the framework contract. -->
+    <smoke.tests>Quarkus*Test</smoke.tests>
   </properties>
 
   <dependencies>

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * guide, while leaders are killed, frozen and cut off (rules C1 to C11). Never do two nodes lead.
  */
 @Tag("faults")
+@Tag("long")
 class MembersFaultIT {
 
   private static final Set<Integer> FIRST = Set.of(1, 2, 3);
@@ -41,7 +42,6 @@ class MembersFaultIT {
   }
 
   @Test
-  @Tag("long")
   void changeByCommandAndNotByFiles() {
     try (Cluster cluster = open("members")) {
       changeTheFilesAndCutTheNetwork(cluster);
@@ -52,7 +52,6 @@ class MembersFaultIT {
 
   /** For a night: {@code .ci/long members}, for an hour unless {@code SOAK} says how long. */
   @Test
-  @Tag("long")
   void changeAllTheTime() {
     long end = System.nanoTime() + Duration.parse(System.getProperty("soak", "PT1H")).toNanos();
     try (Cluster cluster = open("members-long")) {
