@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpServer;
+import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.servers.HttpCalls;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -287,30 +284,23 @@ class AccessIT {
   void aLoginGoesToTheHostsThatWereNamedAndNothingSteersTheTerminal() throws Exception {
     Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 other.example\n");
     Map<String, Set<String>> loginsByHost = new ConcurrentHashMap<>();
-    HttpServer stranger =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    int port = stranger.getAddress().getPort();
-    byte[] status =
+    ScriptedNode stranger = new ScriptedNode();
+    int port = stranger.port();
+    String status =
         """
         {"nodeId":1,"role":"FOLLOWER","term":8,"isLeader":false,"leaseRemainingMs":0,"paused":false,"leaderId":2,
          "leaderAddress":"other.example:%1$d","impediment":{"detail":"\\u001b]0;title\\u0007"},
          "members":[{"id":1,"address":"127.0.0.1:%1$d","self":true,"reachable":true},
                     {"id":2,"address":"other.example:%1$d","self":false,"reachable":true}]}"""
-            .formatted(port)
-            .getBytes(StandardCharsets.UTF_8);
-    stranger.createContext(
-        "/",
-        exchange -> {
-          Headers headers = exchange.getRequestHeaders();
+            .formatted(port);
+    stranger.otherwise(
+        request -> {
           loginsByHost
-              .computeIfAbsent(headers.getFirst("Host"), host -> ConcurrentHashMap.newKeySet())
-              .add(String.valueOf(headers.getFirst("Authorization")));
-          exchange.sendResponseHeaders(200, status.length);
-          exchange.getResponseBody().write(status);
-          exchange.close();
+              .computeIfAbsent(request.header("Host"), host -> ConcurrentHashMap.newKeySet())
+              .add(String.valueOf(request.header("Authorization")));
+          return new ScriptedNode.Answer(200, "", status);
         });
-    stranger.start();
-    try {
+    try (stranger) {
       for (String command :
           List.of("doctor --samples 3", "resign --url http://localhost:" + port)) {
         LoggedProcess asked =
@@ -325,8 +315,6 @@ class AccessIT {
         assertThat(loginsByHost.remove("127.0.0.1:" + port)).containsExactly("Bearer to.ken");
         assertThat(loginsByHost.remove("other.example:" + port)).containsExactly("null");
       }
-    } finally {
-      stranger.stop(0);
     }
   }
 

@@ -1,12 +1,9 @@
 package io.election.process;
 
-import java.io.BufferedReader;
+import io.election.fixtures.nodes.HeardRequest;
+import io.election.fixtures.nodes.SocketServer;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,8 +25,7 @@ final class FakeLeader implements AutoCloseable {
   private static final long TERM = 8;
 
   private final Duration lease;
-  private final ServerSocket server;
-  private final List<Socket> connections = new CopyOnWriteArrayList<>();
+  private final SocketServer server;
   private final List<Socket> workers = new CopyOnWriteArrayList<>();
   private final BlockingQueue<Long> workersGone = new LinkedBlockingQueue<>();
   private boolean leads;
@@ -44,12 +40,11 @@ final class FakeLeader implements AutoCloseable {
   FakeLeader(Duration lease) throws IOException {
     this.lease = lease;
     this.firstLease = lease;
-    this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    daemon(this::accept);
+    this.server = new SocketServer(0, this::serve);
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getLocalPort();
+    return server.url();
   }
 
   /**
@@ -127,35 +122,13 @@ final class FakeLeader implements AutoCloseable {
     return nanos;
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket connection = server.accept();
-        connections.add(connection);
-        daemon(() -> serve(connection));
-      }
-    } catch (IOException closed) {
-      // The test is over.
-    }
-  }
-
   private void serve(Socket connection) {
     boolean works = false;
     try {
-      BufferedReader input =
-          new BufferedReader(
-              new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));
-      String line;
-      String request = "";
-      while ((line = input.readLine()) != null) {
-        if (request.isEmpty()) {
-          request = line;
-        }
-        if (line.isEmpty()) {
-          works |= request.contains(" /election/work?");
-          answer(connection, request);
-          request = "";
-        }
+      while (true) {
+        String request = HeardRequest.read(connection).head();
+        works |= request.contains(" /election/work?");
+        answer(connection, request);
       }
     } catch (IOException | InterruptedException broken) {
       // As good as closed.
@@ -229,21 +202,8 @@ final class FakeLeader implements AutoCloseable {
     }
   }
 
-  private static void daemon(Runnable work) {
-    Thread thread = new Thread(work, "fake leader");
-    thread.setDaemon(true);
-    thread.start();
-  }
-
   @Override
   public void close() {
-    try {
-      server.close();
-      for (Socket connection : connections) {
-        connection.close();
-      }
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    server.close();
   }
 }

@@ -7,7 +7,7 @@ import io.election.client.ClusterClient;
 import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
 import io.election.client.NodeException;
-import io.election.fixtures.nodes.RoundRobinBalancer;
+import io.election.fixtures.nodes.TcpProxy;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.net.URI;
@@ -167,7 +167,7 @@ class FrozenLeaderIT {
 
   @Test
   void clientsBehindABalancerSurviveAFrozenLeader() throws Exception {
-    try (RoundRobinBalancer balancer = RoundRobinBalancer.hiding(ports.subList(0, 3))) {
+    try (TcpProxy balancer = TcpProxy.hiding(ports.subList(0, 3))) {
       hold(balancer.url());
       hold(balancer.url());
 
@@ -175,7 +175,7 @@ class FrozenLeaderIT {
         freezeLeader();
       }
 
-      assertThat(troubles).noneMatch(trouble -> trouble.contains(RoundRobinBalancer.HIDDEN_HOST));
+      assertThat(troubles).noneMatch(trouble -> trouble.contains(TcpProxy.HIDDEN_HOST));
       LoggedProcess list = command(balancer.url(), "elections", "list");
       assertThat(list.exitCode()).as(list.errors()).isZero();
       assertThat(list.output()).contains(runs.keySet());

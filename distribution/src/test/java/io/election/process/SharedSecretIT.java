@@ -3,6 +3,8 @@ package io.election.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.transport.SharedSecret;
+import io.election.fixtures.nodes.HeardRequest;
+import io.election.fixtures.nodes.TcpProxy;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import io.election.transport.rest.security.ClockReading;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,13 +46,13 @@ class SharedSecretIT {
   private final List<Integer> ports = allPorts.subList(0, NODES);
   private final List<Integer> proxyPorts = allPorts.subList(NODES, 2 * NODES);
   private final ClusterObserver observer = new ClusterObserver(ports);
-  private final Map<Integer, RecordingProxy> lines = new TreeMap<>();
+  private final Map<Integer, TcpProxy> lines = new TreeMap<>();
   private final Map<Integer, LoggedProcess> running = new TreeMap<>();
 
   private NodeAnswer boot() throws IOException {
     Files.writeString(directory.resolve("secret"), SECRET + "\n");
     for (int node = 1; node <= NODES; node++) {
-      lines.put(node, new RecordingProxy(proxyPorts.get(node - 1), observer.port(node)));
+      lines.put(node, TcpProxy.recording(proxyPorts.get(node - 1), observer.port(node)));
     }
     IntStream.rangeClosed(1, NODES).forEach(this::start);
     return observer.awaitAgreement(running.keySet());
@@ -82,9 +85,20 @@ class SharedSecretIT {
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws IOException {
     running.values().forEach(LoggedProcess::close);
-    lines.values().forEach(RecordingProxy::close);
+    for (TcpProxy line : lines.values()) {
+      line.close();
+    }
+  }
+
+  /** Waits for a message to this node and path that contains this text, and returns the last. */
+  private PeerMessage last(int node, String path, String text) {
+    List<HeardRequest> heard = lines.get(node).heard();
+    Predicate<HeardRequest> fits = sent -> sent.target().equals(path) && sent.body().contains(text);
+    running.get(node).await(() -> heard.stream().anyMatch(fits));
+    HeardRequest last = heard.stream().filter(fits).reduce((earlier, later) -> later).orElseThrow();
+    return new PeerMessage(path, last.body(), last.header("X-Election-Signature"));
   }
 
   private String url(int node) {
@@ -100,9 +114,9 @@ class SharedSecretIT {
     NodeAnswer leader = observer.awaitAgreement(running.keySet());
     assertThat(leader.nodeId()).isEqualTo(target);
     assertThat(leader.term()).isGreaterThan(first.term());
-    PeerMessage vote = lines.get(third).last(PeerMessage.VOTE, "\"preVote\":false,\"transfer\":{");
-    PeerMessage heartbeat = lines.get(third).last(PeerMessage.HEARTBEAT, "\"senderId\":" + target);
-    PeerMessage timeoutNow = lines.get(target).last(PeerMessage.TIMEOUT_NOW, "");
+    PeerMessage vote = last(third, PeerMessage.VOTE, "\"preVote\":false,\"transfer\":{");
+    PeerMessage heartbeat = last(third, PeerMessage.HEARTBEAT, "\"senderId\":" + target);
+    PeerMessage timeoutNow = last(target, PeerMessage.TIMEOUT_NOW, "");
     Set<NodeAnswer> before = new HashSet<>(observer.look());
     double replayed = refused(third, "replayed");
     double notAuthenticated = refused(third, "not-authenticated");

@@ -4,22 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.sun.net.httpserver.HttpServer;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
-import io.election.fixtures.nodes.RoundRobinBalancer;
+import io.election.fixtures.nodes.HeardRequest;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
+import io.election.fixtures.nodes.SocketServer;
+import io.election.fixtures.nodes.TcpProxy;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Scanner;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -39,7 +38,7 @@ class BalancerTest {
   private final ScriptedNodes nodes = new ScriptedNodes();
   private ScriptedNode follower;
   private ScriptedNode leader;
-  private RoundRobinBalancer balancer;
+  private TcpProxy balancer;
   private List<URI> given;
   private String elsewhere;
 
@@ -54,7 +53,7 @@ class BalancerTest {
             .answers(ATTACH, 421, elsewhere)
             .answers("/election/resign", 409, "{\"leaderId\":1}");
     leader = nodes.node().says(ScriptedNodes.leading(1, 7));
-    balancer = RoundRobinBalancer.before(follower, follower, leader);
+    balancer = TcpProxy.before(follower.port(), follower.port(), leader.port());
     given = List.of(URI.create(balancer.url()));
   }
 
@@ -130,8 +129,7 @@ class BalancerTest {
   private static void answer(Socket connection, int status, String type, String body)
       throws IOException {
     connection.setSoTimeout(20_000);
-    Scanner request = new Scanner(connection.getInputStream(), UTF_8);
-    assertThat(request.findWithinHorizon("(?s).*?\r\n\r\n", 0)).startsWith("GET /elections/events");
+    assertThat(HeardRequest.read(connection).head()).startsWith("GET /elections/events");
     String answer =
         "HTTP/1.1 %d -\r\nContent-Type: %s\r\nContent-Length: %d\r\n\r\n%s"
             .formatted(status, type, body.length(), body);
@@ -141,18 +139,15 @@ class BalancerTest {
   @Test
   void noOrderIsRepeatedWhenItsConnectionIsCut() throws IOException {
     List<String> heard = new CopyOnWriteArrayList<>();
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          exchange.getRequestBody().readAllBytes();
-          heard.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-          throw new IOException("the server closes the connection");
-        });
-    server.start();
-    NodeClient node =
-        NodeClient.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+    SocketServer server =
+        new SocketServer(
+            0,
+            connection -> {
+              HeardRequest request = HeardRequest.read(connection);
+              heard.add(request.method() + " " + request.target());
+              connection.close();
+            });
+    NodeClient node = NodeClient.of(URI.create(server.url()));
     List<ThrowingCallable> orders =
         List.of(
             node::resign,
@@ -163,10 +158,8 @@ class BalancerTest {
             () -> node.promoteMember(4),
             () -> node.moveMember(4, "n4:2"),
             () -> node.removeMember(4));
-    try {
+    try (server) {
       orders.forEach(order -> assertThatExceptionOfType(NodeException.class).isThrownBy(order));
-    } finally {
-      server.stop(0);
     }
 
     assertThat(heard).doesNotHaveDuplicates().hasSameSizeAs(orders);

@@ -8,6 +8,7 @@ import io.election.api.named.NamedRequest.KeepAlive;
 import io.election.api.named.NamedResponse.KeptAlive;
 import io.election.api.named.Operation;
 import io.election.client.KeepAliveStream.Answer;
+import io.election.fixtures.nodes.HeardRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -77,7 +78,7 @@ class KeepAliveStreamTest {
   void olderNodeIsAskedForAStreamRarely() throws Exception {
     FutureTask<Answer> call = exchange(LONG, LONG);
     try (Socket node = server.accept()) {
-      head(node);
+      HeardRequest.read(node);
       node.getOutputStream().write("HTTP/1.1 404 Not Found\r\n\r\n".getBytes(UTF_8));
 
       assertThat(call.get()).isNull();
@@ -157,17 +158,9 @@ class KeepAliveStreamTest {
     return call;
   }
 
-  private static String head(Socket node) throws IOException {
-    StringBuilder head = new StringBuilder();
-    while (!head.toString().endsWith("\r\n\r\n")) {
-      head.append((char) node.getInputStream().readNBytes(1)[0]);
-    }
-    return head.toString();
-  }
-
   private Socket upgrade() throws Exception {
     Socket node = server.accept();
-    String key = head(node).replaceFirst("(?s).*Sec-WebSocket-Key: (\\S+).*", "$1");
+    String key = HeardRequest.read(node).header("Sec-WebSocket-Key");
     byte[] hash =
         MessageDigest.getInstance("SHA-1")
             .digest((key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11").getBytes(UTF_8));

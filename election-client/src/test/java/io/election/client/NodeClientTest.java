@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.election.api.Role;
 import io.election.client.NodeException.Problem;
 import io.election.client.WorkStream.Word;
+import io.election.fixtures.nodes.HeardRequest;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
+import io.election.fixtures.nodes.SocketServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
@@ -95,11 +95,8 @@ class NodeClientTest {
   /** As a port does that speaks TLS. */
   @Test
   void whereNobodySpeaksHttpTheOtherUrlIsNamed() throws IOException {
-    try (ServerSocket port = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
-      Thread hangUp = new Thread(() -> hangUpOnAll(port), "hang up");
-      hangUp.setDaemon(true);
-      hangUp.start();
-      String address = "127.0.0.1:" + port.getLocalPort();
+    try (SocketServer server = new SocketServer(0, NodeClientTest::hangUp)) {
+      String address = "127.0.0.1:" + server.port();
       NodeClient stranger = NodeClient.of(URI.create("http://" + address));
 
       for (ThrowingCallable request : List.<ThrowingCallable>of(stranger::status, stranger::work)) {
@@ -111,16 +108,9 @@ class NodeClientTest {
     }
   }
 
-  private static void hangUpOnAll(ServerSocket port) {
-    try {
-      while (true) {
-        try (Socket caller = port.accept()) {
-          caller.getInputStream().read(new byte[1024]);
-        }
-      }
-    } catch (IOException closed) {
-      // The test is over.
-    }
+  private static void hangUp(Socket caller) throws IOException {
+    HeardRequest.read(caller);
+    caller.close();
   }
 
   @Test

@@ -1,15 +1,12 @@
 package io.election.engines;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.election.fixtures.nodes.HeardRequest;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNode.Answer;
+import java.net.URI;
 
 /** Answers like a leader that grants the name {@code billing} to the first wish of any session. */
-final class CannedNode implements AutoCloseable {
+final class CannedNode {
 
   private static final String STATUS = "{'nodeId':1,'role':'LEADER','term':1,'isLeader':true}";
   private static final String ELECTION =
@@ -18,21 +15,15 @@ final class CannedNode implements AutoCloseable {
       "{'op':1,'event':1,'events':[{'event':'GRANTED','name':'billing','wish':1,"
           + "'token':'4294967297','ticket':'t'}]}";
 
-  private final HttpServer server;
+  private CannedNode() {}
 
-  CannedNode() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", CannedNode::answer);
-    server.start();
+  static ScriptedNode start() {
+    return new ScriptedNode().otherwise(CannedNode::answer);
   }
 
-  String url() {
-    return "http://localhost:" + server.getAddress().getPort();
-  }
-
-  private static void answer(HttpExchange exchange) throws IOException {
-    String path = exchange.getRequestURI().getPath();
-    String request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+  private static Answer answer(HeardRequest heard) {
+    String path = URI.create(heard.target()).getPath();
+    String request = heard.body();
     String text =
         switch (path.replaceFirst("/named/v1/sessions/[^/]*", "")) {
           case "/election" -> STATUS;
@@ -43,18 +34,7 @@ final class CannedNode implements AutoCloseable {
           case "/keep-alive" -> request.contains("WISH") ? GRANT : "{'op':0,'event':1,'events':[]}";
           default -> "{}";
         };
-    byte[] body = text.replace('\'', '"').getBytes(UTF_8);
-    exchange
-        .getResponseHeaders()
-        .set("Content-Type", path.endsWith("/events") ? "text/event-stream" : "application/json");
-    exchange.sendResponseHeaders(200, body.length);
-    try (exchange) {
-      exchange.getResponseBody().write(body);
-    }
-  }
-
-  @Override
-  public void close() {
-    server.stop(0);
+    String type = path.endsWith("/events") ? "text/event-stream" : "application/json";
+    return new Answer(200, type, text.replace('\'', '"'));
   }
 }

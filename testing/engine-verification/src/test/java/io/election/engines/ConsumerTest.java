@@ -2,6 +2,7 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
@@ -61,7 +62,7 @@ class ConsumerTest {
 
   @Test
   void clientRunsWithoutJacksonAndWithoutTheEngine() throws Exception {
-    try (CannedNode node = new CannedNode()) {
+    try (ScriptedNode node = CannedNode.start()) {
       electsAndExits("client", "OnCluster", node.url());
     }
     assertThat(build.thirdParties("client")).isEmpty();
@@ -77,7 +78,7 @@ class ConsumerTest {
 
   @Test
   void clientAloneStillBringsTheTypesInItsSignatures() throws Exception {
-    try (CannedNode node = new CannedNode()) {
+    try (ScriptedNode node = CannedNode.start()) {
       electsAndExits("client-with-jackson", "WithJackson", node.url());
     }
   }

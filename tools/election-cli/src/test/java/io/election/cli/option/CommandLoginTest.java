@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
+import io.election.fixtures.nodes.SocketServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,11 +109,8 @@ class CommandLoginTest {
 
   @Test
   void whoAsksForTlsWhereThereIsNoneIsToldTheOtherUrl() throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      Thread thread = new Thread(() -> answerInPlainText(server), "no TLS");
-      thread.setDaemon(true);
-      thread.start();
-      String url = "https://127.0.0.1:" + server.getLocalPort();
+    try (SocketServer server = new SocketServer(0, CommandLoginTest::answerInPlainText)) {
+      String url = "https://127.0.0.1:" + server.port();
 
       Ran ran = Ran.election("pause", "--url", url);
 
@@ -126,13 +122,8 @@ class CommandLoginTest {
     }
   }
 
-  private static void answerInPlainText(ServerSocket server) {
-    try (Socket client = server.accept()) {
-      client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
-      client.getInputStream().readAllBytes();
-    } catch (IOException gone) {
-      // The test says what it misses.
-    }
+  private static void answerInPlainText(Socket client) throws IOException {
+    client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
   }
 
   /** One that answers is enough to know who leads. */

@@ -1,17 +1,13 @@
 package io.election.transport.rest.client;
 
 import io.election.api.Member;
+import io.election.fixtures.nodes.HeardRequest;
+import io.election.fixtures.nodes.SocketServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 
@@ -21,8 +17,7 @@ import java.util.concurrent.Semaphore;
  */
 final class LoopbackServer implements AutoCloseable {
 
-  private final ServerSocket listener;
-  private final List<Socket> connections = new CopyOnWriteArrayList<>();
+  private final SocketServer server;
   private final Semaphore disconnects = new Semaphore(0);
   private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
 
@@ -45,9 +40,8 @@ final class LoopbackServer implements AutoCloseable {
     }
   }
 
-  private LoopbackServer(ServerSocket listener) {
-    this.listener = listener;
-    startThread(this::accept);
+  private LoopbackServer(int port) throws IOException {
+    server = new SocketServer(port, this::read);
   }
 
   static LoopbackServer start() throws IOException {
@@ -55,26 +49,19 @@ final class LoopbackServer implements AutoCloseable {
   }
 
   static LoopbackServer startOn(int port) throws IOException {
-    return new LoopbackServer(new ServerSocket(port, 50, InetAddress.getLoopbackAddress()));
-  }
-
-  /** A port on which nobody listens. */
-  static int closedPort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
+    return new LoopbackServer(port);
   }
 
   Member asMember(int id) {
-    return new Member(id, "127.0.0.1", listener.getLocalPort());
+    return new Member(id, "127.0.0.1", server.port());
   }
 
   int port() {
-    return listener.getLocalPort();
+    return server.port();
   }
 
   int connectionsSoFar() {
-    return connections.size();
+    return server.connectionsSoFar();
   }
 
   /** The next request; waits for it. */
@@ -87,57 +74,19 @@ final class LoopbackServer implements AutoCloseable {
     disconnects.acquire();
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket connection = listener.accept();
-        connections.add(connection);
-        startThread(() -> read(connection));
-      }
-    } catch (IOException e) {
-      // The listener was closed: the test is over.
-    }
-  }
-
   private void read(Socket connection) {
-    try (InputStream in = connection.getInputStream()) {
+    try (connection) {
       while (true) {
-        StringBuilder head = new StringBuilder();
-        while (head.indexOf("\r\n\r\n") < 0) {
-          int next = in.read();
-          if (next < 0) {
-            disconnects.release();
-            return;
-          }
-          head.append((char) next);
-        }
-        byte[] body = in.readNBytes(contentLength(head.toString()));
-        calls.add(new Call(head.toString(), new String(body, StandardCharsets.UTF_8), connection));
+        HeardRequest request = HeardRequest.read(connection);
+        calls.add(new Call(request.head(), request.body(), connection));
       }
     } catch (IOException e) {
       disconnects.release();
     }
   }
 
-  private static int contentLength(String head) {
-    return head.lines()
-        .filter(line -> line.toLowerCase(Locale.ROOT).startsWith("content-length:"))
-        .mapToInt(line -> Integer.parseInt(line.substring(line.indexOf(':') + 1).trim()))
-        .findFirst()
-        .orElse(0);
-  }
-
-  private static void startThread(Runnable task) {
-    Thread thread = new Thread(task, "loopback-server");
-    thread.setDaemon(true);
-    thread.start();
-  }
-
   @Override
   public void close() throws IOException {
-    listener.close();
-    for (Socket connection : connections) {
-      connection.close();
-    }
+    server.close();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Member;
 import io.election.api.transport.PeerResponse;
+import io.election.fixtures.servers.Ports;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -87,7 +88,7 @@ class RestPeerIsolationTest extends RestPeerFixture {
 
   @Test
   void theOpenBreakerOfADeadPeerHoldsBackNeitherOtherPeersNorOtherCalls() throws Exception {
-    Member dead = new Member(3, "127.0.0.1", LoopbackServer.closedPort());
+    Member dead = new Member(3, "127.0.0.1", Ports.free());
     open(NEVER, NEVER, server.asMember(2), dead);
     for (int i = 0; i < 3; i++) {
       assertThat(failureOf(transport.send(dead, HEARTBEAT)))
@@ -157,7 +158,7 @@ class RestPeerIsolationTest extends RestPeerFixture {
   @Test
   void aMemberKeepsItsGuardsAndConnectionsAtEachOfItsAddresses() throws Exception {
     Member here = server.asMember(2);
-    Member there = new Member(2, "127.0.0.1", LoopbackServer.closedPort());
+    Member there = new Member(2, "127.0.0.1", Ports.free());
     open(NEVER, NEVER, here);
     for (int i = 0; i < 4; i++) {
       assertHeartbeatIsAnswered();

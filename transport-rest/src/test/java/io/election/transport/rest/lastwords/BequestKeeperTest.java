@@ -6,6 +6,7 @@ import io.election.api.Member;
 import io.election.api.transport.Bequest;
 import io.election.api.transport.LastWords;
 import io.election.api.transport.TransferToken;
+import io.election.fixtures.nodes.ScriptedNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +24,8 @@ class BequestKeeperTest {
 
   private static final Duration PROMISE = Duration.ofMinutes(1);
 
-  private final Heir heir = Heir.thatAnswers(200);
-  private final BequestKeeper keeper = new BequestKeeper(1, member -> heir.url());
+  private final ScriptedNode heir = new ScriptedNode().answers("/heir", 200, "");
+  private final BequestKeeper keeper = new BequestKeeper(1, member -> heir.url() + "/heir");
   private final Bequest bequest =
       new Bequest(
           new TransferToken(1, 7, "a7", true),
@@ -82,7 +83,7 @@ class BequestKeeperTest {
     keeper.close();
     first.onExit().get();
     Optional<ProcessHandle> second = Optional.empty();
-    try (BequestKeeper ofFollower = new BequestKeeper(2, member -> heir.url())) {
+    try (BequestKeeper ofFollower = new BequestKeeper(2, member -> heir.url() + "/heir")) {
       ofFollower.open(LastWords.AUTO);
       ofFollower.keep(null);
       assertThat(executors()).isEmpty();

@@ -3,6 +3,7 @@ package io.election.transport.rest.lastwords;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.election.fixtures.nodes.ScriptedNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,7 +35,7 @@ class ExecutorScriptTest {
 
   private static final int LONG = 100_000;
 
-  private final Heir heir = Heir.thatAnswers(200);
+  private final ScriptedNode heir = new ScriptedNode().answers("/heir", 200, "");
   private Process node;
   private Process executor;
 
@@ -92,7 +93,7 @@ class ExecutorScriptTest {
   private String heardAtTheEnd() throws Exception {
     executor.getOutputStream().close();
     executor.waitFor();
-    return String.join(" and ", heir.heard());
+    return String.join(" and ", heard(heir));
   }
 
   private static String told(String message) {
@@ -113,8 +114,8 @@ class ExecutorScriptTest {
   void tellsTheNewestWhenTheNodeIsDead(String shell) throws Exception {
     executor.destroyForcibly();
     executor = execute(shell, node.pid());
-    write(will(LONG, "{\"number\":\"a\"}", heir.url()));
-    write(will(LONG, "{\"number\":\"b\"}", heir.url()));
+    write(will(LONG, "{\"number\":\"a\"}", url(heir)));
+    write(will(LONG, "{\"number\":\"b\"}", url(heir)));
     write("10\thalf a line");
 
     kill(node);
@@ -124,7 +125,7 @@ class ExecutorScriptTest {
 
   @Test
   void tellsNothingWhileTheNodeLives() throws Exception {
-    write(will(SOON, "{}", heir.url()));
+    write(will(SOON, "{}", url(heir)));
 
     assertThat(heardAtTheEnd()).isEqualTo(SILENT);
     assertThat(executor.exitValue()).as("it saw the node live").isEqualTo(1);
@@ -132,7 +133,7 @@ class ExecutorScriptTest {
 
   @Test
   void tellsNothingWhileTheNodeIsStopped() throws Exception {
-    write(will(SOON, "{}", heir.url()));
+    write(will(SOON, "{}", url(heir)));
     new ProcessBuilder("kill", "-STOP", String.valueOf(node.pid())).start().waitFor();
 
     assertThat(heardAtTheEnd()).isEqualTo(SILENT);
@@ -141,7 +142,7 @@ class ExecutorScriptTest {
 
   @Test
   void tellsNothingThatWasRevoked() throws Exception {
-    write(will(LONG, "{}", heir.url()));
+    write(will(LONG, "{}", url(heir)));
     write("\n");
 
     kill(node);
@@ -161,7 +162,7 @@ class ExecutorScriptTest {
       long child = Long.parseLong(parent.inputReader().readLine());
       executor.destroyForcibly();
       executor = execute("sh", child);
-      write(will(LONG, "{}", heir.url()));
+      write(will(LONG, "{}", url(heir)));
 
       ProcessHandle.of(child).orElseThrow().destroyForcibly();
 
@@ -174,35 +175,36 @@ class ExecutorScriptTest {
 
   @Test
   void goesOnToTheNextHeirUntilOneAccepts() throws Exception {
-    try (Heir refuses = Heir.thatAnswers(409);
-        Heir isNotAsked = Heir.thatAnswers(200)) {
-      Heir isGone = Heir.thatAnswers(200);
+    try (ScriptedNode refuses = new ScriptedNode().answers("/heir", 409, "");
+        ScriptedNode isNotAsked = new ScriptedNode().answers("/heir", 200, "")) {
+      ScriptedNode isGone = new ScriptedNode().answers("/heir", 200, "");
       isGone.close();
-      write(will(LONG, "{}", isGone.url(), refuses.url(), heir.url(), isNotAsked.url()));
+      write(will(LONG, "{}", url(isGone), url(refuses), url(heir), url(isNotAsked)));
 
       kill(node);
 
       assertThat(heardAtTheEnd()).isEqualTo(told("{}"));
-      assertThat(refuses.heard()).containsExactly(told("{}"));
-      assertThat(isNotAsked.heard()).isEmpty();
+      assertThat(heard(refuses)).containsExactly(told("{}"));
+      assertThat(heard(isNotAsked)).isEmpty();
     }
   }
 
   @Test
   void findsAnHeirWithAnAddressOfIpVersion6() throws Exception {
-    try (Heir six = Heir.thatListensAt(InetAddress.getByName("::1"))) {
-      write(will(LONG, "{}", six.url()));
+    try (ScriptedNode six =
+        new ScriptedNode(InetAddress.getByName("::1")).answers("/heir", 200, "")) {
+      write(will(LONG, "{}", "http://[::1]:" + six.port() + "/heir"));
 
       kill(node);
 
       heardAtTheEnd();
-      assertThat(six.heard()).containsExactly(told("{}"));
+      assertThat(heard(six)).containsExactly(told("{}"));
     }
   }
 
   @Test
   void theSignalsThatEndANodeDoNotEndIt() throws Exception {
-    write(will(LONG, "{}", heir.url()));
+    write(will(LONG, "{}", url(heir)));
     for (String signal : List.of("-INT", "-TERM", "-HUP")) {
       new ProcessBuilder("kill", signal, String.valueOf(executor.pid())).start().waitFor();
     }
@@ -250,9 +252,22 @@ class ExecutorScriptTest {
       Thread.yield();
     }
     executor = execute("sh", node.pid());
-    write(will(SOON, "{}", heir.url()));
+    write(will(SOON, "{}", url(heir)));
 
     assertThat(heardAtTheEnd()).isEqualTo(SILENT);
     assertThat(executor.exitValue()).as("it saw the node live").isEqualTo(1);
+  }
+
+  private static String url(ScriptedNode node) {
+    return node.url() + "/heir";
+  }
+
+  private static List<String> heard(ScriptedNode node) {
+    return node.heard().stream()
+        .map(
+            sent ->
+                String.join(
+                    " ", sent.method(), sent.target(), sent.header("Content-Type"), sent.body()))
+        .toList();
   }
 }
