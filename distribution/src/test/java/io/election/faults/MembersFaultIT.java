@@ -2,7 +2,6 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.fixtures.servers.LoggedProcess;
 import io.election.process.NodeJar;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,13 +105,13 @@ class MembersFaultIT {
         SandboxProcess change = change(cluster, isAdded, changed, leader);
         if (random.nextDouble() < troubled) {
           trouble(cluster, leader);
-          if (exitCode(change) != 0) {
+          if (change.exitCode() != 0) {
             // Members that were to remain did not answer, so nothing was changed (C5).
             cluster.awaitLeader(members);
             change = change(cluster, isAdded, changed, leader);
           }
         }
-        assertThat(exitCode(change)).as("the command's exit code").isZero();
+        assertThat(change.exitCode()).as("the command's exit code").isZero();
         if (isAdded) {
           members.add(changed);
         } else {
@@ -169,18 +167,6 @@ class MembersFaultIT {
       // If it was removed meanwhile, it says so and ends.
       node.start();
     }
-  }
-
-  private static int exitCode(SandboxProcess command) {
-    try {
-      assertThat(command.streams().waitFor(LoggedProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-          .as("the command ends in time")
-          .isTrue();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(interrupted);
-    }
-    return command.streams().exitValue();
   }
 
   private int any(Collection<Integer> some) {

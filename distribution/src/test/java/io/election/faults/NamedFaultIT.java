@@ -2,6 +2,7 @@ package io.election.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LocalHost;
 import io.election.process.Patiently;
 import io.election.simulator.invariant.Answer;
 import java.io.IOException;
@@ -180,13 +181,7 @@ class NamedFaultIT {
   }
 
   private Stream<String> printed(int process) {
-    try {
-      return Files.exists(output(process))
-          ? Files.readAllLines(output(process)).stream()
-          : Stream.empty();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return Files.exists(output(process)) ? LocalHost.read(output(process)).lines() : Stream.empty();
   }
 
   private Path output(int process) {

@@ -1,8 +1,7 @@
 package io.election.faults;
 
+import io.election.fixtures.servers.LocalHost;
 import io.election.process.NodeJar;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,11 +87,7 @@ final class Node {
 
   /** What the node has printed since its first start. */
   String output() {
-    try {
-      return Files.exists(output) ? Files.readString(output) : "";
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return Files.exists(output) ? LocalHost.read(output) : "";
   }
 
   private List<String> command() {

@@ -82,13 +82,13 @@ final class SandboxProcess {
   void kill() {
     program.destroyForcibly();
     entrance.destroyForcibly();
-    awaitEnd();
+    exitCode();
   }
 
   /** SIGTERM, and waits for the end. */
   void terminate() {
     program.destroy();
-    awaitEnd();
+    exitCode();
   }
 
   /**
@@ -115,11 +115,13 @@ final class SandboxProcess {
     LocalHost.signal("CONT", entrance.pid());
   }
 
-  private void awaitEnd() {
+  /** Waits for its end. */
+  int exitCode() {
     try {
       assertThat(entrance.waitFor(LoggedProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
           .as("ended in time")
           .isTrue();
+      return entrance.exitValue();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(interrupted);

@@ -1,6 +1,5 @@
 package io.election.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.process.Patiently;
@@ -24,9 +23,9 @@ final class SlowCalls implements AutoCloseable {
 
   private static final int MOST_ATTEMPTS = 100;
 
-  private final Process tracer;
+  private final LoggedProcess tracer;
 
-  private SlowCalls(Process tracer) {
+  private SlowCalls(LoggedProcess tracer) {
     this.tracer = tracer;
   }
 
@@ -74,19 +73,12 @@ final class SlowCalls implements AutoCloseable {
     command.add("--trace=" + calls);
     command.add("--inject=" + calls + ":delay_enter=" + FOR_EVER_MICROS);
     command.add("--output=" + trace);
-    try {
-      Process tracer =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(trace.resolveSibling(trace.getFileName() + ".messages").toFile())
-              .start();
-      Path status = Path.of("/proc", id + "", "status");
-      Patiently.await("strace is attached")
-          .until(() -> Files.readString(status).contains("TracerPid:\t" + tracer.pid()));
-      return new SlowCalls(tracer);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    LoggedProcess tracer = new LoggedProcess(command, Path.of(trace + ".messages"));
+    Path status = Path.of("/proc", id + "", "status");
+    Patiently.await("strace is attached")
+        .failFast(tracer::assertAlive)
+        .until(() -> Files.readString(status).contains("TracerPid:\t" + tracer.pid()));
+    return new SlowCalls(tracer);
   }
 
   private static Path thread(long pid, String name) {
@@ -105,14 +97,6 @@ final class SlowCalls implements AutoCloseable {
   /** Lets the process go on at full speed. */
   @Override
   public void close() {
-    tracer.destroy();
-    try {
-      assertThat(tracer.waitFor(LoggedProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-          .as("strace has let go")
-          .isTrue();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(interrupted);
-    }
+    tracer.stop();
   }
 }

@@ -1,8 +1,6 @@
 package io.election.guides;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import io.election.fixtures.servers.LocalHost;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,11 +78,7 @@ final class Guide {
   }
 
   private String read(String page) {
-    try {
-      return Files.readString(project.resolve(page));
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return LocalHost.read(project.resolve(page));
   }
 
   private void block(String language, String block, String before) {

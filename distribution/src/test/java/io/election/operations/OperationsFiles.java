@@ -1,8 +1,6 @@
 package io.election.operations;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import io.election.fixtures.servers.LocalHost;
 import java.nio.file.Path;
 
 /** The files under test. Tests run in the directory of their module. */
@@ -26,10 +24,6 @@ public final class OperationsFiles {
   }
 
   private static String read(Path path) {
-    try {
-      return Files.readString(path);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return LocalHost.read(path);
   }
 }

@@ -20,7 +20,6 @@ import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
 import java.security.Signature;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -31,7 +30,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,12 +48,7 @@ class AccessIT {
 
   private final List<Integer> ports = Ports.consecutive(3);
   private final ClusterObserver observer = new ClusterObserver(ports);
-  private final List<LoggedProcess> processes = new ArrayList<>();
-
-  @AfterEach
-  void killAll() {
-    processes.forEach(LoggedProcess::close);
-  }
+  @AutoClose private final StartedProcesses processes = new StartedProcesses();
 
   /** As the guide says: hashed, in a file beside the nodes. */
   private void configureUsers() throws Exception {

@@ -14,11 +14,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,12 +35,7 @@ class AdminCertificateIT {
   private final List<Integer> ports = Ports.consecutive(NODES);
   private final ClusterObserver observer =
       new ClusterObserver(ports, port -> NodeAnswer.of(nobody, "https://" + ADDRESS + ":" + port));
-  private final List<LoggedProcess> processes = new ArrayList<>();
-
-  @AfterEach
-  void killAll() {
-    processes.forEach(LoggedProcess::close);
-  }
+  @AutoClose private final StartedProcesses processes = new StartedProcesses();
 
   private NodeAnswer boot() throws IOException {
     authority.write(directory.resolve("ca.crt"));

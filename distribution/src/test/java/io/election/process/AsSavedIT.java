@@ -18,14 +18,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.cert.Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,12 +38,7 @@ class AsSavedIT {
 
   private final CertificateAuthority authority = new CertificateAuthority("the members' CA");
   private final List<Integer> ports = Ports.consecutive(2);
-  private final List<LoggedProcess> processes = new ArrayList<>();
-
-  @AfterEach
-  void killAll() {
-    processes.forEach(LoggedProcess::close);
-  }
+  @AutoClose private final StartedProcesses processes = new StartedProcesses();
 
   private LoggedProcess run(Map<String, String> environment, String... arguments) {
     LoggedProcess process = NodeJar.run(directory, environment, List.of(), arguments);
@@ -210,14 +203,7 @@ class AsSavedIT {
   }
 
   private Certificate shownBy(int id) throws IOException {
-    try (SSLSocket socket =
-        (SSLSocket)
-            TlsClient.context(authority.certificate(), null)
-                .getSocketFactory()
-                .createSocket(ADDRESS, ports.get(id - 1))) {
-      socket.startHandshake();
-      return socket.getSession().getPeerCertificates()[0];
-    }
+    return TlsClient.shownAt(authority.certificate(), ADDRESS, ports.get(id - 1));
   }
 
   /** The status of the answer. The user is empty for no login; a PUT sends a candidacy. */

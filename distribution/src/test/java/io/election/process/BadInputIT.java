@@ -3,7 +3,6 @@ package io.election.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,10 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +39,7 @@ class BadInputIT {
 
   @TempDir private static Path directory;
 
-  private static final Map<Integer, LoggedProcess> RUNNING = new TreeMap<>();
+  @AutoClose private static final NodeProcesses RUNNING = new NodeProcesses();
   private static final List<Integer> PORTS = Ports.consecutive(3);
 
   private final ClusterObserver observer = new ClusterObserver(PORTS);
@@ -69,14 +66,9 @@ class BadInputIT {
     }
   }
 
-  @AfterAll
-  static void killAll() {
-    RUNNING.values().forEach(LoggedProcess::close);
-  }
-
   @BeforeEach
   void awaitLeader() {
-    leader = observer.awaitAgreement(RUNNING.keySet());
+    leader = observer.awaitAgreement(RUNNING);
   }
 
   @Test

@@ -9,11 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,12 +23,7 @@ class BootstrapIT {
 
   @TempDir private Path directory;
   private final List<Integer> ports = Ports.consecutive(5);
-  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
-
-  @AfterEach
-  void killAll() {
-    running.values().forEach(LoggedProcess::close);
-  }
+  @AutoClose private final NodeProcesses running = new NodeProcesses();
 
   @Test
   void loneFounderThatLostItsDiskJoinsItsCluster() throws IOException {

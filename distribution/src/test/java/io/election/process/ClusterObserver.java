@@ -2,6 +2,7 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,8 +81,22 @@ final class ClusterObserver {
 
   /** Looks until one of these nodes leads and all of them agree. */
   NodeAnswer awaitAgreement(Collection<Integer> nodes) {
+    return awaitAgreement(nodes, List.of());
+  }
+
+  /** The same, but it fails at once with the output of a node that has died. */
+  NodeAnswer awaitAgreement(NodeProcesses nodes) {
+    return awaitAgreement(nodes.keySet(), nodes.values());
+  }
+
+  private NodeAnswer awaitAgreement(Collection<Integer> nodes, Collection<LoggedProcess> running) {
     List<NodeAnswer> agreed =
-        await("nodes " + nodes + " agree on a leader", answers -> agree(nodes, answers));
+        await(
+            "nodes " + nodes + " agree on a leader",
+            answers -> {
+              running.forEach(LoggedProcess::assertAlive);
+              return agree(nodes, answers);
+            });
     return agreed.stream().filter(NodeAnswer::isLeader).findFirst().orElseThrow();
   }
 

@@ -34,7 +34,7 @@ class ConnectionLimitIT {
 
   @Test
   void peersPeopleAndWatchersAreServedWhileOneClientOpensMoreThanThereMayBe() throws IOException {
-    List<LoggedProcess> nodes = new ArrayList<>();
+    StartedProcesses nodes = new StartedProcesses();
     List<Socket> sockets = new ArrayList<>();
     try {
       ALL.forEach(id -> nodes.add(start(id)));
@@ -55,7 +55,7 @@ class ConnectionLimitIT {
       observer.watch(Duration.ofSeconds(6), before::equals, "term, votes and leader are as before");
       assertThat(isClosed(watcher)).as("who is being answered is left alone").isFalse();
     } finally {
-      nodes.forEach(LoggedProcess::close);
+      nodes.close();
       for (Socket socket : sockets) {
         socket.close();
       }

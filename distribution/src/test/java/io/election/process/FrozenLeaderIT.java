@@ -59,8 +59,8 @@ class FrozenLeaderIT {
 
   private final List<Integer> ports = Ports.consecutive(6);
   private final ClusterObserver observer = new ClusterObserver(ports);
-  private final Map<Integer, LoggedProcess> nodes = new TreeMap<>();
-  private final List<LoggedProcess> commands = new ArrayList<>();
+  private final NodeProcesses nodes = new NodeProcesses();
+  private final StartedProcesses commands = new StartedProcesses();
   private final List<ElectionClient> clients = new ArrayList<>();
 
   /** The holders by their names. */
@@ -73,14 +73,14 @@ class FrozenLeaderIT {
   @BeforeEach
   void startCluster() {
     List.of(1, 2, 3).forEach(this::start);
-    observer.awaitAgreement(nodes.keySet());
+    observer.awaitAgreement(nodes);
   }
 
   @AfterEach
   void stopAll() {
-    commands.forEach(LoggedProcess::close);
+    commands.close();
     clients.forEach(ElectionClient::close);
-    nodes.values().forEach(LoggedProcess::close);
+    nodes.close();
   }
 
   private void start(int id, String... more) {
@@ -201,11 +201,11 @@ class FrozenLeaderIT {
     }
     freezeLeader();
 
-    long term = observer.awaitAgreement(nodes.keySet()).term();
+    long term = observer.awaitAgreement(nodes).term();
     await("watch tells of term " + term, () -> watch.output().contains("leads in term " + term));
     assertThat(names.output()).doesNotContain("nobody leads");
     runs.get("run-0").close();
-    nodes.get(observer.awaitAgreement(nodes.keySet()).nodeId()).signal("STOP");
+    nodes.get(observer.awaitAgreement(nodes).nodeId()).signal("STOP");
     await("the holder that died is missed", () -> names.output().contains("run-0: nobody leads"));
   }
 
@@ -223,7 +223,7 @@ class FrozenLeaderIT {
 
   /** The leader stays frozen until the next one knows every holder. */
   private void freezeLeader() {
-    int leader = observer.awaitAgreement(nodes.keySet()).nodeId();
+    int leader = observer.awaitAgreement(nodes).nodeId();
     Set<Integer> rest = new TreeSet<>(nodes.keySet());
     rest.remove(leader);
     ClusterClient cluster =
@@ -235,7 +235,7 @@ class FrozenLeaderIT {
         "the next leader knows every holder, or one has lost its name",
         () -> !haveAllGoneOn() || heldNames(cluster) == elections.size() + runs.size());
     nodes.get(leader).signal("CONT");
-    observer.awaitAgreement(nodes.keySet());
+    observer.awaitAgreement(nodes);
 
     assertThat(stoppedTasks).as("tasks that were stopped; %s", troubles).isEmpty();
     assertThat(elections.values()).allMatch(Election::isLeader);

@@ -2,13 +2,10 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -37,8 +34,7 @@ class FrozenMemberIT {
   void aFrozenFollowerDisturbsNobodyAndAFrozenLeaderIsReplacedAndComesBackAsAFollower() {
     List<Integer> ports = Ports.consecutive(3);
     ClusterObserver observer = new ClusterObserver(ports);
-    Map<Integer, LoggedProcess> nodes = new HashMap<>();
-    try {
+    try (NodeProcesses nodes = new NodeProcesses()) {
       ALL.forEach(id -> nodes.put(id, NodeJar.run(directory, NodeJar.node(id, ports, TIMINGS))));
       NodeAnswer leader = observer.awaitAgreement(ALL);
 
@@ -68,8 +64,6 @@ class FrozenMemberIT {
           .as("V2: who comes back finds leader and term as they are")
           .isEqualTo(next);
       assertThat(nodes.get(leader.nodeId()).output()).contains("SUSPENDED");
-    } finally {
-      nodes.values().forEach(LoggedProcess::close);
     }
   }
 

@@ -6,7 +6,6 @@ import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,19 +28,16 @@ class FullPipeIT {
 
   @Test
   void followersReplaceAKilledLeaderAndEndOnSigterm() {
-    Map<Integer, LoggedProcess> nodes = new HashMap<>();
-    try {
+    try (NodeProcesses nodes = new NodeProcesses()) {
       List.of(1, 2, 3).forEach(id -> nodes.put(id, start(id)));
       ClusterObserver observer = new ClusterObserver(ports);
-      NodeAnswer first = observer.awaitAgreement(nodes.keySet());
+      NodeAnswer first = observer.awaitAgreement(nodes);
 
       nodes.remove(first.nodeId()).close();
 
-      assertThat(observer.awaitAgreement(nodes.keySet()).term()).isGreaterThan(first.term());
+      assertThat(observer.awaitAgreement(nodes).term()).isGreaterThan(first.term());
       nodes.values().forEach(node -> node.signal("TERM"));
       nodes.values().forEach(node -> assertThat(node.exitCode()).isEqualTo(143));
-    } finally {
-      nodes.values().forEach(LoggedProcess::close);
     }
   }
 

@@ -13,13 +13,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +31,7 @@ class HandOverIT {
   private static final Set<Integer> ALL = Set.of(1, 2, 3, 4, 5);
   private static final String TIMED_OUT = "was not heard for";
   private static final List<Integer> PORTS = Ports.consecutive(ALL.size());
-  private static final Map<Integer, LoggedProcess> RUNNING = new TreeMap<>();
+  @AutoClose private static final NodeProcesses RUNNING = new NodeProcesses();
   private static final List<LoggedProcess> ENDED = new ArrayList<>();
 
   @TempDir private static Path directory;
@@ -44,11 +42,6 @@ class HandOverIT {
   private static void start(int node) {
     String[] timings = {"-Delection.timeout.min=4s", "-Delection.timeout.max=6s"};
     RUNNING.put(node, NodeJar.run(directory, NodeJar.node(node, PORTS, timings)));
-  }
-
-  @AfterAll
-  static void killAll() {
-    RUNNING.values().forEach(LoggedProcess::close);
   }
 
   @BeforeEach
@@ -158,7 +151,7 @@ class HandOverIT {
       int node = leader.nodeId();
       long term = leader.term();
       terminate(node);
-      leader = observer.awaitAgreement(RUNNING.keySet());
+      leader = observer.awaitAgreement(RUNNING);
       assertThat(leader.term()).as("one hand-over, one term").isEqualTo(term + 1);
       assertThat(leader.nodeId()).isNotEqualTo(node);
       start(node);

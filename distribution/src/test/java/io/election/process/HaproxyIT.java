@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,7 @@ class HaproxyIT {
 
   @Test
   void trafficFollowsTheLeader() {
-    List<LoggedProcess> running = new ArrayList<>();
+    StartedProcesses running = new StartedProcesses();
     try (LoggedProcess proxy =
         LoggedProcess.start(
             directory, Map.of(), List.of(haproxy.path(), "-db", "-f", configuration.toString()))) {
@@ -87,7 +86,7 @@ class HaproxyIT {
           .until(() -> NodeAnswer.get(front, "/election").statusCode() == 503);
       assertThat(proxy.isAlive()).isTrue();
     } finally {
-      running.forEach(LoggedProcess::close);
+      running.close();
     }
   }
 

@@ -13,10 +13,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,7 @@ class IdentityIT {
 
   @TempDir private Path directory;
 
-  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
+  @AutoClose private final NodeProcesses running = new NodeProcesses();
   private final List<Integer> ports = Ports.consecutive(4);
   private final List<Integer> members = ports.subList(0, 3);
   private final ClusterObserver observer = new ClusterObserver(members);
@@ -39,13 +37,8 @@ class IdentityIT {
     for (int node = 1; node <= 3; node++) {
       start(node);
     }
-    leader = observer.awaitAgreement(running.keySet());
+    leader = observer.awaitAgreement(running);
     follower = leader.nodeId() % 3 + 1;
-  }
-
-  @AfterEach
-  void killAll() {
-    running.values().forEach(LoggedProcess::close);
   }
 
   private void start(int node, String... more) {

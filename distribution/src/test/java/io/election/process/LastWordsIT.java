@@ -11,9 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,7 @@ class LastWordsIT {
 
   private static final Set<Integer> ALL = Set.of(1, 2, 3);
   private static final List<Integer> PORTS = Ports.consecutive(ALL.size());
-  private static final Map<Integer, LoggedProcess> RUNNING = new TreeMap<>();
+  @AutoClose private static final NodeProcesses RUNNING = new NodeProcesses();
 
   @TempDir private static Path directory;
 
@@ -49,11 +48,6 @@ class LastWordsIT {
                 "-Delection.timeout.min=8s",
                 "-Delection.timeout.max=12s")));
     RUNNING.put(node, LoggedProcess.start(directory, Map.of(), command));
-  }
-
-  @AfterAll
-  static void killAll() {
-    RUNNING.values().forEach(LoggedProcess::close);
   }
 
   @BeforeEach

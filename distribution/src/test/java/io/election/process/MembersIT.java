@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,12 +20,7 @@ class MembersIT {
   @TempDir private Path directory;
 
   private final List<Integer> ports = Ports.consecutive(4);
-  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
-
-  @AfterEach
-  void killAll() {
-    running.values().forEach(LoggedProcess::close);
-  }
+  @AutoClose private final NodeProcesses running = new NodeProcesses();
 
   private void start(int id, String... more) {
     running.put(
@@ -109,7 +102,7 @@ class MembersIT {
 
   /** Terms fall with a disk, so who has seen them before is no judge any more. */
   private int leaderOfAll() {
-    return new ClusterObserver(ports).awaitAgreement(running.keySet()).nodeId();
+    return new ClusterObserver(ports).awaitAgreement(running).nodeId();
   }
 
   private int anyBut(Integer... some) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.certificates.CertificateAuthority.Identity;
-import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -20,8 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +39,7 @@ class MutualTlsIT {
   private final List<Integer> ports = Ports.consecutive(NODES);
   private final ClusterObserver observer =
       new ClusterObserver(ports, port -> NodeAnswer.of(anybody, url(port)));
-  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
+  @AutoClose private final NodeProcesses running = new NodeProcesses();
 
   private static String url(int port) {
     return "https://" + ADDRESS + ":" + port;
@@ -53,7 +51,7 @@ class MutualTlsIT {
       renew(node, validity);
       start(node);
     }
-    return observer.awaitAgreement(running.keySet());
+    return observer.awaitAgreement(running);
   }
 
   private Identity renew(int node, Duration validity) {
@@ -79,11 +77,6 @@ class MutualTlsIT {
             .map(setting -> "-D" + setting)
             .toArray(String[]::new);
     running.put(node, NodeJar.run(directory, NodeJar.node(node, ports, settings)));
-  }
-
-  @AfterEach
-  void killAll() {
-    running.values().forEach(LoggedProcess::close);
   }
 
   /** On one cluster, because starting it takes longer than all that is done with it. */
@@ -188,13 +181,13 @@ class MutualTlsIT {
     int target = first.nodeId() % NODES + 1;
 
     HandOver.to(target, anybody, url(observer.port(first.nodeId())));
-    NodeAnswer second = observer.awaitAgreement(running.keySet());
+    NodeAnswer second = observer.awaitAgreement(running);
     assertThat(second.nodeId()).isEqualTo(target);
     assertThat(second.term()).isGreaterThan(first.term());
 
     running.get(target).awaitOutput("tells the others at once");
     running.remove(target).kill();
-    NodeAnswer third = observer.awaitAgreement(running.keySet());
+    NodeAnswer third = observer.awaitAgreement(running);
     assertThat(third.term()).isGreaterThan(second.term());
     assertThat(running.get(third.nodeId()).output())
         .as("last words need no certificate")
@@ -223,7 +216,7 @@ class MutualTlsIT {
         rest.isNegative() ? Duration.ofSeconds(5) : rest,
         answers -> answers.stream().allMatch(answer -> answer.term() == leader.term()),
         "nobody stands for election when the old certificates run out");
-    assertThat(observer.awaitAgreement(running.keySet()).nodeId()).isEqualTo(leader.nodeId());
+    assertThat(observer.awaitAgreement(running).nodeId()).isEqualTo(leader.nodeId());
 
     int follower = leader.nodeId() % NODES + 1;
     running.remove(follower).kill();
@@ -257,13 +250,6 @@ class MutualTlsIT {
   }
 
   private X509Certificate shownBy(int node) throws IOException {
-    try (SSLSocket socket =
-        (SSLSocket)
-            TlsClient.context(authority.certificate(), null)
-                .getSocketFactory()
-                .createSocket(ADDRESS, observer.port(node))) {
-      socket.startHandshake();
-      return (X509Certificate) socket.getSession().getPeerCertificates()[0];
-    }
+    return TlsClient.shownAt(authority.certificate(), ADDRESS, observer.port(node));
   }
 }

@@ -14,7 +14,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -24,7 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,8 +43,8 @@ class NamedElectionsIT {
   @TempDir private Path directory;
 
   private final ClusterObserver observer = new ClusterObserver(PORTS);
-  private final Map<Integer, LoggedProcess> nodes = new HashMap<>();
-  private final List<LoggedProcess> runs = new ArrayList<>();
+  @AutoClose private final NodeProcesses nodes = new NodeProcesses();
+  @AutoClose private final StartedProcesses runs = new StartedProcesses();
 
   @BeforeEach
   void startNodes() {
@@ -54,12 +53,6 @@ class NamedElectionsIT {
     for (int node = 1; node <= PORTS.size(); node++) {
       nodes.put(node, NodeJar.run(directory, NodeJar.node(node, PORTS, timings)));
     }
-  }
-
-  @AfterEach
-  void stopAll() {
-    runs.forEach(LoggedProcess::close);
-    nodes.values().forEach(LoggedProcess::close);
   }
 
   private static NodeClient client(int node) {

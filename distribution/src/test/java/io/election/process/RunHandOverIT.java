@@ -7,11 +7,10 @@ import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 class RunHandOverIT {
 
-  private static final List<LoggedProcess> NODES = new ArrayList<>();
+  @AutoClose private static final StartedProcesses NODES = new StartedProcesses();
   private static List<Integer> ports = List.of();
 
   @TempDir private static Path directory;
@@ -43,11 +42,6 @@ class RunHandOverIT {
               directory,
               NodeJar.node(id, ports, "-Delection.timeout.min=6s", "-Delection.timeout.max=14s")));
     }
-  }
-
-  @AfterAll
-  static void stopNodes() {
-    NODES.forEach(LoggedProcess::close);
   }
 
   @ParameterizedTest

@@ -1,19 +1,19 @@
 package io.election.process;
 
+import static io.election.fixtures.servers.LocalHost.read;
 import static io.election.process.Patiently.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.operations.Program;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ class RunIT {
 
   @TempDir private Path directory;
 
-  private FakeLeader node;
+  @AutoClose private FakeLeader node;
 
   @BeforeEach
   void startNode() throws IOException {
@@ -62,11 +62,6 @@ class RunIT {
 
   private Path programs() {
     return directory.resolve("programs");
-  }
-
-  @AfterEach
-  void stopNode() {
-    node.close();
   }
 
   /** The ways to lose a leader. Each gives the instant at which its lease ends. */
@@ -380,13 +375,5 @@ class RunIT {
     List<ProcessEnd> tree = new ArrayList<>(List.of(ProcessEnd.of(process)));
     process.descendants().map(ProcessEnd::of).forEach(tree::add);
     return tree;
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
   }
 }

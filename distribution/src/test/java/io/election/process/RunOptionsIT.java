@@ -7,11 +7,10 @@ import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class RunOptionsIT {
 
-  private static final List<LoggedProcess> NODES = new ArrayList<>();
+  @AutoClose private static final StartedProcesses NODES = new StartedProcesses();
   private static final List<Integer> PORTS = Ports.consecutive(3);
 
   @TempDir private static Path directory;
@@ -38,11 +37,6 @@ class RunOptionsIT {
     try (LoggedProcess first = run(1, "true")) {
       assertThat(first.exitCode()).isZero();
     }
-  }
-
-  @AfterAll
-  static void stopNodes() {
-    NODES.forEach(LoggedProcess::close);
   }
 
   @Test

@@ -13,14 +13,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +35,8 @@ class ScriptIT {
   @TempDir private Path directory;
 
   private final ClusterObserver observer = new ClusterObserver(PORTS);
-  private final Map<Integer, LoggedProcess> nodes = new HashMap<>();
-  private final List<LoggedProcess> scripts = new ArrayList<>();
+  @AutoClose private final NodeProcesses nodes = new NodeProcesses();
+  @AutoClose private final StartedProcesses scripts = new StartedProcesses();
 
   @BeforeEach
   void startNodes() {
@@ -46,12 +45,6 @@ class ScriptIT {
     for (int node = 1; node <= PORTS.size(); node++) {
       nodes.put(node, NodeJar.run(directory, NodeJar.node(node, PORTS, timings)));
     }
-  }
-
-  @AfterEach
-  void stopAll() {
-    scripts.forEach(LoggedProcess::close);
-    nodes.values().forEach(LoggedProcess::close);
   }
 
   /** As on a machine of this name. */

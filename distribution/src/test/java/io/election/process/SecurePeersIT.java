@@ -2,7 +2,6 @@ package io.election.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import io.election.operations.OperationsFiles;
 import io.election.operations.Program;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -43,8 +41,7 @@ class SecurePeersIT {
     List<Integer> ports = Ports.consecutive(3);
     ClusterObserver observer =
         new ClusterObserver(ports, port -> NodeAnswer.of(client, "https://localhost:" + port));
-    List<LoggedProcess> running = new ArrayList<>();
-    try {
+    try (StartedProcesses running = new StartedProcesses()) {
       // Two of three are a majority.
       for (int node : List.of(1, 2)) {
         Path home = Files.createDirectories(directory.resolve("home-" + node + "/config"));
@@ -56,8 +53,6 @@ class SecurePeersIT {
         running.add(NodeJar.run(home.getParent(), NodeJar.node(node, ports)));
       }
       observer.awaitAgreement(Set.of(1, 2));
-    } finally {
-      running.forEach(LoggedProcess::close);
     }
   }
 

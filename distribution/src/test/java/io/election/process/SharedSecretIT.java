@@ -47,7 +47,7 @@ class SharedSecretIT {
   private final List<Integer> proxyPorts = allPorts.subList(NODES, 2 * NODES);
   private final ClusterObserver observer = new ClusterObserver(ports);
   private final Map<Integer, TcpProxy> lines = new TreeMap<>();
-  private final Map<Integer, LoggedProcess> running = new TreeMap<>();
+  private final NodeProcesses running = new NodeProcesses();
 
   private NodeAnswer boot() throws IOException {
     Files.writeString(directory.resolve("secret"), SECRET + "\n");
@@ -55,7 +55,7 @@ class SharedSecretIT {
       lines.put(node, TcpProxy.recording(proxyPorts.get(node - 1), observer.port(node)));
     }
     IntStream.rangeClosed(1, NODES).forEach(this::start);
-    return observer.awaitAgreement(running.keySet());
+    return observer.awaitAgreement(running);
   }
 
   /** A node that finds its peers behind the proxies. The last runs in Egypt. */
@@ -86,7 +86,7 @@ class SharedSecretIT {
 
   @AfterEach
   void stop() throws IOException {
-    running.values().forEach(LoggedProcess::close);
+    running.close();
     for (TcpProxy line : lines.values()) {
       line.close();
     }
@@ -111,7 +111,7 @@ class SharedSecretIT {
     int target = first.nodeId() % NODES + 1;
     int third = target % NODES + 1;
     HandOver.to(target, HTTP, url(first.nodeId()));
-    NodeAnswer leader = observer.awaitAgreement(running.keySet());
+    NodeAnswer leader = observer.awaitAgreement(running);
     assertThat(leader.nodeId()).isEqualTo(target);
     assertThat(leader.term()).isGreaterThan(first.term());
     PeerMessage vote = last(third, PeerMessage.VOTE, "\"preVote\":false,\"transfer\":{");
@@ -240,7 +240,7 @@ class SharedSecretIT {
   void failsOverAndTurnsAwayWhoHasAnotherSecret() throws Exception {
     NodeAnswer first = boot();
     running.remove(first.nodeId()).kill();
-    NodeAnswer second = observer.awaitAgreement(running.keySet());
+    NodeAnswer second = observer.awaitAgreement(running);
     assertThat(second.term()).isGreaterThan(first.term());
 
     Files.writeString(directory.resolve("secret"), "another secret of some length");

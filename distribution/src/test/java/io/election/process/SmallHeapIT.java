@@ -33,13 +33,13 @@ class SmallHeapIT {
 
   @TempDir private Path directory;
 
-  private final List<LoggedProcess> nodes = new ArrayList<>();
+  private final StartedProcesses nodes = new StartedProcesses();
   private final List<Socket> sockets = new ArrayList<>();
   private int port;
 
   @AfterEach
   void stop() throws IOException {
-    nodes.forEach(LoggedProcess::close);
+    nodes.close();
     closeSockets();
   }
 

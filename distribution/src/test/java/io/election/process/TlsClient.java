@@ -1,19 +1,19 @@
 package io.election.process;
 
+import static io.election.fixtures.certificates.CertificateAuthority.context;
+
 import io.election.fixtures.certificates.CertificateAuthority.Identity;
+import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +28,12 @@ final class TlsClient {
    * @param trusted a CA
    */
   static HttpClient anonymous(X509Certificate trusted) {
-    return with(context(trusted, null));
+    return with(context(trusted));
   }
 
   /** One that shows this certificate, even to a server that says it does not want it. */
   static HttpClient showing(X509Certificate trusted, Identity identity) {
-    return with(context(trusted, identity));
+    return with(context(trusted, new Shown(identity)));
   }
 
   private static HttpClient with(SSLContext context) {
@@ -44,22 +44,13 @@ final class TlsClient {
         .build();
   }
 
-  static SSLContext context(X509Certificate trusted, @Nullable Identity identity) {
-    try {
-      KeyStore trust = KeyStore.getInstance(KeyStore.getDefaultType());
-      trust.load(null, null);
-      trust.setCertificateEntry("authority", trusted);
-      TrustManagerFactory factory =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(trust);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
-          identity == null ? null : new KeyManager[] {new Shown(identity)},
-          factory.getTrustManagers(),
-          null);
-      return context;
-    } catch (java.io.IOException | GeneralSecurityException failure) {
-      throw new IllegalStateException(failure);
+  /** Returns the certificate that the server on this port shows. */
+  static X509Certificate shownAt(X509Certificate trusted, String host, int port)
+      throws IOException {
+    try (Socket socket = context(trusted).getSocketFactory().createSocket(host, port)) {
+      SSLSocket tls = (SSLSocket) socket;
+      tls.startHandshake();
+      return (X509Certificate) tls.getSession().getPeerCertificates()[0];
     }
   }
 

@@ -23,7 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,10 +35,10 @@ class BalancerTest {
   private static final UUID ID = new UUID(0, 1);
   private static final String ATTACH = "/named/v1/sessions/" + ID + "/attach";
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
   private ScriptedNode follower;
   private ScriptedNode leader;
-  private TcpProxy balancer;
+  @AutoClose private TcpProxy balancer;
   private List<URI> given;
   private String elsewhere;
 
@@ -55,12 +55,6 @@ class BalancerTest {
     leader = nodes.node().says(ScriptedNodes.leading(1, 7));
     balancer = TcpProxy.before(follower.port(), follower.port(), leader.port());
     given = List.of(URI.create(balancer.url()));
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    balancer.close();
-    nodes.close();
   }
 
   @Test

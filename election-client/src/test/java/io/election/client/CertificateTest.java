@@ -10,7 +10,9 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.election.api.file.TextFile;
 import io.election.client.NodeException.Problem;
+import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.nodes.ScriptedNodes;
+import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,12 +20,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Key;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -37,56 +34,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class CertificateTest {
 
-  private static final String PASSWORD = "changeit";
-
   /** Each vouches for itself. */
   @TempDir private static Path directory;
 
   private HttpsServer server;
 
   @BeforeAll
-  static void makeCertificates() throws Exception {
+  static void makeCertificates() {
     for (String name : List.of("node-2", "stranger", "ada")) {
-      make(name);
+      new CertificateAuthority(name).identity().write(directory, name);
     }
-  }
-
-  private static void make(String name) throws Exception {
-    Path store = directory.resolve(name + ".p12");
-    Process keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-alias",
-                name,
-                "-dname",
-                "CN=" + name,
-                "-validity",
-                "2",
-                "-storetype",
-                "PKCS12",
-                "-keystore",
-                store.toString(),
-                "-storepass",
-                PASSWORD)
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve(name + ".log").toFile())
-            .start();
-    assertThat(keytool.waitFor()).isZero();
-    KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
-    Key key = keys.getKey(name, PASSWORD.toCharArray());
-    Certificate certificate = keys.getCertificate(name);
-    pem(name + ".key", "PRIVATE KEY", key.getEncoded());
-    pem(name + ".crt", "CERTIFICATE", certificate.getEncoded());
-  }
-
-  private static void pem(String file, String kind, byte[] content) throws IOException {
-    Files.writeString(
-        directory.resolve(file),
-        "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-            .formatted(kind, Base64.getMimeEncoder().encodeToString(content), kind));
   }
 
   private static String read(String name) throws IOException {
@@ -188,10 +145,7 @@ class CertificateTest {
     Files.writeString(certificate, read("ada.crt"));
     Files.writeString(key, read("ada.key"));
 
-    while (catchThrowableOfType(NodeException.class, node::status) != null) {
-      assertThat(Thread.currentThread().isInterrupted()).as("timed out").isFalse();
-      LockSupport.parkNanos(100_000_000);
-    }
+    LocalHost.await(() -> catchThrowableOfType(NodeException.class, node::status) == null);
     try (NodeEvents events = node.events()) {
       assertThat(events.next()).hasFieldOrPropertyWithValue("term", 7L);
     }

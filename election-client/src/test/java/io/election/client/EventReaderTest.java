@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,16 +21,11 @@ class EventReaderTest {
 
   private static final String PATH = "/election/events";
 
-  private ScriptedNode node;
+  @AutoClose private ScriptedNode node;
 
   @BeforeEach
   void startNode() throws IOException {
     node = new ScriptedNode();
-  }
-
-  @AfterEach
-  void stopNode() {
-    node.close();
   }
 
   @Test

@@ -22,7 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,17 +39,13 @@ class KeepAliveStreamTest {
   /** The text {@code {"op":0,"event":1}} in two frames. */
   private static final String ANSWER = "01087b226f70223a302c" + "800a226576656e74223a317d";
 
+  @AutoClose
   private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+
   private final URI url = URI.create("http://localhost:" + server.getLocalPort());
-  private final KeepAliveStream stream = new KeepAliveStream();
+  @AutoClose private final KeepAliveStream stream = new KeepAliveStream();
 
   KeepAliveStreamTest() throws IOException {}
-
-  @AfterEach
-  void close() throws IOException {
-    stream.close();
-    server.close();
-  }
 
   @Test
   void newLeaderGetsRequestsForAboutOneLease() {

@@ -16,7 +16,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +27,7 @@ class NodeClientTest {
 
   private static final String NODE_3_LEADS = "{\"leaderId\":3,\"term\":9}";
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
   private ScriptedNode node;
   private NodeClient client;
 
@@ -35,11 +35,6 @@ class NodeClientTest {
   void startNode() throws IOException {
     node = nodes.node();
     client = NodeClient.of(URI.create(node.url()));
-  }
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
   }
 
   @Test

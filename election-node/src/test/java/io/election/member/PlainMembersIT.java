@@ -16,7 +16,6 @@ import io.election.tasks.Worker;
 import io.election.transport.stream.StreamTransportFactory;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,12 +156,8 @@ class PlainMembersIT {
   /** Returns only whole lines. Every wait reads them, and so fails if a member has died. */
   private List<String> lines(int id, String stream) {
     processes.values().forEach(LoggedProcess::assertAlive);
-    try {
-      String text = Files.readString(output(id, stream));
-      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    String text = LocalHost.read(output(id, stream));
+    return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
   }
 
   private Path output(int id, String stream) {

@@ -6,7 +6,7 @@ import io.election.contracts.FaultyLink;
 import io.election.contracts.FaultyLink.State;
 import io.election.fixtures.servers.H2Server;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,16 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 class H2ServerTest extends LeaseTableContract {
 
   @TempDir static Path directory;
-  private static H2Server server;
+  @AutoClose private static H2Server server;
 
   @BeforeAll
   static void start() {
     server = new H2Server(System.getProperty("java.class.path"), directory);
-  }
-
-  @AfterAll
-  static void kill() {
-    server.close();
   }
 
   @Override

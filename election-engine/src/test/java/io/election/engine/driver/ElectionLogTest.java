@@ -7,21 +7,16 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.transport.Refusal;
 import io.election.engine.named.NamedEffect;
 import io.election.fixtures.LogLines;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Rule E2: a repeated cause is not repeated line by line, ERROR only where a person must act. */
 class ElectionLogTest {
 
-  private final LogLines lines = LogLines.open();
+  @AutoClose private final LogLines lines = LogLines.open();
   private final ElectionLog log =
       new ElectionLog(
           1, new Addresses(RunningNode.MEMBERS, ScriptedTransport.MEMBERS), QueuedLogger.create());
-
-  @AfterEach
-  void leave() {
-    lines.close();
-  }
 
   @Test
   void sameRefusalIsToldOnce() {

@@ -6,7 +6,7 @@ import io.election.test.FakeElection;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -15,16 +15,11 @@ class HealthWatchTest {
 
   private final FakeElection election = new FakeElection();
   private final AtomicBoolean healthy = new AtomicBoolean(true);
-  private final HealthWatch watch = new HealthWatch(election, election, healthy::get);
+  @AutoClose private final HealthWatch watch = new HealthWatch(election, election, healthy::get);
 
   @BeforeEach
   void lead() {
     election.grant();
-  }
-
-  @AfterEach
-  void close() {
-    watch.close();
   }
 
   private void look(int times) {

@@ -37,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** From the record of the last start to the first word of this one. */
@@ -50,7 +50,7 @@ class NodeRecordTest {
 
   private static final NodeTokenFloor NO_FLOOR = new NodeTokenFloor(new TermFloor(0));
 
-  private final LogLines log = LogLines.open();
+  @AutoClose private final LogLines log = LogLines.open();
 
   private @Nullable PersistentState record;
   private @Nullable StoreException failure;
@@ -60,11 +60,6 @@ class NodeRecordTest {
   /** The log and the calls of the store and the transport, in order. */
   private List<String> story() {
     return log.told();
-  }
-
-  @AfterEach
-  void stopListening() {
-    log.close();
   }
 
   @Test

@@ -3,9 +3,6 @@ package io.election.engines;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,11 +41,7 @@ final class ExampleProcess extends LoggedProcess {
 
   /** The process of a replica, which changes when the script restarts it. */
   long pid(int node) {
-    try {
-      return Long.parseLong(Files.readString(data.resolve("node-" + node + ".pid")).strip());
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return Long.parseLong(LocalHost.read(data.resolve("node-" + node + ".pid")).strip());
   }
 
   void signal(String name, int node) {

@@ -20,7 +20,6 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +31,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -143,13 +141,7 @@ class MutualTlsStreamTest {
 
   @Test
   void aClientWithoutACertificateReachesTheListenerButCannotUpgrade() throws Exception {
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    trusted.setCertificateEntry("ca", authority.certificate());
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(trusted);
-    SSLContext anonymous = SSLContext.getInstance("TLS");
-    anonymous.init(null, trust.getTrustManagers(), null);
+    SSLContext anonymous = CertificateAuthority.context(authority.certificate());
     start(anonymous, context(2));
 
     assertThat(failure()).hasMessageContaining("came without a certificate");

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class PortListenerTest {
 
-  private final TestMember node = new TestMember(1);
+  @AutoClose private final TestMember node = new TestMember(1);
 
   private record FixedMonitor(ElectionStatus status) implements ElectionMonitor {
     @Override
@@ -65,11 +65,6 @@ class PortListenerTest {
             Duration.ofNanos(42));
     node.monitor = Optional.of(new FixedMonitor(status));
     node.start();
-  }
-
-  @AfterEach
-  void close() {
-    node.close();
   }
 
   private Socket connect() throws IOException {

@@ -13,7 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,14 +26,8 @@ class SharedSecretStreamTest {
   private static final String OLD = "the old secret of this cluster\n";
   private static final String NEW = "the new secret of this cluster\n";
 
-  private final TestMember one = new TestMember(1);
-  private final TestMember two = new TestMember(2);
-
-  @AfterEach
-  void close() {
-    one.close();
-    two.close();
-  }
+  @AutoClose private final TestMember one = new TestMember(1);
+  @AutoClose private final TestMember two = new TestMember(2);
 
   private void start(String ofOne, String ofTwo) {
     one.secret = Optional.of(ofOne).filter(text -> !text.isEmpty()).map(SharedSecret::new);

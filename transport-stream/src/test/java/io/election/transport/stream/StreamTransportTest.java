@@ -31,7 +31,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,14 +39,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class StreamTransportTest {
 
-  private final TestMember one = new TestMember(1);
-  private final TestMember two = new TestMember(2);
-
-  @AfterEach
-  void close() {
-    one.close();
-    two.close();
-  }
+  @AutoClose private final TestMember one = new TestMember(1);
+  @AutoClose private final TestMember two = new TestMember(2);
 
   @Test
   void theServiceLoaderFindsTheFactory() {

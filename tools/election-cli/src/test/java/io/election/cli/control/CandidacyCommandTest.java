@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,12 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code pause} and {@code resume}. */
 class CandidacyCommandTest {
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
-  }
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
   @Test
   void aNodeMayBeNamedByItsId() throws Exception {

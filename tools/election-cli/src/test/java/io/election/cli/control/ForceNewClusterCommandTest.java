@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** {@code members force-new-cluster}. */
@@ -27,17 +27,12 @@ class ForceNewClusterCommandTest {
 
   private static final String YES = "--yes-i-lose-the-other-members";
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
   private final Member self;
 
   ForceNewClusterCommandTest() throws IOException {
     self = member(1, ScriptedNodes.nobody());
-  }
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
   }
 
   private static Ran force(KeptRecord node, String... yes) {

@@ -6,7 +6,7 @@ import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,12 +16,7 @@ class HandOverCommandTest {
 
   private static final String NODE_3_LEADS = "{\"leaderId\":3,\"term\":9}";
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
-  }
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
   @Test
   void theTargetMayBeAnArgumentAsInTheConsole() throws Exception {

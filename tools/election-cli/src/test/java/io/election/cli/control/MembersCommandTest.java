@@ -6,7 +6,7 @@ import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.net.URI;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ class MembersCommandTest {
 
   private static final String CHANGED = "{\"members\":[]}";
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
   /** Where node 2 answers. */
   private String moved;
@@ -26,11 +26,6 @@ class MembersCommandTest {
   @BeforeEach
   void startNode2() throws Exception {
     moved = nodes.node().says(ScriptedNodes.standing(2, 8)).authority();
-  }
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
   }
 
   @Test

@@ -8,7 +8,7 @@ import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,12 +16,7 @@ class DoctorCommandTest {
 
   @TempDir private Path directory;
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
-  }
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
   @Test
   void membersThatWereNotNamedAreAskedTooAndNothingIsLeftOnTheDisk() throws Exception {

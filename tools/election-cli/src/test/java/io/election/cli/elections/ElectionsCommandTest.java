@@ -9,7 +9,7 @@ import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,17 +26,12 @@ class ElectionsCommandTest {
   private static final String REPORTS =
       "{\"name\":\"reports\",\"state\":\"FREE\",\"holder\":null,\"token\":null,\"waiting\":0}";
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
   private ScriptedNode leader;
 
   @BeforeEach
   void startLeader() throws IOException {
     leader = nodes.node().says(ScriptedNodes.leading(1, 7));
-  }
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
   }
 
   @Test

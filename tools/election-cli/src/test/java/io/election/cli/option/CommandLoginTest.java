@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +32,7 @@ class CommandLoginTest {
 
   @TempDir private Path directory;
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
   private ScriptedNode node;
 
   @BeforeEach
@@ -41,11 +41,6 @@ class CommandLoginTest {
     for (String verb : List.of("transfer", "resign", "pause", "resume")) {
       node.answers("/election/" + verb, 200, ANSWER);
     }
-  }
-
-  @AfterEach
-  void stopNode() {
-    nodes.close();
   }
 
   private String[] command(String line, String... more) {

@@ -7,17 +7,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.net.URI;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class StatusCommandTest {
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
-  }
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
   @Test
   void theLeaderComesFirstAndTheExitCodeIsDone() throws Exception {

@@ -9,7 +9,7 @@ import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.URI;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,12 +19,7 @@ class WatchCommandTest {
   private static final String FOLLOWS_NODE_1 =
       event("leader-changed", "8.4", "{\"term\":8,\"leaderId\":1,\"reason\":\"\"}");
 
-  private final ScriptedNodes nodes = new ScriptedNodes();
-
-  @AfterEach
-  void stopNodes() {
-    nodes.close();
-  }
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
   @Test
   void whoLeadsComesFirstAndThenEveryChangeAlsoAfterTheConnectionWasLost() throws Exception {

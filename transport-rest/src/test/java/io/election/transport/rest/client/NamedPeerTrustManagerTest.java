@@ -4,39 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.fixtures.certificates.CertificateAuthority;
-import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Arrays;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 
 /** Whom a node believes to have reached when it calls node 2. */
 class NamedPeerTrustManagerTest {
 
   private static final CertificateAuthority AUTHORITY = new CertificateAuthority("the members' CA");
-  private static final NamedPeerTrustManager TRUST = new NamedPeerTrustManager(chain(), 2);
-
-  private static X509TrustManager chain() {
-    try {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      store.setCertificateEntry("authority", AUTHORITY.certificate());
-      TrustManagerFactory factory =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(store);
-      return Arrays.stream(factory.getTrustManagers())
-          .map(X509TrustManager.class::cast)
-          .findFirst()
-          .orElseThrow();
-    } catch (IOException | GeneralSecurityException failure) {
-      throw new IllegalStateException(failure);
-    }
-  }
+  private static final NamedPeerTrustManager TRUST =
+      new NamedPeerTrustManager(CertificateAuthority.trusting(AUTHORITY.certificate()), 2);
 
   private static void reach(CertificateAuthority.Identity shown) throws CertificateException {
     TRUST.checkServerTrusted(new X509Certificate[] {shown.certificate()}, "ECDHE_ECDSA");

@@ -6,6 +6,9 @@ import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
 import io.election.client.NodeStatus;
+import io.election.fixtures.servers.HttpCalls;
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.security.identity.AuthenticationRequestContext;
 import io.quarkus.security.identity.IdentityProvider;
@@ -24,12 +27,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Application;
 import java.io.File;
-import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +54,6 @@ import org.junit.jupiter.api.io.TempDir;
 class GuardedApplicationTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(3);
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   /** Each process that tests has loopback addresses of its own, so all ports are free there. */
   private static final String NETWORK =
@@ -83,7 +81,7 @@ class GuardedApplicationTest {
 
   @TempDir private static File directory;
 
-  private static final List<Process> RUNNING = new ArrayList<>();
+  private static final List<LoggedProcess> RUNNING = new ArrayList<>();
 
   @ProdBuildResults private ProdModeTestResults built;
 
@@ -128,7 +126,7 @@ class GuardedApplicationTest {
   }
 
   @BeforeEach
-  void startReplicas() throws IOException {
+  void startReplicas() {
     if (RUNNING.isEmpty()) {
       for (int id : REPLICAS) {
         RUNNING.add(start(id));
@@ -137,30 +135,20 @@ class GuardedApplicationTest {
   }
 
   /** As the guide says. */
-  private Process start(int id) throws IOException {
+  private LoggedProcess start(int id) {
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                java.nio.file.Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                // Short runs: what a second compiler makes of them comes too late.
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Dnode.id=" + id,
-                "-Dquarkus.management.host=" + NETWORK + id));
+        LocalHost.java("-Dnode.id=" + id, "-Dquarkus.management.host=" + NETWORK + id);
     REPLICAS.forEach(
         member -> command.add("-Delection.members." + member + "=" + NETWORK + member + ":7101"));
     command.addAll(List.of("-jar", built.getBuiltArtifactPath().toAbsolutePath().toString()));
-    return new ProcessBuilder(command)
-        .directory(directory)
-        .redirectErrorStream(true)
-        // Kept, to be looked at when a test has failed.
-        .redirectOutput(new File("target/guarded-application-%d.txt".formatted(id)))
-        .start();
+    // Kept, to be looked at when a test has failed.
+    File log = new File("target/guarded-application-%d.txt".formatted(id));
+    return new LoggedProcess(new ProcessBuilder(command).directory(directory), log.toPath());
   }
 
   @AfterAll
   static void killReplicas() {
-    RUNNING.forEach(Process::destroyForcibly);
+    RUNNING.forEach(LoggedProcess::close);
   }
 
   private static URI url(int replica) {
@@ -172,13 +160,12 @@ class GuardedApplicationTest {
   }
 
   private static int answer(String method, String url, @Nullable String name) throws Exception {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url)).method(method, BodyPublishers.noBody());
+    HttpRequest.Builder request = HttpCalls.request(method, url, "");
     if (name != null) {
       byte[] login = (name + ":s3cret of " + name).getBytes(StandardCharsets.UTF_8);
       request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
     }
-    return HTTP.send(request.build(), BodyHandlers.discarding()).statusCode();
+    return HttpCalls.send(request).statusCode();
   }
 
   private static List<NodeStatus> awaitLeader() {
@@ -187,6 +174,7 @@ class GuardedApplicationTest {
         .ignoreException(NodeException.class)
         .until(
             () -> {
+              RUNNING.forEach(LoggedProcess::assertAlive);
               List<NodeStatus> seen = new ArrayList<>();
               for (int replica : REPLICAS) {
                 seen.add(NodeClient.of(url(replica), as("ben")).status());
