@@ -3,6 +3,7 @@ package io.election.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
+import io.election.api.internal.StatusDocument;
 import io.election.http.access.Demand;
 import io.election.http.access.Takes;
 import io.election.http.events.EventDocument;
@@ -11,8 +12,6 @@ import io.smallrye.common.annotation.NonBlocking;
 import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
 /** The state of this node, for people and tools. Always answers, from memory. */
@@ -32,10 +31,7 @@ public class ElectionResource {
   @Takes(value = Demand.READ, withoutNode = true)
   public Response status() {
     ElectionStatus status = monitor.status();
-    return Response.ok(Json.write(StatusDocument.of(status, monitor)))
-        // Whatever it accepts: "always" in the contract leaves no room for 406.
-        .type(MediaType.APPLICATION_JSON)
-        .header(HttpHeaders.CACHE_CONTROL, "no-store")
+    return Json.ok(Json.object(StatusDocument.of(status, monitor)))
         // Two looks at two nodes show how much faster one clock runs than the other.
         .header("X-Election-Uptime-Nanos", status.uptime().toNanos())
         .build();
@@ -48,9 +44,6 @@ public class ElectionResource {
     int nodeId = monitor.status().nodeId();
     ArrayNode entries = Json.array();
     monitor.history().forEach(event -> entries.add(EventDocument.of(event, nodeId).entry()));
-    return Response.ok(Json.write(entries))
-        .type(MediaType.APPLICATION_JSON)
-        .header(HttpHeaders.CACHE_CONTROL, "no-store")
-        .build();
+    return Json.ok(entries).build();
   }
 }

@@ -1,6 +1,5 @@
 package io.election.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Member;
@@ -12,8 +11,10 @@ import io.election.api.MembersResult.Changed;
 import io.election.api.MembersResult.Impossible;
 import io.election.api.MembersResult.NotLeading;
 import io.election.api.MembersResult.WouldLoseMajority;
+import io.election.api.internal.StatusDocument;
 import io.election.http.access.Demand;
 import io.election.http.access.Takes;
+import io.election.http.json.Json;
 import io.election.http.json.JsonFields;
 import io.election.http.json.Problem;
 import io.election.http.json.UnreadableMessageException;
@@ -195,9 +196,7 @@ public class MembersResource {
   }
 
   private static Response list(ElectionStatus status) {
-    ObjectNode json = StatusDocument.configuration(status.configuration());
-    json.set("members", StatusDocument.members(status));
-    return SteeringResource.done(json);
+    return Json.ok(Json.object(StatusDocument.members(status))).build();
   }
 
   /** Declared here and not in a provider: it must not see a host application's exceptions. */

@@ -3,6 +3,7 @@ package io.election.http;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Leader;
+import io.election.api.internal.StatusDocument;
 import io.election.http.access.Demand;
 import io.election.http.access.Takes;
 import io.election.http.json.Json;
@@ -11,8 +12,6 @@ import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.OPTIONS;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
 /**
@@ -63,14 +62,9 @@ public class RoleResource {
   private static Response answer(ElectionStatus status, boolean inThisRole) {
     Leader leader = status.leader();
     Response.ResponseBuilder response =
-        Response.status(inThisRole ? 200 : 503)
-            // Whatever it accepts: a load balancer reads the status alone.
-            .type(MediaType.APPLICATION_JSON)
-            .header(HttpHeaders.CACHE_CONTROL, "no-store")
-            .header("X-Election-Term", status.term())
-            .entity(
-                Json.write(
-                    StatusDocument.putLeader(Json.object(), leader).put("term", status.term())));
+        Json.ok(Json.object(StatusDocument.role(status)))
+            .status(inThisRole ? 200 : 503)
+            .header("X-Election-Term", status.term());
     if (leader != null) {
       response.header("X-Election-Leader", leader.id());
     }

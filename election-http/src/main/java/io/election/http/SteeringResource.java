@@ -1,6 +1,5 @@
 package io.election.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
@@ -11,6 +10,7 @@ import io.election.api.HandOverResult.NotHandedOver;
 import io.election.api.HandOverResult.NotLeading;
 import io.election.api.HandOverResult.UnknownMember;
 import io.election.api.Leader;
+import io.election.api.internal.StatusDocument;
 import io.election.http.access.Demand;
 import io.election.http.access.Takes;
 import io.election.http.json.Json;
@@ -85,7 +85,7 @@ public class SteeringResource {
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
     read(contentType, body).allowOnly();
     control.pause();
-    return done(Json.object().put("paused", true));
+    return Json.ok(Json.object().put("paused", true)).build();
   }
 
   /** From now on this node stands again. */
@@ -95,7 +95,7 @@ public class SteeringResource {
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
     read(contentType, body).allowOnly();
     control.resume();
-    return done(Json.object().put("paused", false));
+    return Json.ok(Json.object().put("paused", false)).build();
   }
 
   /** No body says the same as an empty object, whatever type a client gives to nothing. */
@@ -113,8 +113,9 @@ public class SteeringResource {
 
   private Response toHttp(HandOverResult result) {
     if (result instanceof HandedOver handedOver) {
-      return done(
-          Json.object().put("leaderId", handedOver.leaderId()).put("term", handedOver.term()));
+      return Json.ok(
+              Json.object().put("leaderId", handedOver.leaderId()).put("term", handedOver.term()))
+          .build();
     }
     if (result instanceof NotLeading) {
       return notLeading(monitor.status());
@@ -123,14 +124,6 @@ public class SteeringResource {
       return new Problem(404, unknownMember(unknown.id(), monitor.status())).toResponse();
     }
     return new Problem(504, ((NotHandedOver) result).reason()).toResponse();
-  }
-
-  static Response done(ObjectNode json) {
-    return Response.ok(Json.write(json))
-        // Whatever it accepts, as everywhere.
-        .type(MediaType.APPLICATION_JSON)
-        .header(HttpHeaders.CACHE_CONTROL, "no-store")
-        .build();
   }
 
   static Response notLeading(ElectionStatus status) {
@@ -146,7 +139,7 @@ public class SteeringResource {
                 leader.id(),
                 leader.address());
     Problem problem = new Problem(409, detail);
-    return problem.toResponse(StatusDocument.putLeader(problem.toJson(), leader));
+    return problem.toResponse(problem.toJson().setAll(Json.object(StatusDocument.leader(leader))));
   }
 
   static String unknownMember(int id, ElectionStatus status) {

@@ -15,8 +15,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ContainerNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.election.api.json.JsonValue;
 import jakarta.ws.rs.NotSupportedException;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -75,6 +79,22 @@ public final class Json {
   /** A new, empty array. */
   public static ArrayNode array() {
     return JsonNodeFactory.instance.arrayNode();
+  }
+
+  /** Returns the fields of an object, ready to be written or added to another. */
+  public static ObjectNode object(JsonValue fields) {
+    ObjectNode json = object();
+    fields
+        .members()
+        .forEach((name, value) -> json.putRawValue(name, new RawValue(value.toString())));
+    return json;
+  }
+
+  /** Begins an answer that is not to be cached. It is JSON whatever the request accepts. */
+  public static Response.ResponseBuilder ok(ContainerNode<?> json) {
+    return Response.ok(write(json))
+        .type(MediaType.APPLICATION_JSON)
+        .header(HttpHeaders.CACHE_CONTROL, "no-store");
   }
 
   /** The object or array as UTF-8. */

@@ -19,7 +19,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Locale;
 import java.util.function.Function;
@@ -107,10 +106,7 @@ public class Inquiry {
 
   /** An answer that is no refusal. */
   public static Response done(ObjectNode json) {
-    return Response.ok(Json.write(json))
-        .type(MediaType.APPLICATION_JSON)
-        .header(HttpHeaders.CACHE_CONTROL, "no-store")
-        .build();
+    return Json.ok(json).build();
   }
 
   /** Says why nothing was done, and where or when to ask again. */
