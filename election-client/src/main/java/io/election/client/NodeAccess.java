@@ -1,16 +1,20 @@
 package io.election.client;
 
+import io.election.api.file.Pem;
 import io.election.api.file.Reloading;
 import io.election.api.file.SecretFile;
 import io.election.api.file.TextFile;
+import io.election.api.internal.PemTls;
 import io.election.api.transport.Loopback;
 import io.election.api.transport.SharedSecret;
+import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collection;
@@ -23,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -200,11 +205,35 @@ public final class NodeAccess {
       @Nullable S certificate,
       @Nullable S privateKey,
       Function<S, TextFile> content) {
-    return new Tls(
-        PemTls.context(
-            authority == null ? null : () -> content.apply(authority),
-            certificate == null ? null : () -> content.apply(certificate),
-            privateKey == null ? null : () -> content.apply(privateKey)));
+    try {
+      KeyManager[] keys = null;
+      if (certificate != null && privateKey != null) {
+        TextFile own = named("certificate", () -> content.apply(certificate));
+        keys =
+            PemTls.keys(
+                named("certificate", () -> Pem.certificates(own)),
+                named("private-key", () -> Pem.privateKeyOf(own, content.apply(privateKey))));
+      }
+      NodeTrust trust = null;
+      if (authority != null) {
+        trust =
+            new NodeTrust(
+                named("certificate-authority", () -> Pem.certificates(content.apply(authority))));
+      }
+      return new Tls(PemTls.context(keys, trust));
+    } catch (GeneralSecurityException | IOException unusable) {
+      // Its own words may repeat what was given.
+      throw new IllegalArgumentException(
+          "certificate: the certificates are not a chain; put your own first, then each issuer once");
+    }
+  }
+
+  private static <T> T named(String name, Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException unusable) {
+      throw new IllegalArgumentException(name + ": " + unusable.getMessage(), unusable);
+    }
   }
 
   /**

@@ -1,9 +1,13 @@
 package io.election.client;
 
+import io.election.api.internal.PemTls;
 import io.election.api.transport.MemberCertificate;
+import java.io.IOException;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -15,8 +19,8 @@ final class NodeTrust extends X509ExtendedTrustManager {
 
   private final X509ExtendedTrustManager authority;
 
-  NodeTrust(X509ExtendedTrustManager authority) {
-    this.authority = authority;
+  NodeTrust(List<X509Certificate> authorities) throws GeneralSecurityException, IOException {
+    this.authority = (X509ExtendedTrustManager) PemTls.trust(authorities);
   }
 
   @Override

@@ -8,7 +8,9 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.election.api.file.Pem;
 import io.election.api.file.TextFile;
+import io.election.api.internal.PemTls;
 import io.election.client.NodeException.Problem;
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.nodes.ScriptedNodes;
@@ -60,7 +62,9 @@ class CertificateTest {
     server.setHttpsConfigurator(
         new HttpsConfigurator(
             PemTls.context(
-                () -> file("ada.crt"), () -> file(name + ".crt"), () -> file(name + ".key"))) {
+                PemTls.keys(
+                    Pem.certificates(file(name + ".crt")), Pem.privateKey(file(name + ".key"))),
+                PemTls.trust(Pem.certificates(file("ada.crt"))))) {
           @Override
           public void configure(HttpsParameters parameters) {
             var tls = getSSLContext().getDefaultSSLParameters();

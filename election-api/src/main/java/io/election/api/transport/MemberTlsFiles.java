@@ -3,16 +3,14 @@ package io.election.api.transport;
 import io.election.api.file.Pem;
 import io.election.api.file.Reloading;
 import io.election.api.file.TextFile;
+import io.election.api.internal.PemTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * The PEM files of a member that uses mutual TLS.
@@ -22,9 +20,6 @@ import javax.net.ssl.TrustManagerFactory;
  * @param authorities the certificates that sign those of the members
  */
 public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities) {
-
-  /** The key stores exist in memory only. */
-  private static final char[] NO_PASSWORD = {};
 
   /**
    * Reads the files, and reads them again when they change, until the result is closed.
@@ -55,32 +50,15 @@ public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities
               MemberCertificate.nameOf(nodeId)));
     }
     try {
-      KeyStore keyStore = emptyStore();
-      keyStore.setKeyEntry(
-          "own", Pem.privateKeyOf(own, key), NO_PASSWORD, chain.toArray(X509Certificate[]::new));
-      KeyManagerFactory keys =
-          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(keyStore, NO_PASSWORD);
-      KeyStore trustStore = emptyStore();
-      for (X509Certificate authority : Pem.certificates(trusted)) {
-        trustStore.setCertificateEntry("authority " + trustStore.size(), authority);
-      }
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(trustStore);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      SSLContext context =
+          PemTls.context(
+              PemTls.keys(chain, Pem.privateKeyOf(own, key)),
+              PemTls.trust(Pem.certificates(trusted)));
       // A resumed session skips the trust store, and its ticket can outlive this context.
       context.getServerSessionContext().setSessionTimeout(1);
       return context;
     } catch (GeneralSecurityException | IOException unusable) {
       throw own.refusal("is not a chain; put this node's certificate first, then each issuer once");
     }
-  }
-
-  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, NO_PASSWORD);
-    return store;
   }
 }

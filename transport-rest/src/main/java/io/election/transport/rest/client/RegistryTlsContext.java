@@ -1,5 +1,6 @@
 package io.election.transport.rest.client;
 
+import io.election.api.internal.PemTls;
 import io.quarkus.tls.TlsConfiguration;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -69,14 +69,9 @@ final class RegistryTlsContext implements Supplier<SSLContext> {
             CertificateFactory.getInstance("X.509")
                 .generateCRLs(new ByteArrayInputStream(list.getBytes())));
       }
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
+      return PemTls.context(
           configuration.getKeyStoreOptions().getKeyManagerFactory(vertx).getKeyManagers(),
-          new TrustManager[] {
-            new Unrevoked(PeerTlsConfiguration.chain(configuration, vertx), revoked)
-          },
-          null);
-      return context;
+          new Unrevoked(PeerTlsConfiguration.chain(configuration, vertx), revoked));
     } catch (Exception unusable) {
       throw new IllegalArgumentException(
           "quarkus.tls." + configuration.getName() + " cannot be used: " + unusable.getMessage(),

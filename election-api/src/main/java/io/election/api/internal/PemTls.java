@@ -1,0 +1,62 @@
+package io.election.api.internal;
+
+import io.election.api.file.Pem;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a TLS context of what {@link Pem} has read, for members and clients. */
+public final class PemTls {
+
+  /** The key stores exist in memory only. */
+  private static final char[] NO_PASSWORD = {};
+
+  private PemTls() {}
+
+  /** Returns a context. Null means that it shows no certificate, or trusts what Java trusts. */
+  public static SSLContext context(KeyManager @Nullable [] keys, @Nullable TrustManager trust)
+      throws GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys, trust == null ? null : new TrustManager[] {trust}, null);
+    return context;
+  }
+
+  /** Returns the managers that show this chain; it fails if the certificates form none. */
+  public static KeyManager[] keys(List<X509Certificate> chain, PrivateKey key)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = empty();
+    store.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+    KeyManagerFactory factory =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    factory.init(store, NO_PASSWORD);
+    return factory.getKeyManagers();
+  }
+
+  /** Returns a manager that trusts only these authorities. */
+  public static TrustManager trust(List<X509Certificate> authorities)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = empty();
+    for (X509Certificate authority : authorities) {
+      store.setCertificateEntry("authority " + store.size(), authority);
+    }
+    TrustManagerFactory factory =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    factory.init(store);
+    return factory.getTrustManagers()[0];
+  }
+
+  private static KeyStore empty() throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, NO_PASSWORD);
+    return store;
+  }
+}
