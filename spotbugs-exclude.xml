@@ -11,7 +11,7 @@
   </Match>
   <!-- One thread writes; what others read is volatile. -->
   <Match>
-    <Class name="~io\.election\.(engine\.driver\.(LoopProgress|MachineDriver)|tasks\.SupervisedTask|client\.(LeasedElection|LeaseKeeper|SessionKeeper|BackendKeeper))"/>
+    <Class name="~io\.election\.(engine\.driver\.(LoopProgress|MachineDriver)|tasks\.SupervisedTask|client\.internal\.elections\.(LeasedElection|LeaseKeeper|SessionKeeper|BackendKeeper))"/>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE,AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
   </Match>
   <!-- No two subscriptions have the same number. -->
@@ -179,12 +179,12 @@
   </Match>
   <!-- TLS goes on top if the URL asks for it, and RFC 6455 prescribes SHA-1 for the handshake. -->
   <Match>
-    <Class name="io.election.client.TextSocket"/>
+    <Class name="io.election.client.internal.http.TextSocket"/>
     <Bug pattern="UNENCRYPTED_SOCKET,WEAK_MESSAGE_DIGEST_SHA1"/>
   </Match>
   <!-- One thread uses each of these fields: the keeper's, an event loop, or the test's. -->
   <Match>
-    <Class name="~io\.election\.(client\.PartitionGroups|benchmarks\.SessionLoad.*|contracts\.transport\.TransportContract)"/>
+    <Class name="~io\.election\.(client\.internal\.elections\.PartitionGroups|benchmarks\.SessionLoad.*|contracts\.transport\.TransportContract)"/>
     <Bug code="AT"/>
   </Match>
   <!-- The private executor also serves as the lock of its keep-alive time. -->

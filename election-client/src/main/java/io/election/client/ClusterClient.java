@@ -6,6 +6,7 @@ import io.election.client.SearchDriver.Done;
 import io.election.client.SearchDriver.Failed;
 import io.election.client.SearchDriver.NotLeading;
 import io.election.client.SearchDriver.Outcome;
+import io.election.client.internal.http.NodeJson;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,9 +8,14 @@ import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.client.finder.LeaderFinder;
+import io.election.client.internal.elections.ClientElections;
+import io.election.client.internal.elections.ClientOptions;
+import io.election.client.internal.elections.ForbiddenNameException;
+import io.election.client.internal.elections.SessionKeeper;
 import io.election.client.named.ClientSession;
 import io.election.engine.loop.Container;
 import io.election.tasks.SuspensionAwareClock;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
@@ -83,7 +88,11 @@ public final class ElectionClient implements Elections, AutoCloseable {
             line,
             asking);
     keeper.onTrouble(troubleListener);
-    keeper.onRefusal(refusalListener);
+    keeper.onRefusal(
+        failure ->
+            failure instanceof NodeException refusal
+                && refusal.problem() == NodeException.Problem.LOGIN_REFUSED,
+        refusalListener);
     this.participation = new ClientElections(client, keeper, drainTimeout, container);
   }
 
@@ -257,7 +266,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
 
   @Override
   public Registration observePartitions(Consumer<? super Partitions> observer) {
-    return keeper.partitions.observe(observer);
+    return participation.observePartitions(observer);
   }
 
   /**
@@ -295,7 +304,7 @@ public final class ElectionClient implements Elections, AutoCloseable {
   private void detach() {
     try {
       line.ask(new NamedRequest.Detach(id));
-    } catch (NodeException | ForbiddenNameException unheard) {
+    } catch (IOException | ForbiddenNameException unheard) {
       // Its lease runs out.
     }
   }

@@ -1,6 +1,8 @@
 package io.election.client;
 
 import io.election.client.NodeException.Problem;
+import io.election.client.internal.http.LastBody;
+import io.election.client.internal.http.NodeJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

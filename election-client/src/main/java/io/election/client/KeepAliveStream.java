@@ -3,6 +3,8 @@ package io.election.client;
 import io.election.api.json.JsonValue;
 import io.election.api.named.NamedRequest.KeepAlive;
 import io.election.api.named.NamedResponse;
+import io.election.client.internal.http.SessionJson;
+import io.election.client.internal.http.TextSocket;
 import io.election.client.named.Polls;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -83,7 +85,13 @@ final class KeepAliveStream implements AutoCloseable {
       if (used == null) {
         // The handshake takes its time from the wait, so the answer is due as early as ever.
         int timeoutMillis = millis(nanosUntil(waitEndNanos) / 2);
-        used = TextSocket.open(url, SessionJson.streamPath(keepAlive), access, timeoutMillis);
+        used =
+            TextSocket.open(
+                url,
+                SessionJson.streamPath(keepAlive),
+                access.authorizationAt(url),
+                access::sockets,
+                timeoutMillis);
       }
       long waitNanos = nanosUntil(waitEndNanos);
       String text = String.valueOf(SessionJson.write(Polls.copy(keepAlive, waitNanos)));

@@ -3,6 +3,8 @@ package io.election.client;
 import io.election.api.Leader;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
+import io.election.client.internal.elections.ForbiddenNameException;
+import io.election.client.internal.elections.SessionKeeper;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

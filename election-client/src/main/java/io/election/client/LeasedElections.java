@@ -10,6 +10,10 @@ import io.election.api.lease.Owner;
 import io.election.api.lease.TokenFloor;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
+import io.election.client.internal.elections.BackendKeeper;
+import io.election.client.internal.elections.ClientElections;
+import io.election.client.internal.elections.ClientOptions;
+import io.election.client.internal.elections.LeasedElection;
 import io.election.client.lease.LeaseSession;
 import io.election.engine.loop.Container;
 import io.election.tasks.SuspensionAwareClock;
@@ -241,7 +245,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
 
   @Override
   public Registration observePartitions(Consumer<? super Partitions> observer) {
-    return keeper.partitions.observe(observer);
+    return participation.observePartitions(observer);
   }
 
   /**

@@ -8,6 +8,8 @@ import io.election.client.SearchDriver.NotLeading;
 import io.election.client.SearchDriver.Outcome;
 import io.election.client.SessionCall.Reply;
 import io.election.client.finder.LeaderSearch.Attempt;
+import io.election.client.internal.elections.ForbiddenNameException;
+import io.election.client.internal.elections.SessionKeeper;
 import io.election.client.named.Polls;
 import java.net.URI;
 import java.time.Duration;

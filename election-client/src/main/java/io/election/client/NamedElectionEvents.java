@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.json.JsonValue;
+import io.election.client.internal.http.NodeJson;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.election.client;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.Leader;
 import io.election.api.json.JsonValue;
+import io.election.client.internal.http.JacksonTrees;
+import io.election.client.internal.http.NodeJson;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;

@@ -7,6 +7,7 @@ import io.election.api.file.TextFile;
 import io.election.api.internal.PemTls;
 import io.election.api.transport.Loopback;
 import io.election.api.transport.SharedSecret;
+import io.election.client.internal.http.NodeTrust;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

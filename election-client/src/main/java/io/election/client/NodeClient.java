@@ -6,6 +6,8 @@ import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
+import io.election.client.internal.http.JacksonTrees;
+import io.election.client.internal.http.NodeJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -141,7 +143,7 @@ public final class NodeClient {
     }
     try {
       return new Status(
-          new Answered(url, NodeJson.status(json), JacksonTrees.of(json), answer.uptimeNanos()),
+          new Answered(url, NodeStatus.read(json), JacksonTrees.of(json), answer.uptimeNanos()),
           json.get("engine").text());
     } catch (IllegalArgumentException noStatus) {
       throw noAnswer(NO_NODE);

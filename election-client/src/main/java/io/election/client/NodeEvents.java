@@ -2,6 +2,8 @@ package io.election.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.json.JsonValue;
+import io.election.client.internal.http.JacksonTrees;
+import io.election.client.internal.http.NodeJson;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

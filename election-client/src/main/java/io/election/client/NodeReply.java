@@ -1,6 +1,7 @@
 package io.election.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.client.internal.http.JacksonTrees;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;

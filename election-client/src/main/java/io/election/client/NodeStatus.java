@@ -1,6 +1,8 @@
 package io.election.client;
 
 import io.election.api.Role;
+import io.election.api.json.JsonValue;
+import io.election.client.internal.http.NodeJson;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -66,4 +68,56 @@ public record NodeStatus(
       boolean reachable,
       @Nullable String kind,
       @Nullable String becomes) {}
+
+  /**
+   * Reads the answer to {@code GET /election}.
+   *
+   * @throws IllegalArgumentException if it is not the status of a node
+   */
+  static NodeStatus read(JsonValue json) {
+    if (!(json.get("isLeader").scalar() instanceof Boolean isLeader)) {
+      throw new IllegalArgumentException("there is no isLeader");
+    }
+    JsonValue impediment = json.get("impediment");
+    return new NodeStatus(
+        id(json, "nodeId"),
+        Role.valueOf(json.get("role").text()),
+        NodeJson.number(json, "term"),
+        json.get("votedFor").isNull() ? null : id(json, "votedFor"),
+        json.get("leaderId").isNull() ? null : id(json, "leaderId"),
+        optionalText(json, "leaderAddress"),
+        isLeader,
+        NodeJson.numberOrZero(json, "leaseRemainingMs"),
+        isTrue(json, "paused"),
+        json.get("members").elements().stream().map(NodeStatus::member).toList(),
+        optionalText(json, "clusterId"),
+        optionalText(json, "version"),
+        impediment.isNull() ? null : new Impediment(NodeJson.printable(impediment.get("detail"))));
+  }
+
+  private static Member member(JsonValue json) {
+    return new Member(
+        id(json, "id"),
+        optionalText(json, "address"),
+        isTrue(json, "self"),
+        isTrue(json, "reachable"),
+        optionalText(json, "kind"),
+        optionalText(json, "becomes"));
+  }
+
+  private static int id(JsonValue object, String name) {
+    long id = NodeJson.number(object, name);
+    if (id != (int) id) {
+      throw new IllegalArgumentException(name + " is out of range");
+    }
+    return (int) id;
+  }
+
+  private static boolean isTrue(JsonValue object, String name) {
+    return object.get(name).scalar() instanceof Boolean value && value;
+  }
+
+  private static @Nullable String optionalText(JsonValue object, String name) {
+    return object.get(name).isNull() ? null : NodeJson.printable(object.get(name));
+  }
 }

@@ -9,6 +9,9 @@ import io.election.client.SearchDriver.Done;
 import io.election.client.SearchDriver.NotLeading;
 import io.election.client.SearchDriver.Outcome;
 import io.election.client.finder.LeaderSearch.Attempt;
+import io.election.client.internal.elections.ForbiddenNameException;
+import io.election.client.internal.http.NodeJson;
+import io.election.client.internal.http.SessionJson;
 import io.election.client.named.Polls;
 import java.net.URI;
 import java.time.Duration;
@@ -79,7 +82,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
           },
           false);
     }
-    NamedResponse.Refused refused = SessionJson.refusal(refusal);
+    NamedResponse.Refused refused = SessionJson.refusal(refusal.problem());
     if (request instanceof NamedRequest.Browse && answer.httpStatus() == Reason.LIMIT.status()) {
       // A leader that writes too many lists has not failed, and the session must keep asking it.
       return outcome(new NamedResponse.Refused(Reason.LIMIT, refusal.words(), 0, 0), null);

@@ -5,6 +5,7 @@ import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
+import io.election.client.internal.http.NodeJson;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.election.client;
 
 import io.election.api.json.JsonValue;
 import io.election.client.NodeException.Problem;
+import io.election.client.internal.http.NodeJson;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -12,6 +12,7 @@ import io.election.api.file.Pem;
 import io.election.api.file.TextFile;
 import io.election.api.internal.PemTls;
 import io.election.client.NodeException.Problem;
+import io.election.client.internal.http.TextSocket;
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.nodes.ScriptedNodes;
 import io.election.fixtures.servers.LocalHost;
@@ -125,13 +126,13 @@ class CertificateTest {
   void sessionStreamTrustsTheNodesThatRequestsTrust() throws Exception {
     URI member = start("node-2");
     NodeAccess ofMember = NodeAccess.ANONYMOUS.withCertificates(read("node-2.crt"), null, null);
-    assertThatThrownBy(() -> TextSocket.open(member, "/", ofMember, 60_000))
+    assertThatThrownBy(() -> TextSocket.open(member, "/", null, ofMember::sockets, 60_000))
         .hasMessage("the upgrade was refused");
     server.stop(0);
 
     URI misnamed = start("stranger");
     NodeAccess ofStranger = NodeAccess.ANONYMOUS.withCertificates(read("stranger.crt"), null, null);
-    assertThatThrownBy(() -> TextSocket.open(misnamed, "/", ofStranger, 60_000))
+    assertThatThrownBy(() -> TextSocket.open(misnamed, "/", null, ofStranger::sockets, 60_000))
         .isInstanceOf(SSLHandshakeException.class);
   }
 

@@ -17,6 +17,8 @@ import io.election.api.named.NamedResponse.Refused;
 import io.election.api.named.Operation;
 import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
+import io.election.client.internal.elections.ForbiddenNameException;
+import io.election.client.internal.http.SessionJson;
 import io.election.client.named.ClientSession;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;

@@ -4,13 +4,15 @@ import io.election.api.Leader;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.client.NodeException.Problem;
+import io.election.client.internal.elections.ForbiddenNameException;
+import io.election.client.internal.elections.SessionKeeper;
 import io.election.fixtures.nodes.ScriptedLeader;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.Optional;
 
 /** Connects a client to a scripted leader. */
-record ScriptedLine(ScriptedLeader leader) implements SessionKeeper.Line {
+public record ScriptedLine(ScriptedLeader leader) implements SessionKeeper.Line {
 
   @Override
   public NamedResponse ask(NamedRequest request) throws NodeException, ForbiddenNameException {

@@ -5,6 +5,7 @@ import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Role;
+import io.election.client.internal.elections.LeasedElection;
 import java.time.Duration;
 import java.util.List;
 

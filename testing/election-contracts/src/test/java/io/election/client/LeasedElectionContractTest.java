@@ -6,6 +6,8 @@ import io.election.api.Leader;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
+import io.election.client.internal.elections.LeasedElection;
+import io.election.client.internal.elections.SessionKeeper;
 import io.election.contracts.ElectionContract;
 import io.election.engine.loop.Container;
 import io.election.fixtures.nodes.ScriptedLeader;

@@ -6,6 +6,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.log.LogQueue;
 import io.election.api.named.Client;
+import io.election.client.internal.elections.LeasedElection;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.RecordBackend;

@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import io.election.api.named.Client;
 import io.election.engine.loop.Container;
@@ -12,26 +12,26 @@ import org.jspecify.annotations.Nullable;
  * The options that the builders of both clients have, with their defaults. The builders keep their
  * own setters, because released code links against those.
  */
-final class ClientOptions {
+public final class ClientOptions {
 
-  Container container = Container.NONE;
-  Duration ttl = Duration.ofSeconds(5);
-  @Nullable String name;
-  String address = "";
+  public Container container = Container.NONE;
+  public Duration ttl = Duration.ofSeconds(5);
+  public @Nullable String name;
+  public String address = "";
   private Duration drainTimeout = Draining.DEFAULT_TIMEOUT;
 
-  Duration drainTimeout() {
+  public Duration drainTimeout() {
     return drainTimeout;
   }
 
-  void drainTimeout(Duration timeout) {
+  public void drainTimeout(Duration timeout) {
     if (timeout.isNegative()) {
       throw new IllegalArgumentException("the drain timeout must be zero or more, not " + timeout);
     }
     drainTimeout = timeout;
   }
 
-  Client client() {
+  public Client client() {
     return new Client(name == null ? nameOfProcess() : name, address);
   }
 

@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import java.util.Iterator;
 import java.util.LinkedHashSet;

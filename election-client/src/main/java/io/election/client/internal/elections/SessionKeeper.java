@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.lease.LeaseException;
@@ -9,11 +9,11 @@ import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedRequest.Browse;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.Numbered;
-import io.election.client.NodeException.Problem;
 import io.election.client.named.ClientSession;
 import io.election.client.named.ClientSession.Sent;
 import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,32 +24,34 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a client's session with a cluster alive: hands its requests to the line and its answers to
  * the session.
  */
-final class SessionKeeper extends LeaseKeeper {
+public final class SessionKeeper extends LeaseKeeper {
 
   private final Line line;
   private volatile long leaseNanos;
   private volatile Consumer<? super String> refusalListener = reason -> {};
+  private volatile Predicate<Throwable> isLoginRefused = failure -> false;
   private volatile @Nullable String trouble;
 
   /** Guarded by itself. */
   private final ClientSession session;
 
   /** How a request gets to whoever leads the cluster. */
-  interface Line {
+  public interface Line {
 
     /**
      * Blocks until there is an answer.
      *
-     * @throws NodeException if nobody has understood it
+     * @throws IOException if nobody has understood it
      * @throws ForbiddenNameException if this client may not lead one of the names in it
      */
-    NamedResponse ask(NamedRequest request) throws NodeException, ForbiddenNameException;
+    NamedResponse ask(NamedRequest request) throws IOException, ForbiddenNameException;
 
     /** Who leads this name, if that can be found out. Blocks, too. */
     Optional<Leader> leaderOf(String name);
@@ -62,7 +64,7 @@ final class SessionKeeper extends LeaseKeeper {
    * @param ttlNanos what is asked for, until the leader says what a lease is worth
    * @param asking runs what blocks until a node answers
    */
-  SessionKeeper(
+  public SessionKeeper(
       ClientSession session,
       Client client,
       long ttlNanos,
@@ -76,13 +78,14 @@ final class SessionKeeper extends LeaseKeeper {
     this.line = line;
   }
 
-  /** See {@link ElectionClient.Builder#onRefusal}. To be called once. */
-  void onRefusal(Consumer<? super String> listener) {
+  /** See {@code ElectionClient.Builder#onRefusal}. To be called once. */
+  public void onRefusal(Predicate<Throwable> isLoginRefused, Consumer<? super String> listener) {
+    this.isLoginRefused = isLoginRefused;
     refusalListener = listener;
   }
 
-  /** See {@link ElectionClient#trouble}. For any thread. */
-  Optional<String> trouble() {
+  /** See {@code ElectionClient#trouble}. For any thread. */
+  public Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }
 
@@ -123,7 +126,7 @@ final class SessionKeeper extends LeaseKeeper {
         throw new LeaseException(refused.detail(), null);
       }
       return (NamedResponse.Elections) response;
-    } catch (NodeException | ForbiddenNameException failure) {
+    } catch (IOException | ForbiddenNameException failure) {
       throw new LeaseException(String.valueOf(failure.getMessage()), failure);
     }
   }
@@ -168,7 +171,7 @@ final class SessionKeeper extends LeaseKeeper {
       return () -> answered(sent, response);
     } catch (ForbiddenNameException forbidden) {
       return () -> forbidden(sent, forbidden);
-    } catch (NodeException | RuntimeException | Error failure) {
+    } catch (IOException | RuntimeException | Error failure) {
       return () -> failed(sent, failure);
     }
   }
@@ -189,7 +192,7 @@ final class SessionKeeper extends LeaseKeeper {
     }
     String cause = String.valueOf(failure.getMessage());
     trouble = cause;
-    if (failure instanceof NodeException refusal && refusal.problem() == Problem.LOGIN_REFUSED) {
+    if (isLoginRefused.test(failure)) {
       refusalListener.accept(cause);
     }
     hasTrouble(cause);

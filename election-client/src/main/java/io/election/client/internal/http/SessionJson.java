@@ -1,6 +1,6 @@
-package io.election.client;
+package io.election.client.internal.http;
 
-import static io.election.client.NodeJson.number;
+import static io.election.client.internal.http.NodeJson.number;
 
 import io.election.api.json.JsonValue;
 import io.election.api.named.Hold;
@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * What a session says and hears, as it stands on the wire. Names go through unchanged, so nothing
  * of it is for a terminal but {@link #refusal}.
  */
-final class SessionJson {
+public final class SessionJson {
 
   private SessionJson() {}
 
   /** Where a session's requests go. */
-  static String path(NamedRequest request) {
+  public static String path(NamedRequest request) {
     if (request instanceof NamedRequest.Browse browse) {
       return BrowseJson.path(browse);
     }
@@ -37,7 +37,7 @@ final class SessionJson {
   }
 
   /** Where the WebSocket of a session is opened. */
-  static String streamPath(KeepAlive keepAlive) {
+  public static String streamPath(KeepAlive keepAlive) {
     return path(keepAlive.session()) + "/stream";
   }
 
@@ -46,7 +46,7 @@ final class SessionJson {
   }
 
   /** What they say; null for one that says nothing. */
-  static @Nullable JsonValue write(NamedRequest request) {
+  public static @Nullable JsonValue write(NamedRequest request) {
     if (request instanceof Attach attach) {
       return JsonValue.object(
           "op",
@@ -111,7 +111,7 @@ final class SessionJson {
    *
    * @throws IllegalArgumentException if that is not understood
    */
-  static NamedResponse read(NamedRequest request, byte[] body) {
+  public static NamedResponse read(NamedRequest request, byte[] body) {
     if (request instanceof NamedRequest.Browse) {
       return BrowseJson.read(body);
     }
@@ -122,7 +122,7 @@ final class SessionJson {
   }
 
   /** The same for an attach or a keep-alive whose answer is parsed already. */
-  static NamedResponse read(NamedRequest request, JsonValue json) {
+  public static NamedResponse read(NamedRequest request, JsonValue json) {
     if (request instanceof Attach) {
       return new NamedResponse.Attached(
           number(json, "incarnation"), number(json, "leaseMs"), number(json, "inheritingMs"));
@@ -152,8 +152,7 @@ final class SessionJson {
    *
    * @return null if it is no answer to a session's request
    */
-  static NamedResponse.@Nullable Refused refusal(HttpRefusal refusal) {
-    JsonValue problem = refusal.problem();
+  public static NamedResponse.@Nullable Refused refusal(JsonValue problem) {
     for (Reason reason : Reason.values()) {
       if (reason.name().equals(problem.get("reason").text())) {
         return new NamedResponse.Refused(

@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.lease.Grant;
@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the leases that a client has from a server that is none of ours. */
-final class BackendKeeper extends LeaseKeeper {
+public final class BackendKeeper extends LeaseKeeper {
 
   /** So many changes of the trouble are logged at once; after those, one in each interval. */
   private static final int REPORTS_AT_ONCE = 10;
@@ -46,7 +46,7 @@ final class BackendKeeper extends LeaseKeeper {
   /**
    * @param asking runs what blocks until the server answers
    */
-  BackendKeeper(
+  public BackendKeeper(
       LeaseSession session,
       Client client,
       Duration drainTimeout,
@@ -105,12 +105,12 @@ final class BackendKeeper extends LeaseKeeper {
   }
 
   /** The current cause for which any name is not acquired, renewed or released. For any thread. */
-  Optional<String> trouble() {
+  public Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }
 
   /** Completes when nothing is left that has to be given back. On the keeper's thread. */
-  CompletableFuture<Void> releasedAll() {
+  public CompletableFuture<Void> releasedAll() {
     CompletableFuture<Void> released = new CompletableFuture<>();
     releasedAll = released;
     return released;

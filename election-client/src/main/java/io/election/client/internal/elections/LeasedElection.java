@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * keeper holds; what the application does because of that runs as it does at a node. Methods
  * without {@code public} are for the keeper's thread.
  */
-final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awaited {
+public final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awaited {
 
   /** For so long it is good enough to know who else leads. */
   private static final long KNOWLEDGE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -118,7 +118,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   }
 
   /** From now on it knows who leads before anybody asks. For any thread. */
-  void keepObserving() {
+  public void keepObserving() {
     isObserved = true;
   }
 
@@ -159,7 +159,7 @@ final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awai
   }
 
   /** The last events, oldest first. */
-  List<ElectionEvent> history() {
+  public List<ElectionEvent> history() {
     return work.history();
   }
 

@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.lease.LeaseException;
@@ -114,7 +114,7 @@ abstract class LeaseKeeper {
   abstract Level levelOfLeaderships();
 
   /** Tells what keeps the client from taking part not only to the log. To be called once. */
-  void onTrouble(Consumer<? super String> listener) {
+  public void onTrouble(Consumer<? super String> listener) {
     troubleListener = listener;
   }
 
@@ -138,14 +138,14 @@ abstract class LeaseKeeper {
   }
 
   /** Ends the thread. Nothing is renewed any more. */
-  void close() {
+  public void close() {
     closed = true;
     lookups.clear();
     LockSupport.unpark(thread);
   }
 
   /** Has the keeper's thread do something. For any thread. */
-  void execute(Runnable task) {
+  public void execute(Runnable task) {
     news.add(task);
     LockSupport.unpark(thread);
   }

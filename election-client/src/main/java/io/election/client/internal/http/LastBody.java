@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.http;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * reach another node (rule K8). Java's newer HTTP client closes a connection only if the
  * subscription is cancelled before the body is complete.
  */
-final class LastBody implements BodySubscriber<InputStream> {
+public final class LastBody implements BodySubscriber<InputStream> {
 
   private final ByteBuffer bytes;
   private final CompletableFuture<InputStream> body = new CompletableFuture<>();
   private @Nullable Subscription subscription;
 
-  LastBody(int length) {
+  public LastBody(int length) {
     this.bytes = ByteBuffer.allocate(length);
   }
 

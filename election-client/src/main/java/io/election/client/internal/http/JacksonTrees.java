@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * in the client may load one of its classes. The generated {@code equals}, {@code hashCode} and
  * {@code toString} of a record would, so these records have their own.
  */
-final class JacksonTrees {
+public final class JacksonTrees {
 
   private static final boolean IS_PRESENT = isPresent();
 
@@ -27,11 +27,11 @@ final class JacksonTrees {
   }
 
   /** Returns null without Jackson. */
-  static @Nullable ObjectNode of(JsonValue object) {
+  public static @Nullable ObjectNode of(JsonValue object) {
     return IS_PRESENT ? Converter.object(object) : null;
   }
 
-  static ObjectNode required(@Nullable ObjectNode tree) {
+  public static ObjectNode required(@Nullable ObjectNode tree) {
     if (tree == null) {
       throw new IllegalStateException(
           "this method needs com.fasterxml.jackson.core:jackson-databind on the class path");

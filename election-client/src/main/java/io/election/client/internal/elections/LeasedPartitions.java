@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.PartitionStatus;
@@ -7,6 +7,7 @@ import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
+import io.election.client.internal.http.NodeJson;
 import io.election.client.partition.HolderList;
 import io.election.client.partition.PartitionPlanner;
 import java.lang.System.Logger.Level;

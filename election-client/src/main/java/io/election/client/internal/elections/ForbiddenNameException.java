@@ -1,7 +1,7 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 /** Nothing of a request was done: whoever asks may not lead one of the names in it. */
-final class ForbiddenNameException extends Exception {
+public final class ForbiddenNameException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
@@ -10,12 +10,12 @@ final class ForbiddenNameException extends Exception {
   /**
    * @param reason in one line for people
    */
-  ForbiddenNameException(String name, String reason) {
+  public ForbiddenNameException(String name, String reason) {
     super(reason);
     this.name = name;
   }
 
-  String name() {
+  public String name() {
     return name;
   }
 }

@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -16,8 +16,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The JDK's WebSocket needs an {@code HttpClient}, whose thread cannot be stopped on Java 17. This
  * one has no thread. One thread uses it at a time, and any may close it.
  */
-final class TextSocket implements AutoCloseable {
+public final class TextSocket implements AutoCloseable {
 
   private static final int LONGEST_HEAD_BYTES = 8 * 1024;
   private static final int LONGEST_ANSWER_BYTES = 1 << 20;
@@ -54,7 +56,12 @@ final class TextSocket implements AutoCloseable {
    *
    * @throws IOException if it does not answer, or does not switch to the WebSocket protocol
    */
-  static TextSocket open(URI url, String path, NodeAccess access, int timeoutMillis)
+  public static TextSocket open(
+      URI url,
+      String path,
+      @Nullable String login,
+      Supplier<SSLSocketFactory> sockets,
+      int timeoutMillis)
       throws IOException {
     boolean isTls = url.getScheme().equals("https");
     String host = url.getHost().replace("[", "").replace("]", "");
@@ -64,9 +71,8 @@ final class TextSocket implements AutoCloseable {
       tcp.connect(new InetSocketAddress(host, port), timeoutMillis);
       tcp.setTcpNoDelay(true);
       tcp.setSoTimeout(timeoutMillis);
-      TextSocket opened = new TextSocket(tcp, isTls ? withTls(tcp, host, access) : tcp);
-      opened.upgrade(
-          url.getRawPath() + path, url.getHost() + ":" + port, access.authorizationAt(url));
+      TextSocket opened = new TextSocket(tcp, isTls ? withTls(tcp, host, sockets.get()) : tcp);
+      opened.upgrade(url.getRawPath() + path, url.getHost() + ":" + port, login);
       return opened;
     } catch (IOException | RuntimeException failure) {
       tcp.close();
@@ -74,8 +80,9 @@ final class TextSocket implements AutoCloseable {
     }
   }
 
-  private static Socket withTls(Socket tcp, String host, NodeAccess access) throws IOException {
-    SSLSocket tls = (SSLSocket) access.sockets().createSocket(tcp, host, tcp.getPort(), true);
+  private static Socket withTls(Socket tcp, String host, SSLSocketFactory sockets)
+      throws IOException {
+    SSLSocket tls = (SSLSocket) sockets.createSocket(tcp, host, tcp.getPort(), true);
     SSLParameters parameters = tls.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     tls.setSSLParameters(parameters);
@@ -119,7 +126,7 @@ final class TextSocket implements AutoCloseable {
    *
    * @throws IOException if anything else arrives, or nothing in time; the socket is then of no use
    */
-  byte[] exchange(String text, int timeoutMillis) throws IOException {
+  public byte[] exchange(String text, int timeoutMillis) throws IOException {
     socket.setSoTimeout(timeoutMillis);
     send(text.getBytes(UTF_8));
     ByteArrayOutputStream answer = new ByteArrayOutputStream();

@@ -1,6 +1,7 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import io.election.api.Partitions;
+import io.election.api.Registration;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
@@ -20,10 +21,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The elections in which a client takes part, each once, from the first to the last. */
-final class ClientElections {
+public final class ClientElections {
 
   /** A listener that takes longer is told in the log. */
   private static final Duration PATIENCE_WITH_LISTENERS = Duration.ofSeconds(5);
@@ -41,7 +43,8 @@ final class ClientElections {
   private final AtomicBoolean isClosing = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  ClientElections(Client client, LeaseKeeper keeper, Duration drainTimeout, Container container) {
+  public ClientElections(
+      Client client, LeaseKeeper keeper, Duration drainTimeout, Container container) {
     this.drainTimeout = drainTimeout;
     this.client = client;
     this.keeper = keeper;
@@ -52,12 +55,12 @@ final class ClientElections {
   }
 
   /** Threads that keep no process alive, for what blocks until somebody answers. */
-  static ExecutorService requestThreads() {
+  public static ExecutorService requestThreads() {
     return Executors.newCachedThreadPool(DaemonThreads.factory("election-client-request"));
   }
 
   /** See {@link io.election.api.Elections#election}. */
-  LeasedElection election(String name) {
+  public LeasedElection election(String name) {
     lookalikes.check(ElectionName.check(name));
     return enter(name);
   }
@@ -67,12 +70,12 @@ final class ClientElections {
   }
 
   /** See {@link io.election.api.Elections#leave}. */
-  void leave(String name) {
+  public void leave(String name) {
     keeper.leave(name);
   }
 
   /** See {@link io.election.api.Elections#partitions}. */
-  Partitions partitions(String name, int count) {
+  public Partitions partitions(String name, int count) {
     PartitionGroup asked = new PartitionGroup(name, count);
     lookalikes.check(name);
     return keeper.partitions.open(
@@ -108,7 +111,7 @@ final class ClientElections {
    * @param release tells the server after the drain that nothing is held any more
    * @param end frees the engine's resources, last of all
    */
-  void close(Supplier<CompletableFuture<?>> release, Runnable end) {
+  public void close(Supplier<CompletableFuture<?>> release, Runnable end) {
     keeper.partitions.close();
     CompletableFuture<Void> drained = keeper.drain();
     if (!isClosing.getAndSet(true)) {
@@ -150,5 +153,9 @@ final class ClientElections {
     } catch (ExecutionException | TimeoutException tooLate) {
       return false;
     }
+  }
+
+  public Registration observePartitions(Consumer<? super Partitions> observer) {
+    return keeper.partitions.observe(observer);
   }
 }

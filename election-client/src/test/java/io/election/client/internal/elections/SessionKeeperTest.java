@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +13,7 @@ import io.election.api.LossReason;
 import io.election.api.named.Client;
 import io.election.api.named.NamedResponse.Attached;
 import io.election.api.named.Numbered;
+import io.election.client.ScriptedLine;
 import io.election.client.named.ClientSession;
 import io.election.engine.loop.Container;
 import io.election.fixtures.nodes.ScriptedLeader;

@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.elections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

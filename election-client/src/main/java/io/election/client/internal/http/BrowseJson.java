@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.http;
 
 import io.election.api.json.JsonValue;
 import io.election.api.named.Client;

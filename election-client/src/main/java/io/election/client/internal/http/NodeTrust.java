@@ -1,4 +1,4 @@
-package io.election.client;
+package io.election.client.internal.http;
 
 import io.election.api.internal.PemTls;
 import io.election.api.transport.MemberCertificate;
@@ -15,11 +15,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Trusts a certificate of the cluster's own authority that names the address called, as everywhere,
  * or that names a member, like node-2: those need not know by which address they are called.
  */
-final class NodeTrust extends X509ExtendedTrustManager {
+public final class NodeTrust extends X509ExtendedTrustManager {
 
   private final X509ExtendedTrustManager authority;
 
-  NodeTrust(List<X509Certificate> authorities) throws GeneralSecurityException, IOException {
+  public NodeTrust(List<X509Certificate> authorities) throws GeneralSecurityException, IOException {
     this.authority = (X509ExtendedTrustManager) PemTls.trust(authorities);
   }
 
