@@ -7,9 +7,12 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,17 @@ public final class PemTls {
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     factory.init(store);
     return factory.getTrustManagers()[0];
+  }
+
+  /** Returns the certificate that the other side has shown; a null session is one without TLS. */
+  public static Optional<X509Certificate> peerCertificate(@Nullable SSLSession session) {
+    try {
+      return session == null
+          ? Optional.empty()
+          : Optional.of((X509Certificate) session.getPeerCertificates()[0]);
+    } catch (SSLPeerUnverifiedException noneShown) {
+      return Optional.empty();
+    }
   }
 
   private static KeyStore empty() throws GeneralSecurityException, IOException {

@@ -3,17 +3,15 @@ package io.election.api.transport;
 import io.election.api.file.Reloading;
 import io.election.api.file.SecretFile;
 import io.election.api.file.TextFile;
+import io.election.api.internal.Digests;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A secret that all members of a cluster know and nobody else does. While it is changed there are
@@ -24,8 +22,6 @@ public final class SharedSecret {
 
   /** The fewest characters that a secret may have. */
   public static final int SHORTEST = 16;
-
-  private static final String ALGORITHM = "HmacSHA256";
 
   /** Nothing else is ever signed that reads so. */
   private static final String PURPOSE = "takes part in named elections";
@@ -144,14 +140,8 @@ public final class SharedSecret {
   }
 
   private static String login(byte[] secret) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(secret, ALGORITHM));
-      byte[] proof = mac.doFinal(PURPOSE.getBytes(StandardCharsets.UTF_8));
-      return "Election-Member " + Base64.getUrlEncoder().withoutPadding().encodeToString(proof);
-    } catch (GeneralSecurityException missing) {
-      throw new IllegalStateException("every JVM has " + ALGORITHM, missing);
-    }
+    byte[] proof = Digests.hmac(secret).doFinal(PURPOSE.getBytes(StandardCharsets.UTF_8));
+    return "Election-Member " + Base64.getUrlEncoder().withoutPadding().encodeToString(proof);
   }
 
   @Override

@@ -1,8 +1,7 @@
 package io.election.api.transport;
 
+import io.election.api.internal.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
@@ -55,16 +54,8 @@ public record TransferToken(int leaderId, long term, String number, boolean died
   /** What the number is known by before it is given away: the beginning of its SHA-256. */
   public String seal() {
     String sealed = leaderId + " " + term + " " + number;
-    byte[] digest = sha256().digest(sealed.getBytes(StandardCharsets.UTF_8));
+    byte[] digest = Digests.sha256().digest(sealed.getBytes(StandardCharsets.UTF_8));
     return HexFormat.of().formatHex(digest, 0, SEAL_BYTES);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException everyPlatformHasIt) {
-      throw new IllegalStateException(everyPlatformHasIt);
-    }
   }
 
   /** Without the number, which belongs in no log. */

@@ -1,9 +1,9 @@
 package io.election.engine.named;
 
+import io.election.api.internal.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -90,12 +90,8 @@ record Table(
 
   /** By this both leaders know that they have the same: the first 8 bytes of a SHA-256. */
   static long digest(Collection<String> texts) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      texts.forEach(text -> digest.update(text.getBytes(StandardCharsets.US_ASCII)));
-      return ByteBuffer.wrap(digest.digest()).getLong();
-    } catch (NoSuchAlgorithmException everyPlatformHasIt) {
-      throw new IllegalStateException(everyPlatformHasIt);
-    }
+    MessageDigest digest = Digests.sha256();
+    texts.forEach(text -> digest.update(text.getBytes(StandardCharsets.US_ASCII)));
+    return ByteBuffer.wrap(digest.digest()).getLong();
   }
 }

@@ -1,13 +1,13 @@
 package io.election.engine.named;
 
+import static io.election.api.internal.Digests.hmac;
+
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * By a ticket the next leader knows that a name was granted, and to whom (rule N12). It is signed
@@ -15,7 +15,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class Tickets {
 
-  private static final String ALGORITHM = "HmacSHA256";
   private static final int LENGTH = 16;
 
   private final Supplier<List<byte[]>> secrets;
@@ -36,20 +35,10 @@ final class Tickets {
       keyedFor = now;
       macs =
           now.isEmpty()
-              ? List.of(keyedWith(number))
-              : now.stream().map(secret -> keyedWith(keyedWith(secret).doFinal(number))).toList();
+              ? List.of(hmac(number))
+              : now.stream().map(secret -> hmac(hmac(secret).doFinal(number))).toList();
     }
     return macs;
-  }
-
-  private static Mac keyedWith(byte[] key) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key, ALGORITHM));
-      return mac;
-    } catch (GeneralSecurityException everyPlatformHasIt) {
-      throw new IllegalStateException(everyPlatformHasIt);
-    }
   }
 
   String write(Session holder, String name, long token) {

@@ -1,10 +1,9 @@
 package io.election.transport.stream;
 
+import io.election.api.internal.Digests;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,6 @@ final class FrameMac {
   /** For members without a shared secret. */
   static final FrameMac NONE = new FrameMac(null);
 
-  private static final String ALGORITHM = "HmacSHA256";
   private static final int TAG_BYTES = 16;
 
   private final @Nullable Mac mac;
@@ -28,17 +26,7 @@ final class FrameMac {
   }
 
   static FrameMac withKey(byte[] key) {
-    return new FrameMac(hmac(key));
-  }
-
-  static Mac hmac(byte[] key) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key, ALGORITHM));
-      return mac;
-    } catch (GeneralSecurityException missing) {
-      throw new IllegalStateException("every JVM has " + ALGORITHM, missing);
-    }
+    return new FrameMac(Digests.hmac(key));
   }
 
   int tagBytes() {

@@ -1,5 +1,6 @@
 package io.election.transport.stream;
 
+import io.election.api.internal.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -89,7 +90,7 @@ record Hello(int from, int to, String nonce, String proof) {
 
   private byte[] sign(byte[] secret, String purpose) {
     String text = StreamTransport.PROTOCOL + " " + purpose + " " + from + " " + to + " " + nonce;
-    return FrameMac.hmac(secret).doFinal(text.getBytes(StandardCharsets.US_ASCII));
+    return Digests.hmac(secret).doFinal(text.getBytes(StandardCharsets.US_ASCII));
   }
 
   private static String drawNonce() {

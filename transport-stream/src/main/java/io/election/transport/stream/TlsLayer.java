@@ -1,5 +1,6 @@
 package io.election.transport.stream;
 
+import io.election.api.internal.PemTls;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,7 +12,6 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** Drives the {@link SSLEngine} of one socket. One thread decrypts; writers hold a common lock. */
 final class TlsLayer {
@@ -128,10 +128,6 @@ final class TlsLayer {
   }
 
   Optional<X509Certificate> certificate() {
-    try {
-      return Optional.of((X509Certificate) engine.getSession().getPeerCertificates()[0]);
-    } catch (SSLPeerUnverifiedException noneShown) {
-      return Optional.empty();
-    }
+    return PemTls.peerCertificate(engine.getSession());
   }
 }

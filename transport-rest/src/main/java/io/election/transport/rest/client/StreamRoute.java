@@ -1,5 +1,6 @@
 package io.election.transport.rest.client;
 
+import io.election.api.internal.PemTls;
 import io.election.http.access.Caller;
 import io.election.http.connections.RequestWatch;
 import io.election.http.json.Problem;
@@ -14,10 +15,6 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
-import java.security.cert.X509Certificate;
-import java.util.Optional;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +93,7 @@ class StreamRoute {
         stream.negotiate(
             request.getHeader(StreamTransport.HEADER),
             request.remoteAddress().hostAddress(),
-            certificate(request.sslSession()));
+            PemTls.peerCertificate(request.sslSession()));
     context.response().putHeader(StreamTransport.HEADER, upgrade.header());
     if (!upgrade.isAccepted()) {
       new Problem(upgrade.status(), upgrade.refusal()).end(context);
@@ -110,15 +107,5 @@ class StreamRoute {
         .end();
     RequestWatch.release(channel);
     peers.adopt(channel, () -> ChannelWire.attach(channel, upgrade));
-  }
-
-  private static Optional<X509Certificate> certificate(@Nullable SSLSession session) {
-    try {
-      return session == null
-          ? Optional.empty()
-          : Optional.of((X509Certificate) session.getPeerCertificates()[0]);
-    } catch (SSLPeerUnverifiedException noneShown) {
-      return Optional.empty();
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.election.transport.rest.server;
 
+import io.election.api.internal.PemTls;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerRequestHandler;
@@ -33,14 +34,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.security.cert.X509Certificate;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 import org.jspecify.annotations.Nullable;
 
@@ -191,19 +188,8 @@ public class PeerResource {
         request.method().name(),
         request.path(),
         body,
-        certificate(request),
+        PemTls.peerCertificate(request.sslSession()),
         request.getHeader(RequestSignature.HEADER));
-  }
-
-  private static Optional<X509Certificate> certificate(HttpServerRequest request) {
-    SSLSession session = request.sslSession();
-    try {
-      return session == null
-          ? Optional.empty()
-          : Optional.of((X509Certificate) session.getPeerCertificates()[0]);
-    } catch (SSLPeerUnverifiedException noneShown) {
-      return Optional.empty();
-    }
   }
 
   private Response signed(ProvenSender asker, PeerResponse response) {
