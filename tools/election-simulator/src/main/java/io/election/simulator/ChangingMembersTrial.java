@@ -7,7 +7,6 @@ import io.election.engine.View;
 import io.election.simulator.invariant.Violation;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -119,8 +118,7 @@ public final class ChangingMembersTrial implements Trial {
       }
       for (Configuration other : lists) {
         if (canBeDisjoint(voters(one), voters(other))) {
-          throw new Violation(
-              String.format(Locale.ROOT, "C5: majorities of %s and %s need not meet", one, other));
+          throw new Violation("C5: majorities of %s and %s need not meet", one, other);
         }
       }
     }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -93,8 +92,7 @@ final class ClientRoutes {
     this.drops = random.nextBoolean();
     this.random = random;
     this.direct = new int[cluster.nodes().size() + 1];
-    List<SimulatedNode> order = new ArrayList<>(founders);
-    Collections.shuffle(order, new Random(random.nextLong()));
+    List<SimulatedNode> order = Fate.shuffled(founders, random);
     this.home = order.get(0);
     this.given =
         switch (kind) {

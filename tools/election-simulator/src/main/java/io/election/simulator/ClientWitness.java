@@ -1,5 +1,7 @@
 package io.election.simulator;
 
+import static io.election.simulator.invariant.Violation.require;
+
 import io.election.api.named.ElectionChange;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedResponse;
@@ -12,7 +14,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,6 @@ final class ClientWitness {
 
   private boolean areAllNodesMembers = true;
 
-  private long acquisitions;
   private long losses;
 
   private record Grant(long token, @Nullable Contender holder) {}
@@ -70,10 +70,6 @@ final class ClientWitness {
   /** Only some nodes are members, so I6 cannot count a majority. */
   void membersChange() {
     areAllNodesMembers = false;
-  }
-
-  long acquisitions() {
-    return acquisitions;
   }
 
   /** How often a client lost what it wanted to go on leading. */
@@ -104,7 +100,6 @@ final class ClientWitness {
   private void tell(Contender client, Change change, Collection<String> wanted) {
     trace.note(client + ": " + change);
     if (change instanceof Change.Acquired acquired) {
-      acquisitions++;
       String name = acquired.hold().name();
       long token = acquired.hold().token();
       Grant last = grants.getOrDefault(name, new Grant(0, null));
@@ -202,11 +197,5 @@ final class ClientWitness {
         term,
         change.name(),
         sinceNanos / 1_000_000);
-  }
-
-  static void require(boolean holds, String format, Object... details) {
-    if (!holds) {
-      throw new Violation(String.format(Locale.ROOT, format, details));
-    }
   }
 }

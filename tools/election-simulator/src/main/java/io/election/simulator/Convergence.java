@@ -1,7 +1,7 @@
 package io.election.simulator;
 
 import io.election.simulator.invariant.Violation;
-import java.util.Locale;
+import java.util.SplittableRandom;
 
 /** Waits for a cluster to agree on a leader. */
 final class Convergence {
@@ -22,8 +22,14 @@ final class Convergence {
         return;
       }
     }
-    throw new Violation(
-        String.format(
-            Locale.ROOT, "V1: no leader that all know after %d longest timeouts", mostTimeouts));
+    throw new Violation("V1: no leader that all know after %d longest timeouts", mostTimeouts);
+  }
+
+  /** Starts a cluster, and returns it when all know a leader. */
+  static SimulatedCluster started(Setting setting, SplittableRandom random, Onlookers onlookers) {
+    SimulatedCluster cluster = new SimulatedCluster(setting, random, onlookers);
+    cluster.start();
+    await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    return cluster;
   }
 }

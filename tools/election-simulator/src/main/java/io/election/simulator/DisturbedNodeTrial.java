@@ -2,7 +2,6 @@ package io.election.simulator;
 
 import io.election.engine.View;
 import io.election.simulator.invariant.Violation;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
@@ -25,9 +24,7 @@ public final class DisturbedNodeTrial implements Trial {
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
     Setting setting = Setting.drawn(random).ofSize(random.nextBoolean() ? 3 : 5);
-    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
-    cluster.start();
-    Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    SimulatedCluster cluster = Convergence.started(setting, random.split(), onlookers);
     SimulatedNode leader = cluster.leader().orElseThrow();
     View before = cluster.viewOf(leader);
     SimulatedNode disturbed = cluster.node(1 + leader.id() % setting.size());
@@ -44,11 +41,8 @@ public final class DisturbedNodeTrial implements Trial {
     if (!cluster.leader().equals(Optional.of(leader))
         || cluster.viewOf(leader).term() != before.term()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "V2: node %d no longer leads in term %d, only because another node was not well",
-              leader.id(),
-              before.term()));
+          "V2: node %d no longer leads in term %d, only because another node was not well",
+          leader.id(), before.term());
     }
   }
 

@@ -5,7 +5,6 @@ import io.election.api.transport.TimeoutNowRequest;
 import io.election.engine.Effect;
 import io.election.simulator.invariant.Violation;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
@@ -105,7 +104,7 @@ public final class DrainTrial implements Trial {
 
     private void require(boolean holds, String format) {
       if (!holds) {
-        throw new Violation(String.format(Locale.ROOT, format, leader.id()));
+        throw new Violation(format, leader.id());
       }
     }
   }

@@ -1,6 +1,6 @@
 package io.election.simulator;
 
-import static io.election.simulator.ClientWitness.require;
+import static io.election.simulator.invariant.Violation.require;
 
 import io.election.api.ElectionControl;
 import io.election.api.named.NamedRequest;

@@ -1,7 +1,9 @@
 package io.election.simulator;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 
 /** Whom a fault strikes and for how long; in the end all faults are over. */
@@ -50,5 +52,12 @@ final class Fate {
   /** Whether no fault may strike any more. */
   boolean isOver() {
     return over;
+  }
+
+  /** Returns a copy of the nodes in a random order. */
+  static List<SimulatedNode> shuffled(List<SimulatedNode> nodes, SplittableRandom random) {
+    List<SimulatedNode> order = new ArrayList<>(nodes);
+    Collections.shuffle(order, new Random(random.nextLong()));
+    return order;
   }
 }

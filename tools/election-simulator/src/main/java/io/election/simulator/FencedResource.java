@@ -1,7 +1,6 @@
 package io.election.simulator;
 
 import io.election.simulator.invariant.Violation;
-import java.util.Locale;
 
 /**
  * Something that leaders write to, which refuses a term lower than one it has seen. With it, a
@@ -24,9 +23,7 @@ final class FencedResource {
       return false;
     }
     if (term == highestTerm && node != writer) {
-      throw new Violation(
-          String.format(
-              Locale.ROOT, "L2: nodes %d and %d write with the same token %d", writer, node, term));
+      throw new Violation("L2: nodes %d and %d write with the same token %d", writer, node, term);
     }
     highestTerm = term;
     writer = node;

@@ -1,5 +1,7 @@
 package io.election.simulator;
 
+import static io.election.simulator.invariant.Violation.require;
+
 import io.election.api.ElectionControl;
 import io.election.api.HandOverResult;
 import io.election.api.HandOverResult.HandedOver;
@@ -7,10 +9,8 @@ import io.election.api.HandOverResult.NotHandedOver;
 import io.election.api.transport.TimeoutNowRequest;
 import io.election.simulator.invariant.Violation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
@@ -43,9 +43,7 @@ public final class HandOverTrial implements Trial {
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
     Setting setting = Setting.drawn(random).ofSize(random.nextBoolean() ? 3 : 5).brisk(random);
-    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
-    cluster.start();
-    Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    SimulatedCluster cluster = Convergence.started(setting, random.split(), onlookers);
     cluster.run(2 * setting.timeoutMaxNanos());
     boolean minorityIsDown = random.nextBoolean();
     if (minorityIsDown) {
@@ -65,8 +63,7 @@ public final class HandOverTrial implements Trial {
   private static List<SimulatedNode> others(SimulatedCluster cluster, SplittableRandom random) {
     List<SimulatedNode> others = new ArrayList<>(cluster.nodes());
     others.removeIf(node -> !node.runs() || node.isLeader());
-    Collections.shuffle(others, new Random(random.nextLong()));
-    return others;
+    return Fate.shuffled(others, random);
   }
 
   /** One of them. */
@@ -232,12 +229,6 @@ public final class HandOverTrial implements Trial {
           "H4: nobody led for %d ns, and %d should be enough",
           watch.gapNanos(),
           mostNanos);
-    }
-
-    private static void require(boolean holds, String format, Object... details) {
-      if (!holds) {
-        throw new Violation(String.format(Locale.ROOT, format, details));
-      }
     }
 
     /** Everybody is well again; how soon the next one comes is open. */

@@ -3,11 +3,8 @@ package io.election.simulator;
 import io.election.api.store.PersistentState;
 import io.election.simulator.invariant.Violation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
@@ -25,9 +22,7 @@ public final class IsolatedMinorityTrial implements Trial {
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
     Setting setting = Setting.drawn(random).ofSize(random.nextBoolean() ? 3 : 5);
-    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
-    cluster.start();
-    Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    SimulatedCluster cluster = Convergence.started(setting, random.split(), onlookers);
     SimulatedNode leader = cluster.leader().orElseThrow();
     boolean inAnElection = random.nextBoolean();
     if (inAnElection) {
@@ -61,12 +56,8 @@ public final class IsolatedMinorityTrial implements Trial {
   private static void requireQuiet(List<SimulatedNode> minority, List<PersistentState> records) {
     if (minority.stream().anyMatch(SimulatedNode::isLeader) || !records(minority).equals(records)) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "V2: a minority of %d went from %s to %s while it was cut off",
-              minority.size(),
-              records,
-              records(minority)));
+          "V2: a minority of %d went from %s to %s while it was cut off",
+          minority.size(), records, records(minority));
     }
   }
 
@@ -74,8 +65,7 @@ public final class IsolatedMinorityTrial implements Trial {
       SimulatedNode leader, SimulatedCluster cluster, SplittableRandom random) {
     List<SimulatedNode> others = new ArrayList<>(cluster.nodes());
     others.remove(leader);
-    Collections.shuffle(others, new Random(random.nextLong()));
-    return others.subList(0, (cluster.nodes().size() - 1) / 2);
+    return Fate.shuffled(others, random).subList(0, (cluster.nodes().size() - 1) / 2);
   }
 
   private static void cutOff(

@@ -2,7 +2,6 @@ package io.election.simulator;
 
 import io.election.api.store.PersistentState;
 import io.election.simulator.invariant.Violation;
-import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
@@ -37,14 +36,10 @@ public final class PartialNetworkTrial implements Trial {
             .orElseThrow(
                 () ->
                     new Violation(
-                        String.format(
-                            Locale.ROOT,
-                            "V1: nobody leads though node %d reaches a majority both ways",
-                            centre)));
+                        "V1: nobody leads though node %d reaches a majority both ways", centre));
     cluster.run(TIMEOUTS_OF_PEACE * setting.timeoutMaxNanos());
     if (!leader.isLeader()) {
-      throw new Violation(
-          String.format(Locale.ROOT, "V1: node %d did not stay the leader", leader.id()));
+      throw new Violation("V1: node %d did not stay the leader", leader.id());
     }
     return Outcome.of(cluster);
   }

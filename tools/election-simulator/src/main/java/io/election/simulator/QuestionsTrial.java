@@ -7,7 +7,6 @@ import io.election.simulator.QuestionedCourse.Happening;
 import io.election.simulator.invariant.Violation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
@@ -101,13 +100,8 @@ public final class QuestionsTrial implements Trial {
       if (!same) {
         Object before = compared < without.size() ? without.get(compared) : "nothing";
         throw new Violation(
-            String.format(
-                Locale.ROOT,
-                "%s: a %s changed something: without any there came %s, and now %s",
-                kind.rule,
-                kind,
-                before,
-                now));
+            "%s: a %s changed something: without any there came %s, and now %s",
+            kind.rule, kind, before, now);
       }
     }
   }

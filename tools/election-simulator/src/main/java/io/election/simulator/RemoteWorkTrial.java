@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
@@ -127,12 +126,8 @@ public final class RemoteWorkTrial implements Trial {
         for (SimulatedProgram program : programs) {
           if (program.isAtWork()) {
             throw new Violation(
-                String.format(
-                    Locale.ROOT,
-                    "R1: node %d leads while a program (%s) works beside node %d",
-                    node.id(),
-                    program.kind,
-                    leader.id()));
+                "R1: node %d leads while a program (%s) works beside node %d",
+                node.id(), program.kind, leader.id());
           }
         }
       }

@@ -15,9 +15,7 @@ public final class RestartingVotersTrial implements Trial {
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
     Setting setting = Setting.drawn(random).ofSize(3);
-    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
-    cluster.start();
-    Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    SimulatedCluster cluster = Convergence.started(setting, random.split(), onlookers);
     for (int restart = 0; restart < RESTARTS; restart++) {
       cluster.leader().ifPresent(leader -> restartItsVoter(cluster, leader, voter -> {}, random));
       cluster.run(random.nextLong(3 * setting.timeoutMaxNanos()));

@@ -2,11 +2,6 @@ package io.election.simulator;
 
 import io.election.engine.Effect;
 import io.election.simulator.invariant.Violation;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Locale;
-import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
@@ -27,7 +22,7 @@ public final class RollingRestartTrial implements Trial {
     Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
     Outage outage = new Outage(cluster);
     cluster.afterEveryEffect(outage);
-    for (SimulatedNode node : inAnyOrder(cluster, random)) {
+    for (SimulatedNode node : Fate.shuffled(cluster.nodes(), random)) {
       // A restarted node keeps quiet at first (rule P4): whoever restarts several waits for that.
       cluster.run(2 * setting.timeoutMinNanos() + random.nextLong(2 * setting.timeoutMaxNanos()));
       long down = random.nextLong(2 * setting.timeoutMaxNanos());
@@ -38,12 +33,6 @@ public final class RollingRestartTrial implements Trial {
     outage.requireAtMost(
         work + 5 * setting.longestRoundTripNanos() / 2 + 2 * setting.longestWriteNanos());
     return Outcome.of(cluster);
-  }
-
-  private static List<SimulatedNode> inAnyOrder(SimulatedCluster cluster, SplittableRandom random) {
-    List<SimulatedNode> nodes = new ArrayList<>(cluster.nodes());
-    Collections.shuffle(nodes, new Random(random.nextLong()));
-    return nodes;
   }
 
   /** How long nobody led, altogether. */
@@ -71,12 +60,8 @@ public final class RollingRestartTrial implements Trial {
     private void requireAtMost(long nanosEach) {
       if (nanos > times * nanosEach) {
         throw new Violation(
-            String.format(
-                Locale.ROOT,
-                "H4: nobody led %d times in a rolling restart, for %d ns in all, and %d should be enough",
-                times,
-                nanos,
-                times * nanosEach));
+            "H4: nobody led %d times in a rolling restart, for %d ns in all, and %d should be enough",
+            times, nanos, times * nanosEach);
       }
     }
   }

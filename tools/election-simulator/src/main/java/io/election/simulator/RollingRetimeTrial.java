@@ -1,11 +1,8 @@
 package io.election.simulator;
 
 import io.election.engine.Timings;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
@@ -50,8 +47,7 @@ public final class RollingRetimeTrial implements Trial {
 
   private static List<SimulatedNode> inSomeOrder(
       SimulatedCluster cluster, SplittableRandom random) {
-    List<SimulatedNode> nodes = new ArrayList<>(cluster.nodes());
-    Collections.shuffle(nodes, new Random(random.nextLong()));
+    List<SimulatedNode> nodes = Fate.shuffled(cluster.nodes(), random);
     if (random.nextBoolean()) {
       nodes.sort(Comparator.comparing(SimulatedNode::isLeader));
     }

@@ -1,7 +1,6 @@
 package io.election.simulator;
 
 import io.election.simulator.invariant.Violation;
-import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
@@ -16,9 +15,7 @@ public final class SickDiskTrial implements Trial {
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
     Setting setting = Setting.drawn(random).ofSize(random.nextBoolean() ? 3 : 5);
-    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
-    cluster.start();
-    Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    SimulatedCluster cluster = Convergence.started(setting, random.split(), onlookers);
     SimulatedNode sick = cluster.leader().orElseThrow();
     FaultyDisk disk = cluster.disk(sick.id());
     boolean stalls = random.nextBoolean();
@@ -33,8 +30,7 @@ public final class SickDiskTrial implements Trial {
     cluster.run(ChaosTrial.TIMEOUTS_TO_CONVERGE * setting.timeoutMaxNanos());
     requireNoLeader(sick);
     if (cluster.leader().isEmpty()) {
-      throw new Violation(
-          String.format(Locale.ROOT, "V1: nobody leads though only node %d is sick", sick.id()));
+      throw new Violation("V1: nobody leads though only node %d is sick", sick.id());
     }
 
     disk.stall(false);
@@ -45,8 +41,7 @@ public final class SickDiskTrial implements Trial {
 
   private static void requireNoLeader(SimulatedNode sick) {
     if (sick.isLeader()) {
-      throw new Violation(
-          String.format(Locale.ROOT, "T5: node %d leads with a disk that is sick", sick.id()));
+      throw new Violation("T5: node %d leads with a disk that is sick", sick.id());
     }
   }
 }

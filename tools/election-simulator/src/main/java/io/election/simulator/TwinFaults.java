@@ -4,7 +4,6 @@ import io.election.api.store.PersistentState;
 import io.election.simulator.invariant.Violation;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -162,10 +161,7 @@ final class TwinFaults {
     for (int waited = 0; original.takesPart() && twin.takesPart(); waited++) {
       if (waited == TIMEOUTS_TO_STOP) {
         throw new Violation(
-            String.format(
-                Locale.ROOT,
-                "D11: node %d runs twice, and neither process has stopped",
-                original.id()));
+            "D11: node %d runs twice, and neither process has stopped", original.id());
       }
       cluster.run(cluster.setting().timeoutMaxNanos());
     }

@@ -15,9 +15,7 @@ public final class TwinTrial implements Trial {
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
     Setting setting = Setting.drawn(random).ofSize(random.nextBoolean() ? 3 : 5);
-    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
-    cluster.start();
-    Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    SimulatedCluster cluster = Convergence.started(setting, random.split(), onlookers);
     TwinFaults faults = new TwinFaults(cluster, anyMember(cluster, random), random.split());
     List<SimulatedNode> peers = new ArrayList<>(faults.peers());
     SimulatedNode hearsBoth = peers.remove(random.nextInt(peers.size()));

@@ -4,7 +4,6 @@ import io.election.api.transport.PeerResponse;
 import io.election.api.transport.Sender;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,10 +31,6 @@ final class Twins {
     this.first = first;
     this.second = second;
     cluster.address(this::receiver);
-  }
-
-  List<SimulatedNode> both() {
-    return List.of(first, second);
   }
 
   /** Nothing passes from one node to the other, one of which is a twin. */

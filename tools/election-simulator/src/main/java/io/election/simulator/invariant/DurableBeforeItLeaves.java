@@ -1,5 +1,7 @@
 package io.election.simulator.invariant;
 
+import static io.election.simulator.invariant.Violation.require;
+
 import io.election.api.store.Vote;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
@@ -9,7 +11,6 @@ import io.election.api.transport.Sender;
 import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Nothing leaves a node before the record that it rests on is on disk (rules T1, T2, S2). */
@@ -71,11 +72,5 @@ public final class DurableBeforeItLeaves implements Invariant {
         node.node(),
         term,
         node.onDisk());
-  }
-
-  private static void require(boolean holds, String message, Object... details) {
-    if (!holds) {
-      throw new Violation(String.format(Locale.ROOT, message, details));
-    }
   }
 }

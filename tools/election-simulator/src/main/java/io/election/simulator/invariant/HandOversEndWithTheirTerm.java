@@ -7,7 +7,6 @@ import io.election.api.transport.TransferToken;
 import io.election.api.transport.VoteRequest;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -53,20 +52,13 @@ public final class HandOversEndWithTheirTerm implements Invariant {
   private void requireWished(Moment sender, int target, TimeoutNowRequest told) {
     if (openWishes.getOrDefault(sender.node(), Set.of()).isEmpty()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H3: node %d tells node %d to stand, and nobody waits for it any more",
-              sender.node(),
-              target));
+          "H3: node %d tells node %d to stand, and nobody waits for it any more",
+          sender.node(), target);
     }
     if (told.term() != sender.onDisk().term()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H3: node %d hands term %d over with %s on its disk",
-              sender.node(),
-              told.term(),
-              sender.onDisk()));
+          "H3: node %d hands term %d over with %s on its disk",
+          sender.node(), told.term(), sender.onDisk());
     }
   }
 
@@ -75,11 +67,7 @@ public final class HandOversEndWithTheirTerm implements Invariant {
     boolean wasTold = word.died() || toldByTarget.getOrDefault(candidate, Set.of()).contains(word);
     if (!wasTold || vote.preVote() || vote.term() != word.term() + 1) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H3: node %d asks by a word that it was not given for this: %s",
-              candidate,
-              vote));
+          "H3: node %d asks by a word that it was not given for this: %s", candidate, vote);
     }
   }
 }

@@ -1,7 +1,5 @@
 package io.election.simulator.invariant;
 
-import java.util.Locale;
-
 /**
  * The term is the fencing token: who leads later in real time leads in a higher term, so nobody
  * says "I lead" in a term after somebody has said so in a higher one (rule L5). Judges answers that
@@ -23,11 +21,7 @@ public final class LeaderTermsRise implements Invariant {
       highest.add(answer);
       if (earlier != null) {
         throw new Violation(
-            String.format(
-                Locale.ROOT,
-                "L5: a leader of the past still leads: after %s came %s",
-                earlier,
-                answer));
+            "L5: a leader of the past still leads: after %s came %s", earlier, answer);
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.election.simulator.invariant;
 
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -17,12 +16,8 @@ public final class LeadershipAlternates implements Invariant {
     Long before = termByLeader.put(node.node(), term);
     if (before != null) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "E1: node %d begins to lead in term %d and has not ended term %d",
-              node.node(),
-              term,
-              before));
+          "E1: node %d begins to lead in term %d and has not ended term %d",
+          node.node(), term, before);
     }
   }
 
@@ -30,17 +25,11 @@ public final class LeadershipAlternates implements Invariant {
   public void leadershipEnded(Moment node, long term) {
     Long before = termByLeader.remove(node.node());
     if (before == null || before != term) {
-      throw new Violation(
-          String.format(
-              Locale.ROOT, "E1: node %d ends term %d, having begun %s", node.node(), term, before));
+      throw new Violation("E1: node %d ends term %d, having begun %s", node.node(), term, before);
     }
     if (node.status().isLeader()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "L3: node %d tells the end of term %d and still says that it leads",
-              node.node(),
-              term));
+          "L3: node %d tells the end of term %d and still says that it leads", node.node(), term);
     }
   }
 }

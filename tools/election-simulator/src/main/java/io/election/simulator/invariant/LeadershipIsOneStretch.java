@@ -1,7 +1,6 @@
 package io.election.simulator.invariant;
 
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -31,11 +30,8 @@ public final class LeadershipIsOneStretch implements Invariant {
     }
     if (known != null && known.over() && known.term() == answer.term()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "D12: node %d leads again in term %d, after it said that it did not",
-              answer.node(),
-              answer.term()));
+          "D12: node %d leads again in term %d, after it said that it did not",
+          answer.node(), answer.term());
     }
     latest.put(answer.node(), new Stretch(answer.term(), false));
   }

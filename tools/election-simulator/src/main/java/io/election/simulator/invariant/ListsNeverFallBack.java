@@ -3,7 +3,6 @@ package io.election.simulator.invariant;
 import io.election.api.Configuration;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The list of members on a disk is only ever replaced by a newer one (rule C1). */
@@ -33,12 +32,8 @@ public final class ListsNeverFallBack implements Invariant {
         && now.isOlderThan(written)
         && (written.hasSettledBirth() || now.birth() == written.birth() || now.birth() == 0)) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "C1: the list of members on the disk of node %d fell from %s to %s",
-              node.node(),
-              written,
-              now));
+          "C1: the list of members on the disk of node %d fell from %s to %s",
+          node.node(), written, now);
     }
     written = now;
   }

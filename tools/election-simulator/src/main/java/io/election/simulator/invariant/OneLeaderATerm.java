@@ -5,7 +5,6 @@ import io.election.api.transport.Incarnation;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.Sender;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -43,20 +42,14 @@ public final class OneLeaderATerm implements Invariant {
     Incarnation known = processByTerm.putIfAbsent(term, leader.incarnation());
     if (known != null && !known.equals(leader.incarnation())) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "Raft §5.2: two processes of node %d both lead in term %d",
-              leader.nodeId(),
-              term));
+          "Raft §5.2: two processes of node %d both lead in term %d", leader.nodeId(), term);
     }
   }
 
   private void leads(int node, long term) {
     Integer known = leaderByTerm.putIfAbsent(term, node);
     if (known != null && known != node) {
-      throw new Violation(
-          String.format(
-              Locale.ROOT, "Raft §5.2: nodes %d and %d both lead in term %d", known, node, term));
+      throw new Violation("Raft §5.2: nodes %d and %d both lead in term %d", known, node, term);
     }
   }
 }

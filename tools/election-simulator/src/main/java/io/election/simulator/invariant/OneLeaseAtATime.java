@@ -1,6 +1,5 @@
 package io.election.simulator.invariant;
 
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +26,8 @@ public final class OneLeaseAtATime implements Invariant {
         && (earlier.node() != answer.node() || earlier.incarnation() != answer.incarnation())
         && earlier.invokedAtNanos() == answer.returnedAtNanos()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "L5: node %d leads in term %d and node %d in term %d at one instant",
-              earlier.node(),
-              earlier.term(),
-              answer.node(),
-              answer.term()));
+          "L5: node %d leads in term %d and node %d in term %d at one instant",
+          earlier.node(), earlier.term(), answer.node(), answer.term());
     }
     last = answer;
   }

@@ -6,7 +6,6 @@ import io.election.api.transport.PeerResponse;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /** A node gives one vote in a term, whatever crashes when (rule T3). */
@@ -50,13 +49,8 @@ public final class OneVoteATerm implements Invariant {
     Integer known = candidateByVote.putIfAbsent(new Vote(voter, term), candidate);
     if (known != null && known != candidate) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "T3: node %d voted for node %d and for node %d in term %d",
-              voter,
-              known,
-              candidate,
-              term));
+          "T3: node %d voted for node %d and for node %d in term %d",
+          voter, known, candidate, term);
     }
   }
 }

@@ -9,7 +9,6 @@ import io.election.api.transport.TransferToken;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -74,13 +73,8 @@ public final class PromisesAreKept implements Invariant {
           && sender.clockNanos() < promise.untilNanos()
           && !promise.isReleasedBy(vote.transfer())) {
         throw new Violation(
-            String.format(
-                Locale.ROOT,
-                "D6: node %d asks for %s, %d ns before the end of its %s",
-                sender.node(),
-                vote,
-                promise.untilNanos() - sender.clockNanos(),
-                promise));
+            "D6: node %d asks for %s, %d ns before the end of its %s",
+            sender.node(), vote, promise.untilNanos() - sender.clockNanos(), promise);
       }
     }
   }
@@ -121,13 +115,8 @@ public final class PromisesAreKept implements Invariant {
         && !promise.isAskedByItsLeader(vote)
         && !promise.isReleasedBy(vote.transfer())) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "P3: node %d grants %s, %d ns before the end of its %s",
-              voter.node(),
-              vote,
-              promise.untilNanos() - voter.clockNanos(),
-              promise));
+          "P3: node %d grants %s, %d ns before the end of its %s",
+          voter.node(), vote, promise.untilNanos() - voter.clockNanos(), promise);
     }
   }
 }

@@ -6,7 +6,6 @@ import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.Sender;
 import io.election.api.transport.TransferToken;
-import java.util.Locale;
 
 /**
  * What a node comes back with after a crash at any instant says how long it has to be quiet, and
@@ -62,12 +61,8 @@ public final class PromisesAreOnRecord implements Invariant {
   private void requireCovered(Moment node, Sender signature) {
     if (node.onDisk().starts() < signature.incarnation().starts()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "D11: node %d speaks as start %d with %s on its disk",
-              node.node(),
-              signature.incarnation().starts(),
-              node.onDisk()));
+          "D11: node %d speaks as start %d with %s on its disk",
+          node.node(), signature.incarnation().starts(), node.onDisk());
     }
     if (node.clockNanos() < promisedUntilNanos) {
       requireCap(node, "is bound by", promisedUntilNanos - node.clockNanos());
@@ -77,13 +72,8 @@ public final class PromisesAreOnRecord implements Invariant {
   private static void requireCap(Moment node, String what, long lengthNanos) {
     if (node.onDisk().promiseCapMillis() * 1_000_000 < lengthNanos) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "D3: node %d %s a promise of %d ns with %s on its disk",
-              node.node(),
-              what,
-              lengthNanos,
-              node.onDisk()));
+          "D3: node %d %s a promise of %d ns with %s on its disk",
+          node.node(), what, lengthNanos, node.onDisk());
     }
   }
 }

@@ -7,7 +7,6 @@ import io.election.api.transport.PeerResponse;
 import io.election.api.transport.Sender;
 import io.election.api.transport.TimeoutNowRequest;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -68,12 +67,8 @@ public final class TargetsCanLead implements Invariant {
     if (request instanceof TimeoutNowRequest told
         && !canLead(byLeader.get(sender.node()), told.term(), recipient, sender.clockNanos())) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H2: node %d tells node %d to stand in term %d, which as far as it knows cannot lead",
-              sender.node(),
-              recipient,
-              told.term()));
+          "H2: node %d tells node %d to stand in term %d, which as far as it knows cannot lead",
+          sender.node(), recipient, told.term());
     }
   }
 

@@ -4,7 +4,6 @@ import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.TimeoutNowRequest;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -59,11 +58,8 @@ public final class TargetsStandAfterTheLease implements Invariant {
         && last.handedOver
         && last.term == heartbeat.term()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H1: node %d has handed term %d over, and sends its heartbeat",
-              sender.node(),
-              heartbeat.term()));
+          "H1: node %d has handed term %d over, and sends its heartbeat",
+          sender.node(), heartbeat.term());
     }
   }
 
@@ -71,29 +67,18 @@ public final class TargetsStandAfterTheLease implements Invariant {
       Moment sender, int target, TimeoutNowRequest told, @Nullable Leadership last) {
     if (last == null || last.term != told.term()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H1: node %d tells node %d to stand, and its leadership of term %d has not ended",
-              sender.node(),
-              target,
-              told.term()));
+          "H1: node %d tells node %d to stand, and its leadership of term %d has not ended",
+          sender.node(), target, told.term());
     }
     if (sender.status().isLeader()) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H1: node %d tells node %d to stand, and still says that it leads",
-              sender.node(),
-              target));
+          "H1: node %d tells node %d to stand, and still says that it leads",
+          sender.node(), target);
     }
     if (!last.workStopped && sender.clockNanos() - last.endedAtNanos < workMayTakeNanos) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H1: node %d tells node %d to stand, and has not waited for its work of term %d",
-              sender.node(),
-              target,
-              told.term()));
+          "H1: node %d tells node %d to stand, and has not waited for its work of term %d",
+          sender.node(), target, told.term());
     }
     return last;
   }

@@ -7,7 +7,6 @@ import io.election.api.transport.PeerResponse;
 import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.VoteResponse;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -50,9 +49,7 @@ public final class VisibleTermsNeverFall implements Invariant {
             answered == null ? Long.MIN_VALUE : answered.term());
     sentByNode.merge(node, term, Math::max);
     if (term < highest) {
-      throw new Violation(
-          String.format(
-              Locale.ROOT, "T1: node %d showed term %d and after it term %d", node, highest, term));
+      throw new Violation("T1: node %d showed term %d and after it term %d", node, highest, term);
     }
   }
 
@@ -63,19 +60,12 @@ public final class VisibleTermsNeverFall implements Invariant {
     Answer earlier = highest.above(answer);
     highest.add(answer);
     if (earlier != null) {
-      throw new Violation(
-          String.format(
-              Locale.ROOT, "T1: the node's term fell: after %s came %s", earlier, answer));
+      throw new Violation("T1: the node's term fell: after %s came %s", earlier, answer);
     }
     long sent = sentByNode.getOrDefault(answer.node(), Long.MIN_VALUE);
     if (answer.term() < sent) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "T1: node %d sent term %d and after it showed %s",
-              answer.node(),
-              sent,
-              answer));
+          "T1: node %d sent term %d and after it showed %s", answer.node(), sent, answer);
     }
   }
 }

@@ -9,7 +9,6 @@ import io.election.api.transport.PeerResponse;
 import io.election.api.transport.TableRequest;
 import io.election.api.transport.TimeoutNowRequest;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
@@ -73,18 +72,10 @@ public final class WishesAreAnswered implements Invariant {
   @Override
   public void handOverAnswered(Moment node, long wish, HandOverResult result) {
     if (open(node).remove(wish) == null) {
-      throw new Violation(
-          String.format(
-              Locale.ROOT, "H3: node %d answers a wish that is not open: %s", node.node(), result));
+      throw new Violation("H3: node %d answers a wish that is not open: %s", node.node(), result);
     }
     if (!isTrue(node.status(), result)) {
-      throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H3: node %d answers %s, and is %s",
-              node.node(),
-              result,
-              node.status()));
+      throw new Violation("H3: node %d answers %s, and is %s", node.node(), result, node.status());
     }
   }
 
@@ -134,12 +125,8 @@ public final class WishesAreAnswered implements Invariant {
         wish.heardWhenDueAtNanos = Math.min(wish.heardWhenDueAtNanos, now);
         if (now - wish.heardWhenDueAtNanos >= longestNanos) {
           throw new Violation(
-              String.format(
-                  Locale.ROOT,
-                  "H3: node %d has not answered a wish for %d ns, and %d should be enough",
-                  node.node(),
-                  node.clockNanos() - wish.atNanos,
-                  longestNanos));
+              "H3: node %d has not answered a wish for %d ns, and %d should be enough",
+              node.node(), node.clockNanos() - wish.atNanos, longestNanos);
         }
       }
     }

@@ -4,7 +4,6 @@ import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.VoteRequest;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -38,12 +37,8 @@ public final class WitnessesDoNotStand implements Invariant {
     boolean leads = request instanceof HeartbeatRequest;
     if (isWitness && (asksForAVote || leads) || paused.contains(sender.node()) && asksForAVote) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "V3: node %d %s, and sends %s",
-              sender.node(),
-              isWitness ? "is a witness" : "is paused",
-              request));
+          "V3: node %d %s, and sends %s",
+          sender.node(), isWitness ? "is a witness" : "is paused", request);
     }
   }
 }

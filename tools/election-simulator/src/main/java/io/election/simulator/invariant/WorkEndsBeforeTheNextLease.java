@@ -1,6 +1,5 @@
 package io.election.simulator.invariant;
 
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +28,8 @@ public final class WorkEndsBeforeTheNextLease implements Invariant {
     Answer leader = last;
     if (leader != null && leader.node() != node && leader.invokedAtNanos() == atNanos) {
       throw new Violation(
-          String.format(
-              Locale.ROOT,
-              "H1: on node %d the work of a leader goes on, and node %d leads in term %d",
-              node,
-              leader.node(),
-              leader.term()));
+          "H1: on node %d the work of a leader goes on, and node %d leads in term %d",
+          node, leader.node(), leader.term());
     }
   }
 }
