@@ -35,7 +35,8 @@ public final class ClientOptions {
     return new Client(name == null ? nameOfProcess() : name, address);
   }
 
-  private static String nameOfProcess() {
+  /** Returns the default name of a client: the host and the process id. */
+  public static String nameOfProcess() {
     String process = String.valueOf(ProcessHandle.current().pid());
     try {
       return InetAddress.getLocalHost().getHostName() + ":" + process;

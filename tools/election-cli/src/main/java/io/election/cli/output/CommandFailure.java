@@ -49,14 +49,23 @@ public final class CommandFailure extends RuntimeException {
     if (!survey.statuses().isEmpty()) {
       return;
     }
-    for (NodeReply reply : survey.replies()) {
-      if (reply instanceof Unanswered unanswered
-          && unanswered.failure().problem() == Problem.LOGIN_REFUSED) {
-        throw of(unanswered.failure());
-      }
+    Optional<NodeException> refusal = refusedLogin(survey);
+    if (refusal.isPresent()) {
+      throw of(refusal.get());
     }
     throw new CommandFailure(
         ExitCode.NO_ANSWER, "no node answered at " + reasons(survey) + "; " + WAY_OUT);
+  }
+
+  /** Returns the first node's refusal of the login, if any refused it. */
+  public static Optional<NodeException> refusedLogin(Survey survey) {
+    for (NodeReply reply : survey.replies()) {
+      if (reply instanceof Unanswered unanswered
+          && unanswered.failure().problem() == Problem.LOGIN_REFUSED) {
+        return Optional.of(unanswered.failure());
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -1,17 +1,14 @@
 package io.election.cli.run;
 
 import io.election.api.Leader;
+import io.election.cli.output.CommandFailure;
 import io.election.cli.run.WaitLimit.Finding;
 import io.election.cli.run.WaitLimit.Obstacle;
 import io.election.client.ClusterClient;
 import io.election.client.NamedElectionStatus;
 import io.election.client.NodeException;
-import io.election.client.NodeException.Problem;
-import io.election.client.NodeReply.Unanswered;
 import io.election.client.Survey;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.Optional;
 
 /** Asks the cluster's leader who else holds or wants a name. Each call blocks for some seconds. */
@@ -32,23 +29,14 @@ final class NameProbe implements WaitLimit.Probe {
     this.self = self;
   }
 
-  /** Host and process id, as any client calls itself. */
-  static String nameOfProcess() {
-    String process = String.valueOf(ProcessHandle.current().pid());
-    try {
-      return InetAddress.getLocalHost().getHostName() + ":" + process;
-    } catch (UnknownHostException nameless) {
-      return process;
-    }
-  }
-
   @Override
   public Finding look() throws InterruptedException {
     try {
       Survey survey = cluster.findLeader();
       Optional<URI> leader = survey.leaderUrl();
       if (leader.isEmpty()) {
-        return survey.statuses().isEmpty() && !isRefused(survey)
+        // The client reports a refused login itself.
+        return survey.statuses().isEmpty() && CommandFailure.refusedLogin(survey).isEmpty()
             ? new Finding(Obstacle.NO_ANSWER, "no node answered")
             : new Finding(Obstacle.NO_LEADER, "the cluster has no leader");
       }
@@ -59,15 +47,6 @@ final class NameProbe implements WaitLimit.Probe {
     } catch (NodeException failure) {
       return new Finding(Obstacle.NO_LEADER, String.valueOf(failure.getMessage()));
     }
-  }
-
-  /** The client reports a refused login itself. */
-  private static boolean isRefused(Survey survey) {
-    return survey.replies().stream()
-        .anyMatch(
-            reply ->
-                reply instanceof Unanswered unanswered
-                    && unanswered.failure().problem() == Problem.LOGIN_REFUSED);
   }
 
   /** Whether another process waits for the name. */

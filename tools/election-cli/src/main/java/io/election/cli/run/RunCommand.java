@@ -11,6 +11,7 @@ import io.election.cli.output.ExitCode;
 import io.election.client.ClusterClient;
 import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
+import io.election.client.internal.elections.ClientOptions;
 import io.election.tasks.SuspensionAwareClock;
 import java.net.URI;
 import java.time.Duration;
@@ -169,7 +170,7 @@ public final class RunCommand implements Callable<Integer> {
       String name, List<URI> nodes, Job job, WaitLimit limit, LongSupplier clock, Notices notices)
       throws InterruptedException {
     NodeAccess access = login.access(nodes);
-    String self = NameProbe.nameOfProcess();
+    String self = ClientOptions.nameOfProcess();
     AtomicReference<@Nullable CommandFailure> givenUp = new AtomicReference<>();
     ElectionClient.Builder builder =
         ElectionClient.connect(nodes)

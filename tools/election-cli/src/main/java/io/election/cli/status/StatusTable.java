@@ -1,11 +1,11 @@
 package io.election.cli.status;
 
+import io.election.cli.output.CommandFailure;
 import io.election.cli.output.Palette;
 import io.election.cli.output.Palette.Ink;
 import io.election.cli.output.TerminalText;
 import io.election.cli.output.TextTable;
 import io.election.cli.output.TextTable.Column;
-import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -88,7 +88,10 @@ final class StatusTable {
   private String headline(Survey survey) {
     if (survey.statuses().isEmpty()) {
       return palette.paint(
-          Ink.RED, isRefused(survey) ? "no node accepted this login" : "no node answered");
+          Ink.RED,
+          CommandFailure.refusedLogin(survey).isPresent()
+              ? "no node accepted this login"
+              : "no node answered");
     }
     return survey
         .leader()
@@ -112,14 +115,6 @@ final class StatusTable {
         .map(text -> palette.paint(Ink.GREEN, TerminalText.printable(text)))
         .or(() -> Drain.headline(survey).map(text -> palette.paint(Ink.YELLOW, text)))
         .orElseGet(() -> palette.paint(Ink.RED, "nobody leads"));
-  }
-
-  private static boolean isRefused(Survey survey) {
-    return survey.replies().stream()
-        .anyMatch(
-            reply ->
-                reply instanceof Unanswered unanswered
-                    && unanswered.failure().problem() == Problem.LOGIN_REFUSED);
   }
 
   private static Comparator<NodeReply> leaderFirst(Survey survey) {
