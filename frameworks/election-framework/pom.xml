@@ -41,6 +41,12 @@
       <groupId>io.election</groupId>
       <artifactId>election-node</artifactId>
     </dependency>
+    <!-- For the observers of Quarkus and Jakarta EE. A Spring application does not get it. -->
+    <dependency>
+      <groupId>jakarta.enterprise</groupId>
+      <artifactId>jakarta.enterprise.cdi-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-test</artifactId>

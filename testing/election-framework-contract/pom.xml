@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
+      <artifactId>election-contracts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
       <artifactId>election-fixtures</artifactId>
     </dependency>
     <dependency>

@@ -80,7 +80,7 @@ class ModuleDependenciesTest {
           .whereLayer("framework")
           .mayOnlyAccessLayers("api", "tasks", "client", "member")
           .whereLayer("Quarkus")
-          .mayOnlyAccessLayers("framework", "member", "api", "tasks", "engine")
+          .mayOnlyAccessLayers("framework", "member", "api", "tasks", "engine", "client")
           .whereLayer("client")
           .mayOnlyAccessLayers("api", "tasks")
           .whereLayer("node")

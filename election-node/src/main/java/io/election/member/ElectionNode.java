@@ -10,6 +10,7 @@ import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.transport.PeerTransportFactory;
+import io.election.client.ElectionClient;
 import io.election.engine.loop.Container;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.MemberAddresses;
@@ -17,6 +18,7 @@ import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.Hosting;
+import io.election.member.runtime.MemberElections;
 import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
 import io.election.member.runtime.Providers;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +104,7 @@ public final class ElectionNode implements AutoCloseable {
    * @throws IllegalStateException if this is first called after {@link #close}
    */
   public Elections elections() {
-    return named.of(runtime);
+    return named.get();
   }
 
   /** Returns the state and the history of this node. */
@@ -139,11 +142,7 @@ public final class ElectionNode implements AutoCloseable {
     }
     isClosed = true;
     try {
-      runtime.stopWatchingHealth();
-      named.close(isStarted ? runtime::release : () -> {});
-      if (isStarted) {
-        runtime.release();
-      }
+      named.drain();
     } finally {
       runtime.close();
       LogQueue.shared().flushAndEndThread();
@@ -290,14 +289,17 @@ public final class ElectionNode implements AutoCloseable {
               "election.resign-when-unhealthy=true needs a health check; give the builder one with healthCheck(...)");
         }
         settings.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
-        MemberElections named = new MemberElections(settings, container, metrics);
+        Function<ElectionClient.Builder, ElectionClient> opener =
+            MemberElections.opener(settings, container, metrics);
         List<ElectionStoreFactory> allStores = Providers.stores(stores, loader);
         List<PeerTransportFactory> allTransports = Providers.transports(transports, loader);
         NodeConfiguration configuration = NodeConfiguration.read(settings, new PlainHosting(mode));
-        return new ElectionNode(
-            new MemberRuntime(configuration, allStores, allTransports, metrics, container),
-            named,
-            healthCheck);
+        MemberRuntime node =
+            new MemberRuntime(configuration, allStores, allTransports, metrics, container);
+        MemberElections named =
+            new MemberElections(
+                node, () -> ElectionClient.beside(node.relay()::ask, Optional::empty), opener);
+        return new ElectionNode(node, named, healthCheck);
       } finally {
         // A program may end at once after a refusal.
         LogQueue.shared().flushAndEndThread();

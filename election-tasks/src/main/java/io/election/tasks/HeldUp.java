@@ -23,7 +23,7 @@ public final class HeldUp<T> extends CompletableFuture<T> {
   /** Creates a result that is not complete. */
   public HeldUp() {}
 
-  /** A task, a listener or a call that a thread runs. */
+  /** A task or a listener that a thread runs. */
   @FunctionalInterface
   interface Work {
     /** Its thread begins to wait for a hand-over, or goes on after it. Called by that thread. */
@@ -43,15 +43,20 @@ public final class HeldUp<T> extends CompletableFuture<T> {
 
   /** Whether the calling thread has begun work and not ended it. */
   static boolean isAtWork() {
-    return !WORK.get().isEmpty();
+    return !WORK.get().isEmpty() || !GuardedCall.ofThisThread().isEmpty();
   }
 
   private Registration waiting() {
     if (isDone()) {
       return () -> {};
     }
-    WORK.get().forEach(work -> work.waitsForHandOver(true));
-    return () -> WORK.get().forEach(work -> work.waitsForHandOver(false));
+    setWaiting(true);
+    return () -> setWaiting(false);
+  }
+
+  private static void setWaiting(boolean waits) {
+    WORK.get().forEach(work -> work.waitsForHandOver(waits));
+    GuardedCall.ofThisThread().forEach(call -> call.waitsForHandOver(waits));
   }
 
   /** What hangs on the result is waited for in the same way. */

@@ -1,11 +1,11 @@
 package io.election.tasks;
 
-import io.election.api.Registration;
+import io.election.api.Election;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls of the application that act as the leader while they last. Only a stop interrupts them, so
@@ -16,49 +16,16 @@ public final class LeaderCalls {
 
   /** An election that waits for such calls before it hands leadership over. */
   public interface Awaited {
-    /** Those of this election. */
-    LeaderCalls leaderCalls();
+    /** Those of this election; null if it stands for one that waits for no calls. */
+    @Nullable LeaderCalls leaderCalls();
   }
 
-  private final boolean areOfNode;
-  private final Map<CompletableFuture<Void>, Call> underWay = new ConcurrentHashMap<>();
+  final boolean areOfNode;
+  private final Set<DrainHold> underWay = ConcurrentHashMap.newKeySet();
 
-  private static final class Call {
-    private final String description;
-
-    /** Completes when the call ends or begins to wait for a hand-over. */
-    private CompletableFuture<Void> hold = new CompletableFuture<>();
-
-    private boolean hasEnded;
-
-    private Call(String description) {
-      this.description = description;
-    }
-
-    private synchronized CompletableFuture<Void> hold() {
-      return hold;
-    }
-
-    private void end() {
-      synchronized (this) {
-        hasEnded = true;
-      }
-      hold().complete(null);
-    }
-
-    private void waitsForHandOver(boolean waits) {
-      if (waits) {
-        hold().complete(null);
-      } else {
-        holdAgain();
-      }
-    }
-
-    private synchronized void holdAgain() {
-      if (!hasEnded && hold.isDone()) {
-        hold = new CompletableFuture<>();
-      }
-    }
+  /** Returns the calls for which an election waits; null if it waits for none. */
+  public static @Nullable LeaderCalls of(Election election) {
+    return election instanceof Awaited awaited ? awaited.leaderCalls() : null;
   }
 
   /** The calls of a node's own election. */
@@ -79,51 +46,37 @@ public final class LeaderCalls {
   }
 
   /**
-   * A call begins. The caller asks {@code isLeader()} afterwards, so that a hand-over that begins
-   * in between waits in vain rather than not at all.
+   * Work other than a {@link GuardedCall} begins. The caller asks {@code isLeader()} afterwards, so
+   * that a hand-over that begins in between waits in vain rather than not at all.
    *
    * @param description names the call in the log if a drain waits for it
    * @return to be completed when the call has ended, in whatever way
    */
   public CompletableFuture<Void> begin(String description) {
-    CompletableFuture<Void> end = new CompletableFuture<>();
-    Call call = new Call(description);
-    underWay.put(end, call);
-    end.whenComplete(
+    DrainHold hold = new DrainHold(description);
+    add(hold);
+    return hold.end;
+  }
+
+  void add(DrainHold hold) {
+    underWay.add(hold);
+    hold.end.whenComplete(
         (ended, failure) -> {
-          underWay.remove(end);
-          call.end();
+          underWay.remove(hold);
+          hold.release();
         });
-    return end;
-  }
-
-  /**
-   * Does what the calling thread has to do for a call, which may go on elsewhere. While the thread
-   * waits for a hand-over, that does not wait for the call.
-   */
-  public <T> T proceed(CompletableFuture<Void> call, Callable<T> part) throws Exception {
-    try (Registration work = HeldUp.begin(waits -> waitsForHandOver(call, waits))) {
-      return part.call();
-    }
-  }
-
-  private void waitsForHandOver(CompletableFuture<Void> end, boolean waits) {
-    Call call = underWay.get(end);
-    if (call != null && areOfNode) {
-      call.waitsForHandOver(waits);
-    }
   }
 
   /** Completes when those calls have ended that are under way now. */
   CompletableFuture<Void> ended() {
     return CompletableFuture.allOf(
-        underWay.values().stream().map(Call::hold).toArray(CompletableFuture[]::new));
+        underWay.stream().map(DrainHold::released).toArray(CompletableFuture[]::new));
   }
 
   /** The descriptions of the calls that a drain waits for. */
   List<String> running() {
-    return underWay.values().stream()
-        .filter(call -> !call.hold().isDone())
+    return underWay.stream()
+        .filter(call -> !call.released().isDone())
         .map(call -> call.description)
         .toList();
   }
@@ -133,7 +86,7 @@ public final class LeaderCalls {
    * those, since they may never end; calls that begin afterwards are not affected.
    */
   Runnable abandonment() {
-    List<CompletableFuture<Void>> present = List.copyOf(underWay.keySet());
+    List<DrainHold> present = List.copyOf(underWay);
     return () -> present.forEach(underWay::remove);
   }
 }

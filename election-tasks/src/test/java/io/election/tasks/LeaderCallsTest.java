@@ -3,6 +3,9 @@ package io.election.tasks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.election.api.Election;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -60,10 +63,10 @@ class LeaderCallsTest {
   @Test
   void callThatGoesOnAfterItsWaitForAHandOverIsWaitedFor() throws Exception {
     LeaderCalls calls = new LeaderCalls();
-    CompletableFuture<Void> call = calls.begin();
+    GuardedCall call = GuardedCall.begin(follower(calls), "a call");
     CompletableFuture<Void> meanwhile = calls.ended();
 
-    calls.proceed(call, LeaderCallsTest::waitForHandOverInVain);
+    call.proceed(LeaderCallsTest::waitForHandOverInVain);
 
     assertThat(meanwhile).isCompleted();
     assertThat(calls.ended()).isNotCompleted();
@@ -73,10 +76,10 @@ class LeaderCallsTest {
   @Test
   void callOfANamedElectionIsWaitedForWhileItWaitsForTheNode() throws Exception {
     LeaderCalls calls = new LeaderCalls(false);
-    CompletableFuture<Void> call = calls.begin();
+    GuardedCall call = GuardedCall.begin(follower(calls), "a call");
     CompletableFuture<Void> meanwhile = calls.ended();
 
-    calls.proceed(call, LeaderCallsTest::waitForHandOverInVain);
+    call.proceed(LeaderCallsTest::waitForHandOverInVain);
 
     assertThat(meanwhile).isNotCompleted();
   }
@@ -89,13 +92,22 @@ class LeaderCallsTest {
   @Test
   void callIsWaitedForWhoseThreadWaitsAfterIt() throws Exception {
     LeaderCalls calls = new LeaderCalls();
-    CompletableFuture<Void> call = calls.begin();
-    calls.proceed(call, () -> "it goes on elsewhere");
+    GuardedCall call = GuardedCall.begin(follower(calls), "a call");
+    call.proceed(() -> "it goes on elsewhere");
 
     HeldUp<String> another = new HeldUp<>();
     another.complete("handed over");
     another.join();
 
     assertThat(calls.ended()).isNotDone();
+  }
+
+  private static Election follower(LeaderCalls calls) {
+    return (Election)
+        Proxy.newProxyInstance(
+            Election.class.getClassLoader(),
+            new Class<?>[] {Election.class, LeaderCalls.Awaited.class},
+            (election, method, arguments) ->
+                method.getName().equals("leaderCalls") ? calls : Optional.empty());
   }
 }

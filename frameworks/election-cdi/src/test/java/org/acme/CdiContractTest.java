@@ -10,6 +10,7 @@ import io.election.api.LeadershipAcquired;
 import io.election.layers.ContractWork;
 import io.election.layers.DrainContract;
 import io.election.layers.FrameworkContract;
+import io.election.layers.OwnBackends;
 import io.election.layers.PartitionsContract;
 import io.election.layers.ReentryContract;
 import io.election.layers.RefusedUse;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract of all frameworks. Weld SE has no scheduler, so the test fires the jobs. */
 class CdiContractTest extends FrameworkContract {
@@ -154,12 +156,17 @@ class CdiContractTest extends FrameworkContract {
     }
   }
 
-  @Test
-  void nameThatIsEnteredAgainLeadsAgain() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"own-factory", "own-provider"})
+  void nameThatIsEnteredAgainLeadsAgain(String engine) throws Exception {
     SeContainer real =
         deployments.start(
-            List.of(ReentryContract.class, Billing.class, ReplicasTest.Database.class),
-            "election.engine=jdbc");
+            List.of(
+                ReentryContract.class,
+                Billing.class,
+                OwnBackends.Factory.class,
+                OwnBackends.Provider.class),
+            "election.engine=" + engine);
 
     ReentryContract.check(
         real.select(ReentryContract.class).get(), real.select(Elections.class).get());

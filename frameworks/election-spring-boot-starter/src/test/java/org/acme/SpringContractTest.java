@@ -7,6 +7,7 @@ import io.election.api.LeaderOnly;
 import io.election.layers.ContractWork;
 import io.election.layers.DrainContract;
 import io.election.layers.IntervalJobContract;
+import io.election.layers.OwnBackends;
 import io.election.layers.PartitionsContract;
 import io.election.layers.ReentryContract;
 import io.election.layers.RefusedUse;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -132,13 +134,17 @@ class SpringContractTest extends IntervalJobContract {
     DrainContract.check();
   }
 
-  @Test
-  void nameThatIsEnteredAgainLeadsAgain() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"own-factory", "own-provider"})
+  void nameThatIsEnteredAgainLeadsAgain(String engine) throws Exception {
     ConfigurableApplicationContext real =
         contexts.start(
-            List.of(Contexts.Real.class, LifecycleTest.Database.class, ReentryContract.class),
-            "url=jdbc:h2:mem:reentry;DB_CLOSE_DELAY=-1",
-            "election.engine=jdbc");
+            List.of(
+                Contexts.Real.class,
+                OwnBackends.Factory.class,
+                OwnBackends.Provider.class,
+                ReentryContract.class),
+            "election.engine=" + engine);
 
     ReentryContract.check(real.getBean(ReentryContract.class), real.getBean(Elections.class));
   }

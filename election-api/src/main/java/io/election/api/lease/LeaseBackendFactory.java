@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Opens a {@link LeaseBackend} for a Quarkus application. An engine brings it as a CDI bean, and is
- * chosen by its name in {@code election.engine}.
+ * Opens a {@link LeaseBackend} that finds its settings by itself, in any framework. An engine
+ * brings it as a bean or lists it for {@link java.util.ServiceLoader}, and is chosen by its name in
+ * {@code election.engine}.
  */
 public interface LeaseBackendFactory {
 

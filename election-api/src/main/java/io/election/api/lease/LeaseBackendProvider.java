@@ -7,8 +7,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Opens a {@link LeaseBackend} for a Spring Boot or Jakarta EE application. An engine lists it for
- * {@link java.util.ServiceLoader}, and is chosen by its name in {@code election.engine}.
+ * Opens a {@link LeaseBackend} with the keys and resources of an application, in any framework. An
+ * engine lists it for {@link java.util.ServiceLoader} or brings it as a bean, and is chosen by its
+ * name in {@code election.engine}.
  */
 public interface LeaseBackendProvider {
 
@@ -31,8 +32,8 @@ public interface LeaseBackendProvider {
       Duration ttl);
 
   /**
-   * Makes all checks of {@link #open}, and opens nothing. A framework may then open the backend in
-   * the background, where a wrong setting could no longer fail the application's start.
+   * Makes all checks of {@link #open}, and opens nothing. A new engine need not implement it: the
+   * frameworks apply its result at once.
    *
    * @return a function that takes the clock and the ttl, refuses nothing, and returns a backend
    *     that accepts a floor for tokens; empty, by default, if only {@link #open} can check

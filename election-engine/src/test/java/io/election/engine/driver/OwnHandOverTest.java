@@ -6,7 +6,7 @@ import io.election.api.HandOverResult;
 import io.election.api.LeadershipAcquired;
 import io.election.api.transport.TimeoutNowRequest;
 import io.election.fixtures.Awaiting;
-import io.election.tasks.LeaderCalls;
+import io.election.tasks.GuardedCall;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -44,12 +44,11 @@ class OwnHandOverTest {
   @Test
   void callThatWaitsForItIsNotWaitedFor() {
     try (RunningNode node = RunningNode.leader()) {
-      LeaderCalls calls = node.loop.leaderCalls();
-      CompletableFuture<Void> call = calls.begin();
+      GuardedCall call = GuardedCall.begin(node.election(), "a call");
       CompletableFuture.supplyAsync(
           () -> {
             try {
-              return calls.proceed(call, () -> resign(node).thenApply(result -> result).join());
+              return call.proceed(() -> resign(node).thenApply(result -> result).join());
             } catch (Exception unexpected) {
               throw new AssertionError(unexpected);
             }

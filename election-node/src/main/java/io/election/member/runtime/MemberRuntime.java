@@ -62,6 +62,7 @@ public final class MemberRuntime implements AutoCloseable {
   private final Optional<Reloading<SSLContext>> tls;
   private final boolean listensFirst;
   private final Duration releasePatience;
+  private volatile boolean isStarted;
   private @Nullable HealthWatch health;
   private @Nullable CompletableFuture<HandOverResult> released;
 
@@ -209,6 +210,7 @@ public final class MemberRuntime implements AutoCloseable {
   }
 
   public void start() {
+    isStarted = true;
     founding.look();
     loop.election()
         .subscribe(
@@ -278,7 +280,7 @@ public final class MemberRuntime implements AutoCloseable {
   }
 
   /** Begins to drain and to hand over, if this node leads (rule H4). Only the first call counts. */
-  public synchronized CompletableFuture<HandOverResult> beginRelease() {
+  private synchronized CompletableFuture<HandOverResult> beginRelease() {
     if (released == null) {
       LoopControl control = loop.control();
       released =
@@ -290,10 +292,14 @@ public final class MemberRuntime implements AutoCloseable {
     return released;
   }
 
-  /** The same, and waits for the result. */
-  public void release() {
+  /** The same, and waits for the result, unless the node was never started. */
+  void release() {
+    CompletableFuture<HandOverResult> begun = beginRelease();
+    if (!isStarted) {
+      return;
+    }
     try {
-      HandOverResult result = beginRelease().get(releasePatience.toMillis(), TimeUnit.MILLISECONDS);
+      HandOverResult result = begun.get(releasePatience.toMillis(), TimeUnit.MILLISECONDS);
       NodeLog.debug("before the stop: %s", result);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -1,17 +1,18 @@
 package io.election.cdi;
 
-import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Registration;
 import io.election.api.log.LogQueue;
+import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
+import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
-import io.election.framework.calls.RunningCalls;
+import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.CronGuard;
 import io.election.framework.jobs.JobGuards;
 import io.election.member.keys.KeySource;
@@ -31,14 +32,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The elections of one deployment. The runtime is made when it is first needed, so an application
- * that brings its own election beans, as its tests may, needs neither keys nor a data source.
- */
+/** The elections of one deployment. */
 final class CdiApplication {
 
   private final Discovery found;
@@ -46,15 +43,15 @@ final class CdiApplication {
   private final ClassLoader loader;
   private final KeySource keys;
   private final ServerContainer container;
-  private final RunningCalls running = new RunningCalls();
+  private final ApplicationElections application = new ApplicationElections(this::describe);
   private final Map<Class<?>, List<GuardedUse>> uses;
   private final Map<Target, MethodGuard> guards = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final Map<String, MethodGuard> guardsByMethod = new HashMap<>();
-  private final Map<String, List<CronGuard>> cronGuards = new HashMap<>();
+
   private final List<Registration> subscriptions = new ArrayList<>();
-  private @Nullable ElectionRuntime runtime;
+
   private @Nullable JobGuards jobs;
   private boolean hasStarted;
   private boolean hasStopped;
@@ -140,9 +137,8 @@ final class CdiApplication {
     if (found.hasOwn(written)) {
       return beans.createInstance().select(Election.class, NamedLiteral.of(written)).get();
     }
-    return found.hasOwn(Elections.class)
-        ? bean(Elections.class).election(expanded(written))
-        : runtime().declaredElection(expanded(written));
+    Elections all = found.hasOwn(Elections.class) ? bean(Elections.class) : runtime().elections();
+    return application.declared(all, expanded(written));
   }
 
   private <T> T bean(Class<T> type) {
@@ -150,23 +146,17 @@ final class CdiApplication {
   }
 
   private synchronized ElectionRuntime runtime() {
-    if (runtime == null) {
-      ServerResources resources = new ServerResources(beans, keys);
-      ElectionRuntime made =
-          ElectionRuntime.builder(keys, resources.applicationName())
-              .resources(resources)
-              .hasDataSource(resources.hasDataSource())
-              .container(container)
-              .classLoader(loader)
-              .runningCalls(running)
-              .metrics(this::metrics)
-              .build();
-      if (hasStarted && !hasStopped) {
-        made.start();
-      }
-      runtime = made;
-    }
-    return runtime;
+    return application.runtime();
+  }
+
+  private ElectionRuntime.Builder describe() {
+    ServerResources resources = new ServerResources(beans, keys);
+    return ElectionRuntime.builder(keys, resources.applicationName())
+        .resources(resources)
+        .hasDataSource(resources.hasDataSource())
+        .container(container)
+        .classLoader(loader)
+        .metrics(this::metrics);
   }
 
   private Instruments.Factory metrics() {
@@ -217,13 +207,12 @@ final class CdiApplication {
       String written = use.annotation().value();
       Election election = election(written);
       LeaderOnlyMethod method =
-          new LeaderOnlyMethod(
+          application.guard(
               use.method(),
               use.annotation().onFollower(),
               expanded(written),
               election,
-              CdiRules.SHARED,
-              running);
+              CdiRules.SHARED);
       guard =
           new MethodGuard(
               use, method, use.isTimer() || use.hasRunAt() ? cron(use, election) : null);
@@ -235,21 +224,14 @@ final class CdiApplication {
   private CronGuard cron(GuardedUse use, Election election) {
     String job = use.bean().getName() + "#" + use.method().getName();
     // No API tells the next firing before the first one, so it may come at any time.
-    CronGuard guard = jobs().cron(job, () -> election, Instant::now);
-    List<CronGuard> overloads =
-        cronGuards.computeIfAbsent(job, first -> new CopyOnWriteArrayList<>());
-    if (overloads.isEmpty()) {
-      metrics().showMissedFirings(job, () -> overloads.stream().mapToLong(CronGuard::missed).sum());
-    }
-    overloads.add(guard);
-    return guard;
+    return jobs().cron(job, () -> election, Instant::now);
   }
 
   private synchronized JobGuards jobs() {
     if (jobs == null) {
       jobs =
           new JobGuards(
-              Settings.of(keys).value("election.schedule.max-clock-skew", DurationFormat::parse));
+              Settings.of(keys), (job, missed) -> metrics().showMissedFirings(job, missed));
     }
     return jobs;
   }
@@ -273,9 +255,7 @@ final class CdiApplication {
       found.names().keySet().forEach(this::publishEvents);
       uses.values().forEach(ofClass -> ofClass.forEach(this::guard));
       jobs().start();
-      if (runtime != null) {
-        runtime.start();
-      }
+      application.start();
       hasStarted = true;
     } catch (RuntimeException refused) {
       stop();
@@ -284,23 +264,27 @@ final class CdiApplication {
   }
 
   private void publishEvents(String written) {
-    subscriptions.add(election(written).subscribe(new ObserverEvents(beans, written, container)));
+    ObserverEvents observers =
+        new ObserverEvents(
+            beans,
+            written.isEmpty() ? Default.Literal.INSTANCE : NamedLiteral.of(written),
+            container,
+            work -> container.newThread("election-async-observers", work).start(),
+            (line, failure) -> QueuedLogger.create().log(System.Logger.Level.ERROR, line, failure));
+    subscriptions.add(election(written).subscribe(observers));
   }
 
   /** Waits for running calls, releases the leases, and ends all threads. */
   void stop() {
-    ElectionRuntime stopping;
+
     synchronized (this) {
       if (hasStopped) {
         return;
       }
       hasStopped = true;
-      stopping = runtime;
     }
     // Not under the lock: the calls that drain may need it.
-    if (stopping != null) {
-      stopping.stop();
-    }
+    application.stop();
     synchronized (this) {
       subscriptions.forEach(Registration::close);
       if (jobs != null) {

@@ -1,6 +1,7 @@
 package io.election.cdi;
 
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.tasks.GuardedCall;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -22,8 +23,7 @@ final class EjbTransactions {
         .ifPresent(registry -> hold(registry, method.begin()));
   }
 
-  private static void hold(
-      TransactionSynchronizationRegistry registry, LeaderOnlyMethod.Call call) {
+  private static void hold(TransactionSynchronizationRegistry registry, GuardedCall call) {
     try {
       registry.registerInterposedSynchronization(new Ending(call));
     } catch (IllegalStateException timedOut) {
@@ -31,7 +31,7 @@ final class EjbTransactions {
     }
   }
 
-  private record Ending(LeaderOnlyMethod.Call call) implements Synchronization {
+  private record Ending(GuardedCall call) implements Synchronization {
 
     @Override
     public void beforeCompletion() {}

@@ -1,8 +1,10 @@
 package io.election.cdi;
 
 import io.election.api.lease.ApplicationResources;
+import io.election.framework.internal.ApplicationBeans;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.StartRefusedException;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
@@ -11,10 +13,12 @@ import java.lang.annotation.Annotation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** Finds the application's name, and the objects that a backend needs: beans first, then JNDI. */
-record ServerResources(BeanManager beans, KeySource keys) implements ApplicationResources {
+record ServerResources(BeanManager beans, KeySource keys)
+    implements ApplicationResources, ApplicationBeans {
 
   private static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
 
@@ -41,6 +45,11 @@ record ServerResources(BeanManager beans, KeySource keys) implements Application
     return text("election.jdbc.datasource").isPresent()
         || !beans.getBeans(DataSource.class).isEmpty()
         || OptionalApis.lookUp(DEFAULT_DATA_SOURCE, DataSource.class).isPresent();
+  }
+
+  @Override
+  public <T> Stream<T> all(Class<T> type) {
+    return beans.createInstance().select(type, Any.Literal.INSTANCE).stream();
   }
 
   @Override

@@ -1,15 +1,14 @@
 package io.election.framework;
 
-import io.election.api.DurationFormat;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.TokenFloor;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
-import io.election.api.named.NamedRequest;
 import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
 import io.election.client.NodeAccess;
 import io.election.engine.loop.Container;
+import io.election.member.keys.KeyFormat;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import java.nio.file.Path;
@@ -18,8 +17,6 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks the keys {@code election.client.*}, and opens the clients that they describe. Each method
@@ -52,7 +49,7 @@ public final class ClientKeys {
   /** Checks the keys that count in every mode. */
   public ClientKeys(Settings settings) {
     this.settings = settings;
-    this.ttl = settings.value("election.client.ttl", ClientKeys::ttl);
+    this.ttl = settings.value("election.client.ttl", KeyFormat::clientTtl);
     this.name = settings.optional("election.client.name", given -> new Client(given, "").name());
     this.maxClockDrift = settings.maxClockDrift();
     this.drainTimeout = settings.drainTimeout();
@@ -60,15 +57,6 @@ public final class ClientKeys {
         Math.max(
             settings.value("election.token-floor", TokenFloor::parse),
             settings.value("election.named.token-floor", TokenFloor::parse));
-  }
-
-  private static Duration ttl(String text) {
-    Duration ttl = DurationFormat.parse(text);
-    if (ttl.toMillis() < NamedRequest.SHORTEST_TTL_MILLIS) {
-      throw new IllegalArgumentException(
-          "write 1s or more; in less, a leader that only pauses would be replaced all the time");
-    }
-    return ttl;
   }
 
   /**
@@ -88,13 +76,6 @@ public final class ClientKeys {
   public static StartRefusedException engineBesideUrls(String engine) {
     return new StartRefusedException(
         "election.engine='%s' and %s cannot be used together; remove one of them", engine, URLS);
-  }
-
-  /** Returns the refusal of an engine that is not among those on the class path. */
-  public static StartRefusedException unknownEngine(String engine, Stream<String> known) {
-    return new StartRefusedException(
-        "election.engine='%s' is not an engine on the class path; there are %s",
-        engine, Stream.concat(Stream.of("raft"), known).sorted().collect(Collectors.joining(", ")));
   }
 
   /** Refuses the keys that a client of {@code election.client.urls} cannot follow. */

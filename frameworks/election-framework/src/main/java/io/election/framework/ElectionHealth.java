@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a health check. A follower is up, or a rolling update would never end. So is a
@@ -40,7 +41,19 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
     if (leader != null) {
       details.put("leader", leader.id());
     }
-    Impediment impediment = status.impediment();
+    return of(status.impediment(), OWN_FAULTS, details);
+  }
+
+  /** The stricter rule of Quarkus: a member is also down while its peers are away. */
+  public static ElectionHealth strict(@Nullable Impediment impediment) {
+    return of(
+        impediment,
+        EnumSet.complementOf(EnumSet.of(Impediment.Kind.ENGINE)),
+        new LinkedHashMap<>());
+  }
+
+  private static ElectionHealth of(
+      @Nullable Impediment impediment, Set<Impediment.Kind> faults, Map<String, Object> details) {
     if (impediment != null) {
       details.put("kind", impediment.kind().name());
       // A driver's message may name hosts and users, and everybody may read a health check.
@@ -51,7 +64,7 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
               : impediment.detail());
     }
     return new ElectionHealth(
-        impediment == null || !OWN_FAULTS.contains(impediment.kind()),
+        impediment == null || !faults.contains(impediment.kind()),
         Collections.unmodifiableMap(details));
   }
 }

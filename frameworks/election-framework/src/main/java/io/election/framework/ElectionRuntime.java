@@ -5,10 +5,11 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
 import io.election.api.lease.ApplicationResources;
-import io.election.api.lease.LeaseBackendProvider;
 import io.election.api.log.QueuedLogger;
+import io.election.api.named.ElectionName;
 import io.election.engine.loop.Container;
-import io.election.framework.calls.RunningCalls;
+import io.election.framework.internal.Backends;
+import io.election.framework.internal.NodeHost;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,26 +32,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ElectionRuntime {
 
-  private final Supplier<Opening> preparation;
-  private final Supplier<Instruments.Factory> replicaMetrics;
-  private final RunningCalls running;
+  private final Supplier<Participant> opening;
+  private final Supplier<Instruments.Factory> metrics;
+  private final Runnable afterDrain;
   private final RestartableElection election;
   private final RestartableElections elections;
   private final ElectionMonitor monitor;
   private volatile ElectionMonitor latestMonitor;
 
-  /** The part of the start that {@link #beginStart} has left. Written under this lock. */
-  private volatile @Nullable Runnable restOfStart;
-
   // Guarded by this.
+  private boolean entersDefault;
   private @Nullable Participant participant;
   private @Nullable ShutdownDrain drain;
 
-  private ElectionRuntime(Builder builder, Supplier<Opening> preparation, boolean isMember) {
-    this.preparation = preparation;
-    this.running = builder.running;
+  private ElectionRuntime(Builder builder, Mode mode, Supplier<Participant> opening) {
+    this.opening = opening;
+    this.afterDrain = builder.afterDrain;
+    this.entersDefault = builder.host == null;
     this.election = new RestartableElection(builder.container);
-    this.elections = new RestartableElections(builder.container);
+    this.elections =
+        mode == Mode.BACKEND && builder.host != null
+            ? new RestartableBackendElections(builder.container)
+            : new RestartableElections(builder.container);
     this.latestMonitor =
         new EngineMonitor(
             () -> new Engine("none", "the application has not started"),
@@ -57,21 +61,9 @@ public final class ElectionRuntime {
             builder.application,
             0,
             new RestartableElection(builder.container));
-    this.monitor = new RuntimeMonitor(this::startedMonitor);
+    this.monitor = new RuntimeMonitor(() -> latestMonitor);
     // A member registers its meters itself.
-    this.replicaMetrics = isMember ? () -> Instruments.Factory.NONE : builder.metrics;
-  }
-
-  private ElectionMonitor startedMonitor() {
-    if (restOfStart != null) {
-      finishStart();
-    }
-    return latestMonitor;
-  }
-
-  private void show(Instruments.Factory metrics) {
-    metrics.showReplica(monitor);
-    elections.observePartitions(metrics::showPartitions);
+    this.metrics = mode == Mode.MEMBER ? () -> Instruments.Factory.NONE : builder.metrics;
   }
 
   /**
@@ -93,23 +85,9 @@ public final class ElectionRuntime {
     return elections;
   }
 
-  /**
-   * Returns the election of a name that stands in an annotation, and enters it at the first call.
-   * After {@link Elections#leave} it does not lead. When {@link Elections#election} enters the name
-   * again, it follows that election, with its tasks and listeners.
-   */
-  public Election declaredElection(String name) {
-    return elections.declared(name);
-  }
-
   /** Returns the monitor of the default election. */
   public ElectionMonitor monitor() {
     return monitor;
-  }
-
-  /** Looks at the default election. */
-  public ElectionHealth health() {
-    return ElectionHealth.of(monitor);
   }
 
   /**
@@ -118,19 +96,6 @@ public final class ElectionRuntime {
    * @throws StartRefusedException if a key, the data source or a member's port cannot be used
    */
   public void start() {
-    beginStart();
-    finishStart();
-  }
-
-  /**
-   * Does the part of {@link #start} that can be refused. If the backend can be {@linkplain
-   * LeaseBackendProvider#prepare checked} without opening it, the rest is left to {@link
-   * #finishStart}, or to the first use of {@link #monitor} or {@link #transfer}.
-   *
-   * @return whether a part is left
-   * @throws StartRefusedException as {@link #start} does
-   */
-  public boolean beginStart() {
     ShutdownDrain earlier;
     synchronized (this) {
       earlier = drain;
@@ -138,42 +103,40 @@ public final class ElectionRuntime {
     if (earlier != null) {
       earlier.finish();
     }
-    return prepare(earlier == null);
-  }
-
-  private synchronized boolean prepare(boolean isFirst) {
-    if (participant == null && restOfStart == null) {
-      Opening opening = preparation.get();
-      // Not in the rest: the framework may take its own locks to find the metrics.
-      Instruments.Factory metrics = isFirst ? replicaMetrics.get() : null;
-      if (opening.isChecked()) {
-        restOfStart = () -> open(opening, metrics);
-      } else {
-        open(opening, metrics);
-      }
-    }
-    return restOfStart != null;
-  }
-
-  /** Does the part that {@link #beginStart} has left, unless a stop came first. */
-  public synchronized void finishStart() {
-    Runnable rest = restOfStart;
-    if (rest != null) {
-      rest.run();
+    if (open() && earlier == null) {
+      // Not under the lock: the framework may take its own locks to find the metrics.
+      Instruments.Factory meters = metrics.get();
+      meters.showReplica(monitor);
+      elections.observePartitions(meters::showPartitions);
     }
   }
 
-  private synchronized void open(Opening opening, Instruments.@Nullable Factory metrics) {
-    Participant opened = opening.participant().get();
+  private synchronized boolean open() {
+    if (participant != null) {
+      return false;
+    }
+    Participant opened = opening.get();
     participant = opened;
-    latestMonitor = opened.monitor();
-    // Listeners and meters may ask the monitor from here on.
-    restOfStart = null;
-    election.attach(opened.election());
-    elections.attach(opened.elections());
-    if (metrics != null) {
-      show(metrics);
+    if (entersDefault) {
+      attach(opened.enter().get());
     }
+    elections.attach(opened.elections());
+    return true;
+  }
+
+  /** Enters the default election from now on. Only a {@linkplain Builder#host host} has to ask. */
+  public synchronized ElectionRuntime enterDefault() {
+    if (!entersDefault && participant != null) {
+      attach(participant.enter().get());
+    }
+    entersDefault = true;
+    return this;
+  }
+
+  private void attach(Participant.Entered entered) {
+    // First, since listeners may ask the monitor.
+    latestMonitor = entered.monitor();
+    election.attach(entered.election());
   }
 
   /**
@@ -182,12 +145,12 @@ public final class ElectionRuntime {
    * {@code election.drain-timeout}.
    */
   public synchronized void beginStop() {
-    restOfStart = null;
+
     List<RestartableElection> all = new ArrayList<>(elections.detach());
     all.add(election);
     all.forEach(RestartableElection::stopWaiting);
     if (participant != null) {
-      drain = new ShutdownDrain(participant, all, running);
+      drain = new ShutdownDrain(participant, all, afterDrain);
       participant = null;
     }
   }
@@ -219,7 +182,6 @@ public final class ElectionRuntime {
   public void transfer(String target) {
     Participant present;
     synchronized (this) {
-      finishStart();
       present = participant;
     }
     if (present == null) {
@@ -238,7 +200,8 @@ public final class ElectionRuntime {
     private boolean mayBeInMemory = true;
     private Container container = Container.NONE;
     private ClassLoader loader = ElectionRuntime.class.getClassLoader();
-    private RunningCalls running = new RunningCalls();
+    private Runnable afterDrain = () -> {};
+    private @Nullable NodeHost host;
     private Supplier<Instruments.Factory> metrics = () -> Instruments.Factory.NONE;
     private @Nullable BooleanSupplier healthCheck;
     private boolean isInProcess;
@@ -281,9 +244,18 @@ public final class ElectionRuntime {
       return this;
     }
 
-    /** Sets the {@code @LeaderOnly} calls that a stop interrupts after its drain. */
-    public Builder runningCalls(RunningCalls running) {
-      this.running = running;
+    /** Sets what a stop runs when no lease covers any work. */
+    Builder afterDrain(Runnable action) {
+      this.afterDrain = action;
+      return this;
+    }
+
+    /**
+     * Leaves the node, and the choice between a member and a client, to a host. The default
+     * election then waits for {@link #enterDefault}, and a backend that is a bean hides a service.
+     */
+    public Builder host(NodeHost host) {
+      this.host = host;
       return this;
     }
 
@@ -312,23 +284,59 @@ public final class ElectionRuntime {
      */
     public ElectionRuntime build() {
       Settings settings = Settings.of(keys);
+      Openings openings =
+          new Openings(
+              ClientKeys.electionOf(application),
+              settings,
+              container,
+              new Backends(settings, resources, loader, host != null));
+      if (host != null) {
+        return hosted(host, settings, openings);
+      }
       ClientKeys client = new ClientKeys(settings);
-      Openings openings = new Openings(application, settings, client, container, loader);
       if (isInProcess) {
-        return new ElectionRuntime(this, openings.inProcess(), false);
+        checkName(openings.name());
+        return new ElectionRuntime(this, Mode.BACKEND, openings.inProcess(client));
       }
       Mode mode = Mode.choose(keys, settings, hasDataSource);
       if (mode != Mode.MEMBER) {
+        checkName(openings.name());
         settings.warnings().forEach(warning -> QueuedLogger.create().log(Level.WARNING, warning));
       }
-      Supplier<Opening> preparation =
+      Supplier<Participant> opening =
           switch (mode) {
-            case BACKEND -> openings.onBackend(settings.otherEngine().orElseThrow(), resources);
-            case DATABASE -> openings.onSharedDatabase(resources, mayBeInMemory);
-            case CLIENT -> openings.asClient();
+            case BACKEND ->
+                openings.onBackend(client, settings.otherEngine().orElseThrow(), () -> 0);
+            case DATABASE -> openings.onSharedDatabase(client, mayBeInMemory);
+            case CLIENT -> openings.asClient(client);
             case MEMBER -> openings.asMember(keys, metrics, healthCheck);
           };
-      return new ElectionRuntime(this, preparation, mode == Mode.MEMBER);
+      return new ElectionRuntime(this, mode, opening);
+    }
+
+    private ElectionRuntime hosted(NodeHost host, Settings settings, Openings openings) {
+      if (host.hasNode()) {
+        return new ElectionRuntime(this, Mode.MEMBER, openings.asHostedMember(host));
+      }
+      ClientKeys client = new ClientKeys(settings);
+      Optional<String> engine = settings.otherEngine();
+      if (engine.isEmpty()) {
+        return new ElectionRuntime(this, Mode.CLIENT, openings.asClient(client));
+      }
+      IntSupplier id = () -> settings.nodeId().orElse(0);
+      return new ElectionRuntime(this, Mode.BACKEND, openings.onBackend(client, engine.get(), id));
+    }
+
+    private void checkName(String name) {
+      try {
+        ElectionName.check(name);
+      } catch (IllegalArgumentException unusable) {
+        throw new StartRefusedException(
+            unusable,
+            "the application's name '%s' cannot name its election: %s",
+            application,
+            unusable.getMessage());
+      }
     }
   }
 }

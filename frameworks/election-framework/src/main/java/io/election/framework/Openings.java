@@ -1,79 +1,53 @@
 package io.election.framework;
 
-import io.election.api.lease.ApplicationResources;
-import io.election.api.lease.LeaseBackend;
-import io.election.api.lease.LeaseBackendProvider;
-import io.election.api.named.ElectionName;
 import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
 import io.election.client.lease.RecordBackend;
 import io.election.engine.loop.Container;
+import io.election.framework.internal.Backends;
+import io.election.framework.internal.NodeHost;
 import io.election.member.ElectionNode;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
-import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.ServiceLoader;
-import java.util.function.BiFunction;
+import io.election.member.runtime.MemberElections;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows how each {@link Mode} opens its node or client. A runtime asks its supplier at each start.
+ * Knows how each {@link Mode} opens its node or client. Each method returns the supplier that a
+ * runtime asks at each start.
+ *
+ * @param name of the default election, unless the replicas are members
  */
-record Openings(
-    String application,
-    Settings settings,
-    ClientKeys client,
-    Container container,
-    ClassLoader loader) {
+record Openings(String name, Settings settings, Container container, Backends backends) {
 
-  Supplier<Opening> inProcess() {
-    String name = electionName();
+  Supplier<Participant> inProcess(ClientKeys client) {
     InProcessRecords records = new InProcessRecords();
-    return Opening.unchecked(
-        () ->
-            Participant.of(
-                client.open((clock, ttl) -> new RecordBackend(records, clock), container),
-                "in-process",
-                name));
+    return () ->
+        Participant.of(
+            client.open((clock, ttl) -> new RecordBackend(records, clock), container),
+            "in-process",
+            name,
+            () -> 0);
   }
 
-  Supplier<Opening> onBackend(String engine, ApplicationResources resources) {
-    String name = electionName();
-    List<LeaseBackendProvider> providers = new ArrayList<>();
-    ServiceLoader.load(LeaseBackendProvider.class, loader).forEach(providers::add);
-    LeaseBackendProvider provider =
-        providers.stream()
-            .filter(each -> each.name().equals(engine))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    ClientKeys.unknownEngine(
-                        engine, providers.stream().map(LeaseBackendProvider::name)));
-    return () -> {
-      Optional<BiFunction<LongSupplier, Duration, LeaseBackend>> prepared =
-          ClientKeys.refusing("", () -> provider.prepare(settings::text, resources));
-      BiFunction<LongSupplier, Duration, LeaseBackend> backend =
-          prepared.orElse((clock, ttl) -> provider.open(settings::text, resources, clock, ttl));
-      return new Opening(
-          () -> Participant.of(client.open(backend, container), engine, name),
-          prepared.isPresent());
-    };
+  /** The backend is looked up at the start, since it may be a bean that needs other beans. */
+  Supplier<Participant> onBackend(ClientKeys client, String engine, IntSupplier shownId) {
+    return () ->
+        Participant.of(client.open(backends.named(engine)::open, container), engine, name, shownId);
   }
 
-  Supplier<Opening> onSharedDatabase(ApplicationResources resources, boolean mayBeInMemory) {
-    Supplier<Opening> jdbc = onBackend("jdbc", resources);
+  Supplier<Participant> onSharedDatabase(ClientKeys client, boolean mayBeInMemory) {
+    Supplier<Participant> jdbc = onBackend(client, "jdbc", () -> 0);
     return () -> {
       if (mayBeInMemory) {
-        resources
+        backends
+            .resources()
             .find(DataSource.class, settings.text("election.jdbc.datasource"))
             .ifPresent(SharedDatabaseCheck::require);
       }
@@ -81,41 +55,35 @@ record Openings(
     };
   }
 
-  Supplier<Opening> asClient() {
-    String name = electionName();
+  Supplier<Participant> asClient(ClientKeys client) {
     client.checkForClient();
     ElectionClient.Builder cluster = client.cluster().orElseThrow();
     NodeAccess access = client.access(true);
-    return Opening.unchecked(() -> Participant.of(client.open(cluster, access, container), name));
+    return () -> Participant.of(client.open(cluster, access, container), name);
   }
 
-  Supplier<Opening> asMember(
+  Supplier<Participant> asMember(
       KeySource keys,
       Supplier<Instruments.Factory> metrics,
       @Nullable BooleanSupplier healthCheck) {
-    return Opening.unchecked(
-        () -> {
-          ElectionNode.Builder node =
-              ElectionNode.builder(keys)
-                  .classLoader(loader)
-                  .container(container)
-                  .metrics(metrics.get());
-          if (healthCheck != null) {
-            node.healthCheck(healthCheck);
-          }
-          return Participant.of(node.start());
-        });
+    return () -> {
+      ElectionNode.Builder node =
+          ElectionNode.builder(keys)
+              .classLoader(backends.loader())
+              .container(container)
+              .metrics(metrics.get());
+      if (healthCheck != null) {
+        node.healthCheck(healthCheck);
+      }
+      return Participant.of(node.start());
+    };
   }
 
-  private String electionName() {
-    try {
-      return ElectionName.check(ClientKeys.electionOf(application));
-    } catch (IllegalArgumentException unusable) {
-      throw new StartRefusedException(
-          unusable,
-          "the application's name '%s' cannot name its election: %s",
-          application,
-          unusable.getMessage());
-    }
+  /** The keys of the client are read when it opens, since {@code node.jar} has none. */
+  Supplier<Participant> asHostedMember(NodeHost host) {
+    Function<ElectionClient.Builder, ElectionClient> opener =
+        builder ->
+            MemberElections.opener(settings, container, Instruments.Factory.NONE).apply(builder);
+    return () -> Participant.of(host.node(), new MemberElections(host.node(), host::route, opener));
   }
 }

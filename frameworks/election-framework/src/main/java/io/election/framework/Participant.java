@@ -1,6 +1,7 @@
 package io.election.framework;
 
 import io.election.api.Election;
+import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
@@ -10,38 +11,53 @@ import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
 import io.election.member.ElectionNode;
 import io.election.member.runtime.EngineMonitor;
+import io.election.member.runtime.MemberElections;
+import io.election.member.runtime.MemberRuntime;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
  * The node or client of one start, in the same shape for every mode.
  *
- * @param election the default election
+ * @param enter enters the default election; it is called once at most
  * @param transfer hands the default election over; see {@link ElectionRuntime#transfer}
  * @param close drains, releases and frees all resources
  */
 record Participant(
-    Election election,
+    Supplier<Entered> enter,
     Supplier<Elections> elections,
-    ElectionMonitor monitor,
     Consumer<String> transfer,
     Runnable close) {
 
+  /** The default election and its monitor. */
+  record Entered(Election election, ElectionMonitor monitor) {}
+
   static Participant of(ElectionNode node) {
     return new Participant(
-        node.election(),
+        () -> new Entered(node.election(), node.monitor()),
         node::elections,
-        node.monitor(),
-        target -> transfer(node, target),
+        target -> transfer(node.control(), target),
         node::close);
   }
 
-  static Participant of(ElectionClient client, String name) {
-    Election election = client.election(name);
+  /** Leaves the node running after the drain: the next leader may need its vote. */
+  static Participant of(MemberRuntime node, MemberElections named) {
     return new Participant(
-        election,
+        () -> new Entered(node.election(), node.monitor()),
+        named::get,
+        target -> transfer(node.control(), target),
+        named::drain);
+  }
+
+  static Participant of(ElectionClient client, String name) {
+    return new Participant(
+        () -> {
+          Election election = client.election(name);
+          return new Entered(
+              election, new EngineMonitor(() -> Engine.RAFT, client::trouble, name, 0, election));
+        },
         () -> client,
-        new EngineMonitor(() -> Engine.RAFT, client::trouble, name, 0, election),
         target -> {
           throw new IllegalArgumentException(
               "a client of a cluster cannot choose the next leader; use the command `election elections`");
@@ -49,23 +65,25 @@ record Participant(
         client::close);
   }
 
-  static Participant of(LeasedElections client, String engine, String name) {
-    Election election = client.observedElection(name);
+  static Participant of(LeasedElections client, String engine, String name, IntSupplier id) {
+    Supplier<Engine> described = () -> new Engine(engine, client.description());
     return new Participant(
-        election,
+        () -> {
+          Election election = client.observedElection(name);
+          return new Entered(
+              election,
+              new EngineMonitor(described, client::trouble, name, id.getAsInt(), election));
+        },
         () -> client,
-        new EngineMonitor(
-            () -> new Engine(engine, client.description()), client::trouble, name, 0, election),
         target -> transfer(client, name, target),
         client::close);
   }
 
-  private static void transfer(ElectionNode node, String target) {
+  private static void transfer(ElectionControl control, String target) {
     if (!target.matches("[0-9]{1,9}")) {
       throw new IllegalArgumentException("the next leader is the id of a member, like 2");
     }
-    HandOverResult result =
-        node.control().transfer(Integer.parseInt(target)).toCompletableFuture().join();
+    HandOverResult result = control.transfer(Integer.parseInt(target)).toCompletableFuture().join();
     if (result instanceof HandOverResult.NotHandedOver refused) {
       throw new IllegalArgumentException(refused.reason());
     } else if (result instanceof HandOverResult.UnknownMember) {

@@ -32,9 +32,6 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
 
   private final Container container;
 
-  /** Serves while there is no election that waits for calls. */
-  private final LeaderCalls unawaited = new LeaderCalls();
-
   /** Completes at the first start; is cancelled by a stop before that. */
   private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
 
@@ -52,9 +49,15 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
   void attach(Election started) {
     synchronized (this) {
       real = started;
+
       registered.replaceAll((register, earlier) -> register.apply(started));
     }
     firstStart.complete(null);
+  }
+
+  /** Hands no present task or listener to a later election. */
+  synchronized void forgetWork() {
+    registered.clear();
   }
 
   /** Ends the waits for a first start. */
@@ -79,8 +82,9 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
   }
 
   @Override
-  public LeaderCalls leaderCalls() {
-    return real instanceof LeaderCalls.Awaited awaited ? awaited.leaderCalls() : unawaited;
+  public @Nullable LeaderCalls leaderCalls() {
+    Election election = real;
+    return election == null ? null : LeaderCalls.of(election);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.ReenterableElections;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.engine.loop.Container;
@@ -17,13 +18,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The named elections that beans hold. Each start enters all of them again. */
-final class RestartableElections implements Elections {
+class RestartableElections implements Elections, ReenterableElections {
 
   private final Container container;
 
   // Guarded by this.
   private final Map<String, RestartableElection> entered = new LinkedHashMap<>();
-  private final Map<String, RestartableElection> declared = new HashMap<>();
+  private final Map<String, RestartableElection> pinned = new HashMap<>();
+  private final Map<String, List<Consumer<Election>>> followers = new HashMap<>();
   private final Map<String, RestartablePartitions> groups = new LinkedHashMap<>();
   private final List<Consumer<? super Partitions>> observers = new ArrayList<>();
   private @Nullable Supplier<Elections> real;
@@ -53,36 +55,35 @@ final class RestartableElections implements Elections {
   }
 
   @Override
-  public synchronized Election election(String name) {
+  public synchronized RestartableElection election(String name) {
     RestartableElection election = entered.get(ElectionName.check(name));
     if (election == null) {
-      election = new RestartableElection(container);
+      election = pinned.getOrDefault(name, new RestartableElection(container));
+      election.forgetWork();
       if (real != null) {
         election.attach(real.get().election(name));
       } else if (hasStopped) {
         election.stopWaiting();
       }
       entered.put(name, election);
-      RestartableElection lasting = declared.get(name);
-      if (lasting != null) {
-        lasting.attach(election);
+      for (Consumer<Election> follower : followers.getOrDefault(name, List.of())) {
+        follower.accept(election);
       }
     }
     return election;
   }
 
-  /**
-   * See {@link ElectionRuntime#declaredElection}. It is an object of its own, since the tasks that
-   * were given to {@link #election} must end with {@link #leave}: their owner registers them again.
-   */
-  synchronized Election declared(String name) {
-    RestartableElection lasting = declared.get(name);
-    if (lasting == null) {
-      lasting = new RestartableElection(container);
-      lasting.attach(election(name));
-      declared.put(name, lasting);
-    }
-    return lasting;
+  @Override
+  public synchronized void follow(String name, Consumer<Election> follower) {
+    follower.accept(election(name));
+    followers.computeIfAbsent(name, first -> new ArrayList<>()).add(follower);
+  }
+
+  @Override
+  public synchronized Election pin(String name) {
+    RestartableElection election = election(name);
+    pinned.put(name, election);
+    return election;
   }
 
   @Override

@@ -2,9 +2,10 @@ package io.election.framework;
 
 import io.election.api.log.LogQueue;
 import io.election.api.thread.DaemonThreads;
-import io.election.framework.calls.RunningCalls;
 import io.election.tasks.ApplicationWork;
+import io.election.tasks.LeaderCalls;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -17,22 +18,23 @@ final class ShutdownDrain {
   private final Thread closing;
 
   /** Begins the first phase. */
-  ShutdownDrain(
-      Participant participant, List<RestartableElection> elections, RunningCalls running) {
+  ShutdownDrain(Participant participant, List<RestartableElection> elections, Runnable afterDrain) {
     // Work that only asked isLeader() is unknown here, but the framework waits for it.
     holds =
         elections.stream()
-            .map(election -> election.leaderCalls().begin("the application's scheduler and server"))
+            .map(LeaderCalls::of)
+            .filter(Objects::nonNull)
+            .map(calls -> calls.begin("the application's scheduler and server"))
             .toList();
-    closing = DaemonThreads.named("election-stop", () -> close(participant, running));
+    closing = DaemonThreads.named("election-stop", () -> close(participant, afterDrain));
     closing.start();
   }
 
-  private static void close(Participant participant, RunningCalls running) {
+  private static void close(Participant participant, Runnable afterDrain) {
     try {
       participant.close().run();
     } finally {
-      running.interruptAll();
+      afterDrain.run();
       // The framework may close its log next.
       LogQueue.shared().flush();
     }

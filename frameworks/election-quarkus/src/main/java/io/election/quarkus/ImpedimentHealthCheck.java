@@ -2,6 +2,7 @@ package io.election.quarkus;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.Impediment;
+import io.election.framework.ElectionHealth;
 import io.election.member.runtime.MemberRuntime;
 import io.smallrye.health.api.AsyncHealthCheck;
 import io.smallrye.mutiny.Uni;
@@ -44,12 +45,7 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
 
   private @Nullable Impediment impediment() {
     if (isOnOtherEngine) {
-      // What a driver says may name hosts and users, and everybody may read this.
-      return monitor.get().status().impediment() == null
-          ? null
-          : new Impediment(
-              Impediment.Kind.ENGINE,
-              "the server of the election engine fails; the log and /election say why");
+      return monitor.get().status().impediment();
     }
     return hasNode ? MemberRuntime.impediment(monitor.get().status()) : null;
   }
@@ -59,14 +55,9 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
    * nobody would serve any request.
    */
   static HealthCheckResponse describe(@Nullable Impediment impediment) {
-    HealthCheckResponseBuilder response =
-        HealthCheckResponse.named(NAME)
-            .status(impediment == null || impediment.kind() == Impediment.Kind.ENGINE);
-    return impediment == null
-        ? response.build()
-        : response
-            .withData("kind", impediment.kind().name())
-            .withData("detail", impediment.detail())
-            .build();
+    ElectionHealth health = ElectionHealth.strict(impediment);
+    HealthCheckResponseBuilder response = HealthCheckResponse.named(NAME).status(health.isUp());
+    health.details().forEach((key, value) -> response.withData(key, value.toString()));
+    return response.build();
   }
 }

@@ -1,14 +1,11 @@
 package io.election.quarkus;
 
-import io.election.api.Election;
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.quarkus.internal.ElectionBeans;
+import io.election.tasks.GuardedCall;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.Priority;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.Default;
-import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
@@ -16,7 +13,6 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,16 +32,14 @@ class LeaderOnlyInterceptor {
   /** Security comes earlier, at 0; request contexts come at 100 and transactions at 200. */
   static final int OUTSIDE_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 50;
 
-  private final Instance<Election> elections;
-  private final CallThreads threads;
+  private final ElectionBeans beans;
   private final Map<Use, LeaderOnlyMethod> methods = new ConcurrentHashMap<>();
 
   /** An inherited method may have another annotation in each bean. */
   private record Use(Method method, LeaderOnly annotation) {}
 
-  LeaderOnlyInterceptor(@Any Instance<Election> elections, CallThreads threads) {
-    this.elections = elections;
-    this.threads = threads;
+  LeaderOnlyInterceptor(ElectionBeans beans) {
+    this.beans = beans;
   }
 
   @AroundInvoke
@@ -56,13 +50,16 @@ class LeaderOnlyInterceptor {
   }
 
   private Uni<?> whenSubscribed(InvocationContext context) {
-    LeaderOnlyMethod.Call call = method(context).begin();
+    GuardedCall call = method(context).begin();
     return begun(context, call).onTermination().invoke(call::end);
   }
 
-  private static Uni<?> begun(InvocationContext context, LeaderOnlyMethod.Call call) {
+  private Uni<?> begun(InvocationContext context, GuardedCall call) {
     if (!call.leads()) {
-      return call.refusal().map(Uni.createFrom()::failure).orElseGet(Uni.createFrom()::nullItem);
+      return method(context)
+          .refusal()
+          .map(Uni.createFrom()::failure)
+          .orElseGet(Uni.createFrom()::nullItem);
     }
     try {
       return Objects.requireNonNull(
@@ -75,26 +72,7 @@ class LeaderOnlyInterceptor {
 
   private LeaderOnlyMethod method(InvocationContext context) {
     return methods.computeIfAbsent(
-        new Use(context.getMethod(), context.getInterceptorBinding(LeaderOnly.class)), this::guard);
-  }
-
-  private LeaderOnlyMethod guard(Use use) {
-    String name = use.annotation().value();
-    return new LeaderOnlyMethod(
-        use.method(),
-        use.annotation().onFollower(),
-        expanded(name),
-        elections.select(name.isEmpty() ? Default.Literal.INSTANCE : NamedLiteral.of(name)).get(),
-        QuarkusRules.LEADER_ONLY,
-        threads);
-  }
-
-  private static String expanded(String written) {
-    try {
-      return NameExpression.expand(written, ConfigProvider.getConfig());
-    } catch (IllegalArgumentException ofOwnBean) {
-      // The application has made the bean of this name itself, or the start would have failed.
-      return written;
-    }
+        new Use(context.getMethod(), context.getInterceptorBinding(LeaderOnly.class)),
+        use -> beans.guard(use.method(), use.annotation(), QuarkusRules.LEADER_ONLY));
   }
 }

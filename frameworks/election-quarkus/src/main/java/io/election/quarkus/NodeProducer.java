@@ -1,19 +1,13 @@
 package io.election.quarkus;
 
-import io.election.api.Election;
 import io.election.api.ElectionControl;
-import io.election.api.ElectionMonitor;
-import io.election.api.Elections;
-import io.election.api.Engine;
 import io.election.api.MembersControl;
-import io.election.api.lease.BackendElections;
 import io.election.api.log.LogQueue;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
-import io.election.member.runtime.EngineMonitor;
 import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
 import io.election.member.runtime.Providers;
@@ -26,14 +20,10 @@ import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
-/**
- * Offers the node and its parts to CDI. An application that has an {@link Election}, {@link
- * ElectionMonitor} and {@link ElectionControl} of its own gets those, and no node.
- */
+/** Offers a member's node and its parts to CDI. The node is built when one of them is needed. */
 @ApplicationScoped
 class NodeProducer {
 
@@ -83,48 +73,6 @@ class NodeProducer {
   @Produces
   @DefaultBean
   @Singleton
-  Election election(Config config, Instance<MemberRuntime> node, Instance<Elections> elections) {
-    return KeyValues.haveNode(config) || !elections.isResolvable()
-        ? node.get().election()
-        // The replicas of one application elect a leader there as they would in a cluster.
-        : elections.get().election(KeyValues.applicationName(config));
-  }
-
-  @Produces
-  @DefaultBean
-  @Singleton
-  ElectionMonitor monitor(
-      Config config,
-      Instance<MemberRuntime> node,
-      Instance<Election> election,
-      Instance<Elections> elections) {
-    Optional<String> engine = KeyValues.otherEngine(config);
-    if (engine.isEmpty()) {
-      return node.get().monitor();
-    }
-    String name = KeyValues.applicationName(config);
-    int id = StartRefused.translate(KeyValues.unchecked(config)::nodeId).orElse(0);
-    if (offers(election)
-        && elections.isResolvable()
-        && elections.get() instanceof BackendElections server) {
-      return new EngineMonitor(
-          () -> new Engine(engine.get(), server.description()),
-          server::trouble,
-          name,
-          id,
-          server.observedElection(name));
-    }
-    return new EngineMonitor(
-        () -> new Engine(engine.get(), "a bean of the application decides in its place"),
-        Optional::empty,
-        name,
-        id,
-        election.get());
-  }
-
-  @Produces
-  @DefaultBean
-  @Singleton
   ElectionControl control(MemberRuntime node) {
     return node.control();
   }
@@ -146,11 +94,6 @@ class NodeProducer {
   @Singleton
   NamedRequestHandler namedRequestHandler(MemberRuntime node) {
     return node.named();
-  }
-
-  /** Whether there is a node: an application may bring an {@link Election} of its own. */
-  static boolean offers(Instance<Election> elections) {
-    return elections.getHandle().getBean().getBeanClass() == NodeProducer.class;
   }
 
   void dispose(@Disposes MemberRuntime node) {

@@ -9,7 +9,10 @@ import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.Role;
+import io.election.framework.internal.ObserverEvents;
+import io.quarkus.arc.Arc;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -73,9 +76,13 @@ class CdiEventsTest {
   }
 
   private void fireAll() {
-    CdiEvents fired =
-        new CdiEvents(
-            container, null, application, (what, failure) -> failures.add(what + ": " + failure));
+    ObserverEvents fired =
+        new ObserverEvents(
+            container,
+            Any.Literal.INSTANCE,
+            application,
+            Arc.container().getExecutorService(),
+            (what, failure) -> failures.add(what + ": " + failure));
     EVENTS.forEach(fired);
   }
 

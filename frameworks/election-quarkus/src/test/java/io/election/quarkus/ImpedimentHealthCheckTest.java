@@ -33,7 +33,13 @@ class ImpedimentHealthCheckTest {
         ImpedimentHealthCheck.describe(new Impediment(Impediment.Kind.ENGINE, "etcd is away"));
 
     assertThat(ready.getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
-    assertThat(ready.getData()).hasValue(Map.of("kind", "ENGINE", "detail", "etcd is away"));
+    assertThat(ready.getData())
+        .hasValue(
+            Map.of(
+                "kind",
+                "ENGINE",
+                "detail",
+                "the server of the election engine fails; the log says why"));
   }
 
   @ParameterizedTest

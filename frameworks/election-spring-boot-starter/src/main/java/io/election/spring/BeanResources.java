@@ -1,8 +1,10 @@
 package io.election.spring;
 
 import io.election.api.lease.ApplicationResources;
+import io.election.framework.internal.ApplicationBeans;
 import io.election.member.keys.StartRefusedException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
@@ -11,7 +13,12 @@ import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundles;
 
 /** Offers beans to a backend. The name of an {@link SSLContext} is that of an SSL bundle. */
-record BeanResources(BeanFactory beans) implements ApplicationResources {
+record BeanResources(BeanFactory beans) implements ApplicationResources, ApplicationBeans {
+
+  @Override
+  public <T> Stream<T> all(Class<T> type) {
+    return beans.getBeanProvider(type).orderedStream();
+  }
 
   @Override
   public <T> Optional<T> find(Class<T> type, Optional<String> name) {

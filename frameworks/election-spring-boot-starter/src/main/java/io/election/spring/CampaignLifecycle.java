@@ -3,17 +3,14 @@ package io.election.spring;
 import io.election.api.Election;
 import io.election.api.Registration;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Starts last and stops first, so the application campaigns only while all of it runs. It also
  * publishes the events of the default election.
  */
-final class CampaignLifecycle
-    implements SmartLifecycle, ApplicationListener<ApplicationStartedEvent>, AutoCloseable {
+final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
 
   private final RuntimeHolder holder;
   private final @Nullable Election election;
@@ -44,14 +41,9 @@ final class CampaignLifecycle
   }
 
   @Override
-  public void onApplicationEvent(ApplicationStartedEvent started) {
-    holder.applicationStarted();
-  }
-
-  @Override
   public void stop() {
     isRunning = false;
-    holder.beginStop();
+    holder.application().beginStop();
   }
 
   @Override

@@ -48,20 +48,20 @@ public class ElectionAutoConfiguration {
   @Bean
   RuntimeHolder electionRuntime(
       ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
-    return new RuntimeHolder(environment, beans, new BackgroundStart(BackgroundStart.LONGEST_WAIT));
+    return new RuntimeHolder(environment, beans);
   }
 
   @Bean
   @ConditionalOnMissingBean
   Election election(RuntimeHolder holder) {
-    return holder.runtime().election();
+    return holder.application().runtime().election();
   }
 
   @Bean
   @Lazy
   @ConditionalOnMissingBean
   Elections elections(RuntimeHolder holder) {
-    return holder.runtime().elections();
+    return holder.application().runtime().elections();
   }
 
   @Bean
@@ -69,8 +69,10 @@ public class ElectionAutoConfiguration {
   @ConditionalOnMissingBean
   ElectionMonitor electionMonitor(RuntimeHolder holder, ObjectProvider<Election> elections) {
     Election election =
-        Optional.ofNullable(elections.getIfUnique()).orElseGet(() -> holder.runtime().election());
+        Optional.ofNullable(elections.getIfUnique())
+            .orElseGet(() -> holder.application().runtime().election());
     return holder
+        .application()
         .existing()
         .filter(runtime -> runtime.election() == election)
         .map(ElectionRuntime::monitor)
@@ -110,8 +112,7 @@ public class ElectionAutoConfiguration {
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static GuardedMethods electionGuardedMethods(ConfigurableEnvironment environment) {
-    // Spring makes this bean with the post-processors, before the web server and all other beans.
-    Preloader.start();
+
     return new GuardedMethods(environment);
   }
 

@@ -57,6 +57,7 @@ class ElectionEndpoint {
   public void transfer(String to) {
     try {
       holder
+          .application()
           .existing()
           .orElseThrow(() -> new IllegalArgumentException("the application's own bean decides"))
           .transfer(to);

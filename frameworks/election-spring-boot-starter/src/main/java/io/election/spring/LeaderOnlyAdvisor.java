@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.framework.ApplicationElections;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.reflect.Method;
@@ -80,13 +81,11 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
   }
 
   private Election named(String name) {
-    Elections all = beans.getBean(Elections.class);
-    return beans
-        .getBean(RuntimeHolder.class)
-        .existing()
-        .filter(runtime -> runtime.elections() == all)
-        .map(runtime -> runtime.declaredElection(name))
-        .orElseGet(() -> all.election(name));
+    return application().declared(beans.getBean(Elections.class), name);
+  }
+
+  private ApplicationElections application() {
+    return beans.getBean(RuntimeHolder.class).application();
   }
 
   private @Nullable Object intercept(MethodInvocation call) throws Exception {
@@ -106,13 +105,13 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     LeaderOnlyMethod guard = guards.get(use);
     if (guard == null) {
       guard =
-          new LeaderOnlyMethod(
-              use.method(),
-              use.onFollower(),
-              use.election(),
-              election(use),
-              SpringRules.of(use.bean(), use.method()),
-              beans.getBean(RuntimeHolder.class).runningCalls());
+          application()
+              .guard(
+                  use.method(),
+                  use.onFollower(),
+                  use.election(),
+                  election(use),
+                  SpringRules.of(use.bean(), use.method()));
       guards.put(use, guard);
     }
     return guard;

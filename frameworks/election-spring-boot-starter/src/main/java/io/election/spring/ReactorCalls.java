@@ -1,6 +1,7 @@
 package io.election.spring;
 
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.tasks.GuardedCall;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -26,9 +27,9 @@ final class ReactorCalls {
       LeaderOnlyMethod guard, Duration drainTimeout, Callable<@Nullable Object> body) {
     return Mono.defer(
         () -> {
-          LeaderOnlyMethod.Call call = guard.begin();
+          GuardedCall call = guard.begin();
           // A subscriber may cancel after the value, when the work has ended.
-          return Mono.from(begun(call, body))
+          return Mono.from(begun(guard, call, body))
               .doOnNext(value -> call.end())
               .doFinally(signal -> end(call, signal, drainTimeout));
         });
@@ -38,12 +39,13 @@ final class ReactorCalls {
       LeaderOnlyMethod guard, Duration drainTimeout, Callable<@Nullable Object> body) {
     return Flux.defer(
         () -> {
-          LeaderOnlyMethod.Call call = guard.begin();
-          return Flux.from(begun(call, body)).doFinally(signal -> end(call, signal, drainTimeout));
+          GuardedCall call = guard.begin();
+          return Flux.from(begun(guard, call, body))
+              .doFinally(signal -> end(call, signal, drainTimeout));
         });
   }
 
-  private static void end(LeaderOnlyMethod.Call call, SignalType signal, Duration drainTimeout) {
+  private static void end(GuardedCall call, SignalType signal, Duration drainTimeout) {
     if (signal == SignalType.CANCEL && call.leads()) {
       call.endAfter(drainTimeout);
     } else {
@@ -51,9 +53,10 @@ final class ReactorCalls {
     }
   }
 
-  private static Publisher<?> begun(LeaderOnlyMethod.Call call, Callable<@Nullable Object> body) {
+  private static Publisher<?> begun(
+      LeaderOnlyMethod guard, GuardedCall call, Callable<@Nullable Object> body) {
     if (!call.leads()) {
-      return call.refusal().map(Mono::error).orElseGet(Mono::empty);
+      return guard.refusal().map(Mono::error).orElseGet(Mono::empty);
     }
     try {
       return (Publisher<?>) Objects.requireNonNull(call.proceed(body), "the method returned null");

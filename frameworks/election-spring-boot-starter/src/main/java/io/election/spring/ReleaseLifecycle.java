@@ -26,7 +26,7 @@ final class ReleaseLifecycle implements SmartLifecycle {
   @Override
   public void stop() {
     isRunning = false;
-    holder.stop();
+    holder.application().stop();
   }
 
   @Override

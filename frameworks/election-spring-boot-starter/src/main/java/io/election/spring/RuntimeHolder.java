@@ -2,8 +2,8 @@ package io.election.spring;
 
 import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
+import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
-import io.election.framework.calls.RunningCalls;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
 import java.lang.System.Logger.Level;
@@ -19,10 +19,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/**
- * Makes the runtime when a bean first needs it. An application that brings its own election beans,
- * as its tests may, has none, and needs neither keys nor a data source.
- */
+/** Describes the runtime by the context's keys and beans. */
 final class RuntimeHolder implements AutoCloseable {
 
   /** Says whether Actuator finds the application healthy. */
@@ -33,23 +30,14 @@ final class RuntimeHolder implements AutoCloseable {
 
   private final ConfigurableEnvironment environment;
   private final ConfigurableListableBeanFactory beans;
-  private final RunningCalls running = new RunningCalls();
-  private final BackgroundStart background;
+  private final ApplicationElections application = new ApplicationElections(this::describe);
   private final ClassLoader loader;
   private final SingletonSupplier<Duration> drainTimeout;
 
   /** Runs the refresh of the context, and with it the first start; null after that. */
   private volatile @Nullable Thread starting = Thread.currentThread();
 
-  // Guarded by this.
-  private @Nullable ElectionRuntime runtime;
-  private boolean isRunning;
-
-  RuntimeHolder(
-      ConfigurableEnvironment environment,
-      ConfigurableListableBeanFactory beans,
-      BackgroundStart background) {
-    this.background = background;
+  RuntimeHolder(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
     this.environment = environment;
     this.beans = beans;
     this.drainTimeout =
@@ -59,71 +47,23 @@ final class RuntimeHolder implements AutoCloseable {
         Optional.ofNullable(beans.getBeanClassLoader()).orElse(getClass().getClassLoader());
   }
 
-  RunningCalls runningCalls() {
-    return running;
+  ApplicationElections application() {
+    return application;
   }
 
   Duration drainTimeout() {
     return drainTimeout.obtain();
   }
 
-  /** Returns the runtime, which is running if the context is. */
-  ElectionRuntime runtime() {
-    ElectionRuntime made;
-    synchronized (this) {
-      if (runtime != null) {
-        return runtime;
-      }
-      made = build();
-      runtime = made;
-      if (!isRunning) {
-        return made;
-      }
-    }
-    made.start();
-    return made;
-  }
-
-  synchronized Optional<ElectionRuntime> existing() {
-    return Optional.ofNullable(runtime);
-  }
-
-  private synchronized Optional<ElectionRuntime> setRunning(boolean runs) {
-    isRunning = runs;
-    return existing();
-  }
-
   void start() {
-    // A test expects a complete start, and no event reports the end of a later one.
-    boolean mayFinishLater = starting != null && !TestContexts.isTest(environment);
     starting = null;
-    setRunning(true).ifPresent(mayFinishLater ? this::startInBackground : ElectionRuntime::start);
-  }
-
-  private void startInBackground(ElectionRuntime made) {
-    if (made.beginStart()) {
-      background.schedule(made::finishStart);
-    }
-  }
-
-  void applicationStarted() {
-    background.stopWaiting();
-  }
-
-  void beginStop() {
-    setRunning(false).ifPresent(ElectionRuntime::beginStop);
-    background.stopWaiting();
-  }
-
-  void stop() {
-    beginStop();
-    existing().ifPresent(ElectionRuntime::stop);
+    application.start();
   }
 
   /** A context whose refresh fails may destroy its beans without stopping them. */
   @Override
   public void close() {
-    stop();
+    application.stop();
   }
 
   Instruments.Factory metrics() {
@@ -132,7 +72,7 @@ final class RuntimeHolder implements AutoCloseable {
         .getIfUnique(() -> Instruments.Factory.NONE);
   }
 
-  private ElectionRuntime build() {
+  private ElectionRuntime.Builder describe() {
     ElectionRuntime.Builder builder =
         ElectionRuntime.builder(new EnvironmentKeys(environment), applicationName())
             .resources(new BeanResources(beans))
@@ -140,7 +80,6 @@ final class RuntimeHolder implements AutoCloseable {
             .mayBeInMemory(ClassUtils.isPresent("org.h2.Driver", loader))
             .container(new SpringContainer())
             .classLoader(loader)
-            .runningCalls(running)
             .metrics(this::metrics);
     if (has(ApplicationHealth.class)) {
       builder.healthCheck(() -> beans.getBean(ApplicationHealth.class).isUp());
@@ -152,7 +91,7 @@ final class RuntimeHolder implements AutoCloseable {
               "in a test this application wins every election and asks no server; to use one, set election.engine in the test's properties");
       builder.inProcess();
     }
-    return builder.build();
+    return builder;
   }
 
   private boolean has(Class<?> type) {
@@ -187,8 +126,6 @@ final class RuntimeHolder implements AutoCloseable {
         throw new IllegalStateException(
             "awaitLeadership would wait in vain: the application campaigns only after its beans are ready; use whenLeader() or runAsLeader()");
       }
-      // The caller may hold up the application's start, as a listener does.
-      background.stopWaiting();
     }
   }
 }

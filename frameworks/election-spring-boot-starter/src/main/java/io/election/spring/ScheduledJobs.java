@@ -1,6 +1,5 @@
 package io.election.spring;
 
-import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.framework.jobs.CronGuard;
 import io.election.framework.jobs.IntervalGuard;
@@ -8,11 +7,7 @@ import io.election.framework.jobs.JobGuards;
 import io.election.member.keys.Settings;
 import io.election.spring.GuardedMethods.Use;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
@@ -27,11 +22,8 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
 
   private final ScheduledMethods methods;
   private final LeaderOnlyAdvisor advisor;
-  private final RuntimeHolder holder;
-  private final JobGuards guards;
 
-  /** A method may have several schedules, and has one counter. */
-  private final Map<String, List<CronGuard>> cronGuards = new ConcurrentHashMap<>();
+  private final JobGuards guards;
 
   ScheduledJobs(
       ScheduledMethods methods,
@@ -40,9 +32,9 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
       Settings settings) {
     this.methods = methods;
     this.advisor = advisor;
-    this.holder = holder;
+
     this.guards =
-        new JobGuards(settings.value("election.schedule.max-clock-skew", DurationFormat::parse));
+        new JobGuards(settings, (job, missed) -> holder.metrics().showMissedFirings(job, missed));
   }
 
   @Override
@@ -66,16 +58,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
   CronGuard cron(Use use, Supplier<@Nullable Instant> nextFiring) {
     Election election = advisor.election(use);
     String method = use.bean().getName() + "#" + use.method().getName();
-    CronGuard guard = guards.cron(method, () -> election, nextFiring);
-    List<CronGuard> ofMethod =
-        cronGuards.computeIfAbsent(method, first -> new CopyOnWriteArrayList<>());
-    if (ofMethod.isEmpty()) {
-      holder
-          .metrics()
-          .showMissedFirings(method, () -> ofMethod.stream().mapToLong(CronGuard::missed).sum());
-    }
-    ofMethod.add(guard);
-    return guard;
+    return guards.cron(method, () -> election, nextFiring);
   }
 
   @Override

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Timeout;
  * <ul>
  *   <li>Quarkus follows a {@code Uni}, and Spring a {@code Mono} or {@code Flux}. CDI refuses all.
  *   <li>Quarkus and CDI observe named elections with {@code @Named}. Spring subscribes.
- *   <li>Quarkus does not follow a name that is left and entered again; see {@link ReentryContract}.
+ *   <li>As released, a Quarkus member that hears no majority is not ready, and {@code node.id}
+ *       beside {@code election.client.urls} makes a member there and a client elsewhere.
  *   <li>CDI has no interval jobs; see {@link IntervalJobContract}.
  * </ul>
  */
@@ -127,6 +128,22 @@ public abstract class FrameworkContract {
 
     election().revoke();
     named.election("report-us").grant();
+    work().named();
+    assertThat(log).containsExactly("named");
+  }
+
+  @Test
+  public void namedMethodFollowsAFakeNameThatIsEnteredAgain() {
+    List<String> log = follow();
+    FakeElections named = bean(FakeElections.class);
+    named.election("report-us").leaderIs(2);
+    named.election("report-us").grant();
+
+    named.leave("report-us");
+    work().named();
+    assertThat(log).isEmpty();
+
+    named.election("report-us").grant(1);
     work().named();
     assertThat(log).containsExactly("named");
   }

@@ -73,10 +73,11 @@ public class FakeElection implements Election, ElectionControl, ElectionMonitor 
 
   private final int nodeId;
   private final int nodes;
-  private final Standing standing;
+
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
-  private final Listeners listeners = new Listeners(failures::add);
-  private final Tasks tasks = new Tasks(this::mandate, failures::add, TIME_TO_END);
+  private volatile Standing standing;
+  private volatile Listeners listeners;
+  private volatile Tasks tasks;
   private final Set<CompletableFuture<Leadership>> stages = ConcurrentHashMap.newKeySet();
 
   /** Node 1 of three. Nobody leads yet, in term 0. */
@@ -98,6 +99,18 @@ public class FakeElection implements Election, ElectionControl, ElectionMonitor 
     }
     this.nodeId = nodeId;
     this.nodes = nodes;
+    begin();
+  }
+
+  /** Forgets all terms, tasks, listeners and failures of an election that has stopped. */
+  void reset() {
+    failures.clear();
+    begin();
+  }
+
+  private void begin() {
+    listeners = new Listeners(failures::add);
+    tasks = new Tasks(this::mandate, failures::add, TIME_TO_END);
     standing = new Standing(nodeId, nodes);
     listeners.tell(standing.start());
   }

@@ -1,8 +1,10 @@
 package io.election.test;
 
+import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.ReenterableElections;
 import io.election.api.named.PartitionGroup;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +24,49 @@ import java.util.function.Consumer;
  * public class TestElections extends FakeElections {}
  * }</pre>
  */
-public class FakeElections implements Elections {
+public class FakeElections implements Elections, ReenterableElections {
 
   private final Map<String, FakeElection> elections = new ConcurrentHashMap<>();
+  private final Map<String, FakeElection> pinned = new ConcurrentHashMap<>();
+  private final Map<String, List<Consumer<Election>>> followers = new ConcurrentHashMap<>();
   private final Map<String, FakePartitions> groups = new ConcurrentHashMap<>();
   private final List<Consumer<? super Partitions>> observers = new CopyOnWriteArrayList<>();
 
-  /** The election of this name, the same one until it is left. */
+  /**
+   * The election of this name, the same one until it is left. It then begins anew, and the methods
+   * and observers that name it follow it again.
+   */
   @Override
   public FakeElection election(String name) {
-    return elections.computeIfAbsent(name, first -> new FakeElection());
+    FakeElection entered;
+    synchronized (this) {
+      entered = elections.get(name);
+      if (entered != null) {
+        return entered;
+      }
+      entered = pinned.getOrDefault(name, new FakeElection());
+      entered.reset();
+      elections.put(name, entered);
+    }
+    for (Consumer<Election> follower : followers.getOrDefault(name, List.of())) {
+      follower.accept(entered);
+    }
+    return entered;
+  }
+
+  /** Serves the framework layers. A test does not need it. */
+  @Override
+  public void follow(String name, Consumer<Election> entered) {
+    entered.accept(election(name));
+    followers.computeIfAbsent(name, first -> new CopyOnWriteArrayList<>()).add(entered);
+  }
+
+  /** Serves the framework layers. A test does not need it. */
+  @Override
+  public Election pin(String name) {
+    FakeElection election = election(name);
+    pinned.put(name, election);
+    return election;
   }
 
   /** The group of this name, the same one until it is closed. This worker owns nothing at first. */

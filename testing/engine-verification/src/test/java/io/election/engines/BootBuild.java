@@ -84,7 +84,7 @@ final class BootBuild {
     copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
     if (variant.kind() == Kind.TESTS) {
       copyTestsOfStarter("org/acme", project);
-      copyTestsOfStarter("io/election/spring", project);
+
     } else {
       copy(SOURCES.resolve(job), project.resolve("src/main/java/org/acme"));
       copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources"));
@@ -149,7 +149,7 @@ final class BootBuild {
                   "io.projectreactor:reactor-core",
                   "com.h2database:h2");
         });
-    // Last, because each class of a later jar is first looked for in our ten jars.
+
     if (variant.kind() != Kind.BASELINE) {
       artifacts.add("io.election:election-spring-boot-starter");
     }

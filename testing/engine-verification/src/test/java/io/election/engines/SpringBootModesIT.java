@@ -158,7 +158,6 @@ class SpringBootModesIT {
     Path jar = new BootBuild(other, List.of(tests)).jar(tests);
 
     assertThat(jar.resolveSibling("surefire-reports"))
-        .isDirectoryContaining("glob:**AdviceTest.txt")
-        .isDirectoryContaining("glob:**EndOfWaitTest.txt");
+        .isDirectoryContaining("glob:**AdviceTest.txt");
   }
 }

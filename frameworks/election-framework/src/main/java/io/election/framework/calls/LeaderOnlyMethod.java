@@ -5,20 +5,18 @@ import io.election.api.Leader;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
-import io.election.tasks.LeaderCalls;
+import io.election.tasks.GuardedCall;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one {@link LeaderOnly} method from running where this replica does not lead. A hand-over
- * waits for the calls that run, see {@link LeaderCalls}. Safe for use by any thread.
+ * waits for the calls that run, see {@link GuardedCall}. Safe for use by any thread.
  */
 public final class LeaderOnlyMethod {
 
@@ -28,7 +26,6 @@ public final class LeaderOnlyMethod {
   private final boolean isSkipped;
   private final String name;
   private final Election election;
-  private final RunningCalls running;
 
   /**
    * Describes a method that has passed the rules.
@@ -36,19 +33,13 @@ public final class LeaderOnlyMethod {
    * @param name the expanded name of the election, for messages; empty for the default election
    */
   public LeaderOnlyMethod(
-      Method method,
-      OnFollower onFollower,
-      String name,
-      Election election,
-      LeaderOnlyRules rules,
-      RunningCalls running) {
+      Method method, OnFollower onFollower, String name, Election election, LeaderOnlyRules rules) {
     this.description = LeaderOnlyRules.describe(method.getDeclaringClass(), method);
     this.returned = method.getReturnType();
     this.returnsStage = rules.isStage(returned);
     this.isSkipped = onFollower == OnFollower.SKIP;
     this.name = name;
     this.election = election;
-    this.running = running;
   }
 
   /**
@@ -59,7 +50,7 @@ public final class LeaderOnlyMethod {
    * @throws NotLeaderException on a follower, if the method is not skipped and returns no stage
    */
   public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
-    Call call = begin();
+    GuardedCall call = begin();
     Object result = null;
     try {
       result = call.leads() ? call.proceed(body) : onFollower();
@@ -89,51 +80,13 @@ public final class LeaderOnlyMethod {
    * Begins a call and checks the lease. A layer uses this at each subscription to a reactive
    * result, since only then work begins.
    */
-  public Call begin() {
-    return new Call();
+  public GuardedCall begin() {
+    return GuardedCall.begin(election, description);
   }
 
-  /** One call, for which a hand-over waits until {@link #end}. */
-  public final class Call {
-
-    private final boolean isAwaited = election instanceof LeaderCalls.Awaited;
-    private final LeaderCalls calls =
-        isAwaited ? ((LeaderCalls.Awaited) election).leaderCalls() : new LeaderCalls();
-    private final CompletableFuture<Void> end = calls.begin(description);
-
-    /** Read after the call is registered, so that no hand-over slips in between. */
-    private final boolean leads = election.isLeader();
-
-    private Call() {}
-
-    /** Whether the method may run. */
-    public boolean leads() {
-      return leads;
-    }
-
-    /** Returns the failure that a follower reports; empty if it skips the call. */
-    public Optional<NotLeaderException> refusal() {
-      return isSkipped ? Optional.empty() : Optional.of(notLeader());
-    }
-
-    /** Runs the part of the call that belongs to the calling thread. */
-    public <T extends @Nullable Object> T proceed(Callable<T> body) throws Exception {
-      // No drain has waited for the calls of other elections, so a stop leaves them alone.
-      return isAwaited
-          ? running.run(description, () -> calls.proceed(end, body))
-          : calls.proceed(end, body);
-    }
-
-    /** Ends the call. It must follow in every case, on a follower too, and may be repeated. */
-    public void end() {
-      end.complete(null);
-    }
-
-    /** Ends the call after a delay, for work that goes on and will not report its end. */
-    @SuppressWarnings("FutureReturnValueIgnored") // It returns the same future.
-    public void endAfter(Duration delay) {
-      end.completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
-    }
+  /** Returns the failure that a follower reports; empty if it skips the call. */
+  public Optional<NotLeaderException> refusal() {
+    return isSkipped ? Optional.empty() : Optional.of(notLeader());
   }
 
   private NotLeaderException notLeader() {

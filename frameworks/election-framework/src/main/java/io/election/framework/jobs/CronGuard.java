@@ -53,11 +53,10 @@ public final class CronGuard {
   public boolean runs(Instant due) {
     Election deciding = election.get();
     // Before the question who leads, so that no hand-over slips in between.
+    LeaderCalls calls = LeaderCalls.of(deciding);
     CompletableFuture<Void> hold =
-        deciding instanceof LeaderCalls.Awaited awaited
-            ? awaited
-                .leaderCalls()
-                .begin("election.schedule.max-clock-skew after the start of " + method)
+        calls != null
+            ? calls.begin("election.schedule.max-clock-skew after the start of " + method)
             : new CompletableFuture<>();
     boolean isHeld = false;
     try {
@@ -94,7 +93,7 @@ public final class CronGuard {
   }
 
   /** Returns how many firings were missed so far (rule J3). */
-  public long missed() {
+  long missed() {
     return job.missed();
   }
 

@@ -1,17 +1,24 @@
 package io.election.framework.jobs;
 
+import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.member.keys.Settings;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +35,11 @@ public final class JobGuards implements AutoCloseable {
   private static final long LOOK_MILLIS = 1_000;
 
   private final Duration maxClockSkew;
+  private final BiConsumer<String, LongSupplier> showMissed;
+
+  /** A method may have several schedules or overloads, and has one counter. */
+  private final Map<String, List<CronGuard>> cronGuards = new ConcurrentHashMap<>();
+
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("election-jobs"));
 
@@ -39,10 +51,11 @@ public final class JobGuards implements AutoCloseable {
   /**
    * Makes guards that do not look at their elections before {@link #start}.
    *
-   * @param maxClockSkew the value of {@code election.schedule.max-clock-skew}
+   * @param showMissed gets each method that has a cron job, and the count of its missed firings
    */
-  public JobGuards(Duration maxClockSkew) {
-    this.maxClockSkew = maxClockSkew;
+  public JobGuards(Settings settings, BiConsumer<String, LongSupplier> showMissed) {
+    this.maxClockSkew = settings.value("election.schedule.max-clock-skew", DurationFormat::parse);
+    this.showMissed = showMissed;
   }
 
   /**
@@ -55,6 +68,12 @@ public final class JobGuards implements AutoCloseable {
   public CronGuard cron(
       String method, Supplier<Election> election, Supplier<@Nullable Instant> nextFiring) {
     CronGuard guard = new CronGuard(method, maxClockSkew, election, nextFiring, timer);
+    List<CronGuard> ofMethod =
+        cronGuards.computeIfAbsent(method, first -> new CopyOnWriteArrayList<>());
+    if (ofMethod.isEmpty()) {
+      showMissed.accept(method, () -> ofMethod.stream().mapToLong(CronGuard::missed).sum());
+    }
+    ofMethod.add(guard);
     watch(election, guard::look);
     return guard;
   }

@@ -37,12 +37,11 @@ final class NamedElectionUses {
 
   private static final DotName NAMED = DotName.createSimple(Named.class);
 
+  private static final Set<DotName> OF_ELECTION =
+      Set.of(ELECTION, DotName.createSimple(ElectionMonitor.class));
   private static final Set<DotName> OF_MEMBERS =
       Set.of(
-          ELECTION,
-          DotName.createSimple(ElectionControl.class),
-          DotName.createSimple(ElectionMonitor.class),
-          DotName.createSimple(MembersControl.class));
+          DotName.createSimple(ElectionControl.class), DotName.createSimple(MembersControl.class));
 
   private static final Set<DotName> EVENTS =
       Stream.concat(
@@ -55,6 +54,7 @@ final class NamedElectionUses {
   private final Map<String, String> places = new TreeMap<>();
 
   private final List<String> ofOwnElection = new ArrayList<>();
+  private final List<String> ofMembers = new ArrayList<>();
   private final IndexView application;
 
   /**
@@ -66,7 +66,7 @@ final class NamedElectionUses {
     this.application = application;
     for (InjectionPointInfo injected : beans.getInjectionPoints()) {
       DotName type = injected.getRequiredType().name();
-      if (OF_MEMBERS.contains(type) && !injected.isSynthetic()) {
+      if ((OF_ELECTION.contains(type) || OF_MEMBERS.contains(type)) && !injected.isSynthetic()) {
         addInjected(injected, type);
       }
     }
@@ -99,6 +99,9 @@ final class NamedElectionUses {
       add(name, into, injected.getTargetInfo());
     } else if (injected.hasDefaultedQualifier()) {
       add("", into, injected.getTargetInfo());
+      if (OF_MEMBERS.contains(type) && application.getClassByName(into) != null) {
+        ofMembers.add(injected.getTargetInfo());
+      }
     }
   }
 
@@ -142,7 +145,12 @@ final class NamedElectionUses {
     return places;
   }
 
-  /** What asks for the election between the members, each in a few words. */
+  /** Returns the places that inject the control of a member. */
+  List<String> ofMembers() {
+    return ofMembers;
+  }
+
+  /** What asks for the election without a name, each in a few words. */
   List<String> ofOwnElection() {
     return ofOwnElection;
   }

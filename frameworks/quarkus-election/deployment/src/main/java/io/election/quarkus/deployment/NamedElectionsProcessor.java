@@ -2,6 +2,8 @@ package io.election.quarkus.deployment;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.lease.LeaseBackendFactory;
+import io.election.api.lease.LeaseBackendProvider;
 import io.election.quarkus.runtime.ClientLifecycle;
 import io.election.quarkus.runtime.ElectionRecorder;
 import io.election.quarkus.runtime.ElectionUses;
@@ -10,6 +12,7 @@ import io.election.quarkus.runtime.NamedElectionCreator;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.deployment.SyntheticBeanBuildItem;
+import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
@@ -28,6 +31,13 @@ import org.jboss.jandex.DotName;
 
 /** Makes a bean of every election that the application names. */
 class NamedElectionsProcessor {
+
+  /** The runtime looks them up by type. */
+  @BuildStep
+  UnremovableBeanBuildItem backends() {
+    return UnremovableBeanBuildItem.beanTypes(
+        LeaseBackendFactory.class, LeaseBackendProvider.class);
+  }
 
   @BuildStep
   AdditionalBeanBuildItem client() {
@@ -68,7 +78,8 @@ class NamedElectionsProcessor {
                             .filter(target -> target.kind() == AnnotationTarget.Kind.METHOD)
                             .map(AnnotationTarget::asMethod),
                         new LeaderOnlyGuard(index.getIndex())),
-                    uses.places()))
+                    uses.places(),
+                    uses.ofMembers()))
             .done());
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.Leadership;
 import io.quarkus.test.ProdBuildResults;
 import io.quarkus.test.ProdModeTestResults;
@@ -72,6 +74,13 @@ class ClientApplicationTest {
     @GET
     public String token(@PathParam("name") String name) {
       return elections.election(name).leadership().map(Leadership::term).orElse(0L).toString();
+    }
+
+    @GET
+    @Path("/unnamed")
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    public String unnamed() {
+      return "1";
     }
   }
 
@@ -157,7 +166,12 @@ class ClientApplicationTest {
     long token = awaited("one leads").until(() -> token(one, "billing"), led -> led > 0);
     assertThat(token(other, "billing")).isZero();
 
+    awaited("one runs the unnamed method").until(() -> token(one, "any/unnamed") > 0);
+    assertThat(get(other, "/leads/any/unnamed").statusCode()).isEqualTo(503);
+
     first.destroy();
+
+    awaited("the other runs it").until(() -> token(other, "any/unnamed") > 0);
 
     assertThat(awaited("the other leads").until(() -> token(other, "billing"), led -> led > 0))
         .isGreaterThan(token);

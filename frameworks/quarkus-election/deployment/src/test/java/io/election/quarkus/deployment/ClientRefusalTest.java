@@ -2,10 +2,12 @@ package io.election.quarkus.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.ElectionControl;
 import io.election.api.LeaderOnly;
 import io.quarkus.test.ProdBuildResults;
 import io.quarkus.test.ProdModeTestResults;
 import io.quarkus.test.QuarkusProdModeTest;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.File;
 import java.io.IOException;
@@ -34,8 +36,7 @@ class ClientRefusalTest {
   @Singleton
   public static class Sweeper {
 
-    @LeaderOnly
-    void sweep() {}
+    @Inject ElectionControl control;
 
     @LeaderOnly("report-${region}")
     void report() {}
@@ -46,7 +47,7 @@ class ClientRefusalTest {
       delimiter = '|',
       textBlock =
           """
-          -Delection.client.urls=http://n1:7101 | Sweeper.sweep() asks for the election between the members, but this application is not a member, only a client of election.client.urls
+          -Delection.client.urls=http://n1:7101 | Sweeper#control asks for the control of a member, but this application is only a client of election.client.urls
           -Delection.client.urls=n1:7101 | election.client.urls='n1:7101' cannot be used: 'n1:7101' is not a node's URL like http://127.0.0.1:7101
           -Delection.client.ttl=500ms | election.client.ttl='500ms' cannot be used: write 1s or more
           -Delection.client.user=ada | election.client.user and election.client.password belong together

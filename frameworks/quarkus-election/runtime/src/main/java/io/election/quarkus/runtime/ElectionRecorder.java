@@ -23,6 +23,16 @@ public class ElectionRecorder {
     return new RuntimeValue<>(new ElectionUses(ofOwnElection, ofScheduledMethods, places));
   }
 
+  /** See {@link ElectionUses}. */
+  public RuntimeValue<ElectionUses> uses(
+      List<String> ofOwnElection,
+      Map<String, String> ofScheduledMethods,
+      Map<String, String> places,
+      List<String> ofMembers) {
+    return new RuntimeValue<>(
+        new ElectionUses(ofOwnElection, ofScheduledMethods, places, ofMembers));
+  }
+
   /** See {@link OwnSkipPredicates}. */
   public RuntimeValue<OwnSkipPredicates> ownSkipPredicates(Map<String, List<String>> byMethod) {
     return new RuntimeValue<>(new OwnSkipPredicates(byMethod));

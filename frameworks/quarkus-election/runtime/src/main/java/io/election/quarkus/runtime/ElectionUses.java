@@ -6,14 +6,24 @@ import java.util.Map;
 /**
  * What the code of an application does with elections, as its build has found out.
  *
- * @param ofOwnElection what needs the election of the cluster itself, each in a few words
+ * @param ofOwnElection what needs the election without a name, each in a few words
  * @param ofScheduledMethods which named election has to be led, by {@code class#method}
  * @param places where each name stands first, by the name as it is written
+ * @param ofMembers what needs the control of a member, each in a few words
  */
 public record ElectionUses(
     List<String> ofOwnElection,
     Map<String, String> ofScheduledMethods,
-    Map<String, String> places) {
+    Map<String, String> places,
+    List<String> ofMembers) {
+
+  /** Describes an application that controls no member. */
+  public ElectionUses(
+      List<String> ofOwnElection,
+      Map<String, String> ofScheduledMethods,
+      Map<String, String> places) {
+    this(ofOwnElection, ofScheduledMethods, places, List.of());
+  }
 
   /** Describes an application whose names need no check at its start. */
   public ElectionUses(List<String> ofOwnElection, Map<String, String> ofScheduledMethods) {

@@ -1,10 +1,11 @@
 package io.election.quarkus.runtime;
 
-import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.framework.jobs.CronGuard;
 import io.election.framework.jobs.JobGuards;
 import io.election.quarkus.KeyValues;
+import io.election.quarkus.StartRefused;
+import io.election.quarkus.internal.ElectionBeans;
 import io.election.quarkus.metrics.Measures;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -20,19 +21,13 @@ import io.quarkus.scheduler.common.runtime.ScheduledMethod;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.common.runtime.StatusEmitterInvoker;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
-import io.smallrye.config.SmallRyeConfig;
 import io.vertx.core.Vertx;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Reception;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.literal.NamedLiteral;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class LeaderJobs {
 
-  private final Instance<Election> elections;
+  private final ElectionBeans beans;
   private final Instance<Scheduler> scheduler;
   private final JobGuards guards;
   private final Map<String, Election> known = new ConcurrentHashMap<>();
@@ -65,25 +60,24 @@ public class LeaderJobs {
       SchedulerContext context,
       ElectionUses uses,
       OwnSkipPredicates predicates,
-      @Any Instance<Election> elections,
+      ElectionBeans beans,
       Instance<Scheduler> scheduler,
       Instance<Measures.Factory> measures,
       Event<SuccessfulExecution> successes,
       Event<FailedExecution> failures,
       Vertx vertx) {
-    this.elections = elections;
+    this.beans = beans;
     this.scheduler = scheduler;
-    Duration maxSkew =
-        KeyValues.value(
-            KeyValues.keys(config.unwrap(SmallRyeConfig.class)).schedule().maxClockSkew(),
-            DurationFormat::parse);
-    this.guards = new JobGuards(maxSkew);
+    Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
+    this.guards =
+        StartRefused.translate(
+            () -> new JobGuards(KeyValues.settings(config), meters::showMissedFirings));
     for (ScheduledMethod method : context.getScheduledMethods()) {
       String description = method.getMethodDescription();
       List<String> own = predicates.byMethod().getOrDefault(description, List.of());
       String name = uses.ofScheduledMethods().getOrDefault(description, "");
       Supplier<Election> election = () -> election(name);
-      List<CronGuard> cronJobs = new ArrayList<>();
+
       for (int index = 0; index < own.size(); index++) {
         Scheduled schedule = method.getSchedules().get(index);
         String id = identity(schedule, index, description);
@@ -103,16 +97,10 @@ public class LeaderJobs {
                   ::runs;
         } else {
           CronGuard cron = guards.cron(description, election, () -> nextFiring(id));
-          cronJobs.add(cron);
+
           job = firing -> !unwanted.test(firing) && cron.runs(firing.getScheduledFireTime());
         }
         jobs.computeIfAbsent(description, first -> new LinkedHashMap<>()).put(id, job);
-      }
-      if (!cronJobs.isEmpty() && measures.isResolvable()) {
-        measures
-            .get()
-            .showMissedFirings(
-                description, () -> cronJobs.stream().mapToLong(CronGuard::missed).sum());
       }
     }
   }
@@ -142,12 +130,7 @@ public class LeaderJobs {
   }
 
   private Election election(String name) {
-    return known.computeIfAbsent(
-        name,
-        first ->
-            elections
-                .select(name.isEmpty() ? Default.Literal.INSTANCE : NamedLiteral.of(name))
-                .get());
+    return known.computeIfAbsent(name, beans::election);
   }
 
   /** Whether this firing of a {@code @LeaderOnly} method runs on this replica. */

@@ -2,6 +2,7 @@ package io.election.quarkus.runtime;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.internal.ReenterableElections;
 import io.election.quarkus.NameExpression;
 import io.quarkus.arc.BeanCreator;
 import io.quarkus.arc.SyntheticCreationalContext;
@@ -21,6 +22,7 @@ public class NamedElectionCreator implements BeanCreator<Election> {
   public Election create(SyntheticCreationalContext<Election> context) {
     String written = (String) Objects.requireNonNull(context.getParams().get(NAME));
     String name = NameExpression.expand(written, ConfigProvider.getConfig());
-    return context.getInjectedReference(Elections.class).election(name);
+    Elections all = context.getInjectedReference(Elections.class);
+    return all instanceof ReenterableElections ours ? ours.pin(name) : all.election(name);
   }
 }

@@ -1,0 +1,159 @@
+package io.election.tasks;
+
+import io.election.api.Election;
+import io.election.api.Leadership;
+import io.election.api.log.QueuedLogger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of a {@code @LeaderOnly} method, from the check of the lease to the end of its work. It
+ * knows its election, its token and its thread. A drain waits for it (rule R2), and a stop
+ * interrupts it if it outlasts the drain (rule R3). Safe for use by any thread.
+ */
+public final class GuardedCall extends DrainHold {
+  private static final System.Logger LOG = QueuedLogger.create();
+
+  /** The innermost call of each thread that is in {@link #proceed}. */
+  private static final Map<Thread, GuardedCall> INNERMOST = new ConcurrentHashMap<>();
+
+  private final Election election;
+  private final @Nullable LeaderCalls awaitedBy;
+  private final @Nullable Leadership leadership;
+  private final boolean leads;
+
+  private volatile @Nullable GuardedCall outer;
+
+  /** Guarded by this, so that no interrupt reaches a thread that has left the call. */
+  private @Nullable Thread thread;
+
+  private GuardedCall(Election election, String description) {
+    super(description);
+    this.election = election;
+    this.awaitedBy = LeaderCalls.of(election);
+    if (awaitedBy != null) {
+      // Before the lease is read, so that no hand-over slips in between.
+      awaitedBy.add(this);
+      this.leadership = election.leadership().orElse(null);
+      this.leads = leadership != null;
+    } else {
+      // An application's test may stub isLeader() alone.
+      this.leads = election.isLeader();
+      this.leadership = leads ? election.leadership().orElse(null) : null;
+    }
+  }
+
+  /**
+   * Begins a call and checks the lease. {@link #end} must follow, on a follower too.
+   *
+   * @param description names the call in the log
+   */
+  public static GuardedCall begin(Election election, String description) {
+    return new GuardedCall(election, description);
+  }
+
+  /** Returns the calls that the calling thread is in, the innermost first. */
+  public static List<GuardedCall> ofThisThread() {
+    return withOuter(INNERMOST.get(Thread.currentThread()));
+  }
+
+  private static List<GuardedCall> withOuter(@Nullable GuardedCall innermost) {
+    List<GuardedCall> calls = new ArrayList<>();
+    for (GuardedCall call = innermost; call != null; call = call.outer) {
+      calls.add(call);
+    }
+    return calls;
+  }
+
+  /**
+   * Interrupts each thread that is in a call of these elections, once. To be called after their
+   * last drain; otherwise a framework would wait for the calls again, while the next leader works.
+   */
+  public static void interruptAll(Set<Election> elections) {
+    for (GuardedCall innermost : INNERMOST.values()) {
+      withOuter(innermost).stream()
+          // No drain has waited for the calls of an election that the application implements.
+          .filter(call -> call.awaitedBy != null && elections.contains(call.election))
+          .reduce((inner, outer) -> outer)
+          .ifPresent(GuardedCall::interrupt);
+    }
+  }
+
+  private synchronized void interrupt() {
+    if (thread != null) {
+      LOG.log(
+          Level.INFO,
+          "the application is stopping and no longer leads, so it interrupts " + description);
+      thread.interrupt();
+    }
+  }
+
+  /** Returns the election that guards this call. */
+  public Election election() {
+    return election;
+  }
+
+  /** Returns whether this replica led when the call began, so that the method may run. */
+  public boolean leads() {
+    return leads;
+  }
+
+  /** Returns the leadership under which the call began. Its term is the call's fencing token. */
+  public Optional<Leadership> leadership() {
+    return Optional.ofNullable(leadership);
+  }
+
+  /** Runs the part of the call that belongs to the calling thread. The call may go on elsewhere. */
+  public <T extends @Nullable Object> T proceed(Callable<T> part) throws Exception {
+    Thread current = Thread.currentThread();
+    GuardedCall around = INNERMOST.get(current);
+    outer = around;
+    setThread(current);
+    INNERMOST.put(current, this);
+    try {
+      return part.call();
+    } finally {
+      setThread(null);
+      if (around == null) {
+        INNERMOST.remove(current);
+      } else {
+        INNERMOST.put(current, around);
+      }
+    }
+  }
+
+  private synchronized void setThread(@Nullable Thread running) {
+    thread = running;
+  }
+
+  /** While its thread waits for the node's hand-over, that does not wait for this call. */
+  void waitsForHandOver(boolean waits) {
+    if (awaitedBy != null && awaitedBy.areOfNode) {
+      if (waits) {
+        release();
+      } else {
+        holdAgain();
+      }
+    }
+  }
+
+  /** Ends the call. It may be repeated. */
+  public void end() {
+    end.complete(null);
+  }
+
+  /** Ends the call after a delay, for work that goes on and will not report its end. */
+  @SuppressWarnings("FutureReturnValueIgnored") // It returns the same future.
+  public void endAfter(Duration delay) {
+    end.completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+}

@@ -1,0 +1,122 @@
+package io.election.framework;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.internal.ReenterableElections;
+import io.election.engine.loop.Container;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.tasks.GuardedCall;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The elections and guarded methods of one application, in any framework. It makes the runtime when
+ * a bean first needs it. An application that brings its own election beans, as its tests may, has
+ * none, and needs neither keys nor a data source. Safe for use by any thread.
+ */
+public final class ApplicationElections {
+
+  private final Supplier<ElectionRuntime.Builder> description;
+  private final Map<String, Election> declared = new ConcurrentHashMap<>();
+  private final Set<Election> guarding = ConcurrentHashMap.newKeySet();
+
+  // Guarded by this.
+  private @Nullable ElectionRuntime runtime;
+  private boolean isRunning;
+
+  /** Asks for the description of the runtime only when that is needed. */
+  public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
+    this.description = description;
+  }
+
+  /** Returns the runtime, which runs if the application does. */
+  public ElectionRuntime runtime() {
+    ElectionRuntime made;
+    synchronized (this) {
+      if (runtime != null) {
+        return runtime;
+      }
+      made = description.get().afterDrain(() -> GuardedCall.interruptAll(guarding)).build();
+      runtime = made;
+      if (!isRunning) {
+        return made;
+      }
+    }
+    // Not under the lock: a start asks the framework for beans.
+    try {
+      made.start();
+      return made;
+    } catch (RuntimeException refused) {
+      // The next caller is refused too, and gets no election that never leads.
+      synchronized (this) {
+        runtime = null;
+      }
+      made.stop();
+      throw refused;
+    }
+  }
+
+  /** Returns the runtime, if a bean has needed it. */
+  public synchronized Optional<ElectionRuntime> existing() {
+    return Optional.ofNullable(runtime);
+  }
+
+  /**
+   * Returns the election of a name that stands in an annotation, and enters it at the first call.
+   * After {@link Elections#leave} it does not lead. When {@link Elections#election} enters the name
+   * again, it follows that election, with its tasks and listeners.
+   *
+   * @param all the application's bean
+   */
+  public Election declared(Elections all, String name) {
+    if (!(all instanceof ReenterableElections reenterable)) {
+      return all.election(name);
+    }
+    Election known = declared.get(name);
+    if (known != null) {
+      return known;
+    }
+    RestartableElection lasting = new RestartableElection(Container.NONE);
+    reenterable.follow(name, lasting::attach);
+    return Objects.requireNonNullElse(declared.putIfAbsent(name, lasting), lasting);
+  }
+
+  /**
+   * Guards a method that has passed the rules. A stop interrupts its calls after the drain.
+   *
+   * @param name the expanded name of the election, for messages; empty for the default election
+   */
+  public LeaderOnlyMethod guard(
+      Method method, OnFollower onFollower, String name, Election election, LeaderOnlyRules rules) {
+    guarding.add(election);
+    return new LeaderOnlyMethod(method, onFollower, name, election, rules);
+  }
+
+  /** Starts the runtime, now or when it is made. */
+  public void start() {
+    setRunning(true).ifPresent(ElectionRuntime::start);
+  }
+
+  /** See {@link ElectionRuntime#beginStop}. */
+  public void beginStop() {
+    setRunning(false).ifPresent(ElectionRuntime::beginStop);
+  }
+
+  /** See {@link ElectionRuntime#stop}. */
+  public void stop() {
+    setRunning(false).ifPresent(ElectionRuntime::stop);
+  }
+
+  private synchronized Optional<ElectionRuntime> setRunning(boolean runs) {
+    isRunning = runs;
+    return existing();
+  }
+}

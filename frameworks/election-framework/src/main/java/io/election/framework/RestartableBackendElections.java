@@ -1,0 +1,40 @@
+package io.election.framework;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.lease.BackendElections;
+import io.election.engine.loop.Container;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The named elections on a backend, which also tell an application about their server. */
+final class RestartableBackendElections extends RestartableElections implements BackendElections {
+
+  private volatile Optional<BackendElections> server = Optional.empty();
+
+  RestartableBackendElections(Container container) {
+    super(container);
+  }
+
+  @Override
+  synchronized void attach(Supplier<Elections> started) {
+    server = Optional.of((BackendElections) started.get());
+    super.attach(started);
+  }
+
+  @Override
+  public Election observedElection(String name) {
+    server.ifPresent(started -> started.observedElection(name));
+    return election(name);
+  }
+
+  @Override
+  public String description() {
+    return server.map(BackendElections::description).orElse("the application has not started");
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return server.flatMap(BackendElections::trouble);
+  }
+}

@@ -1,0 +1,126 @@
+package io.election.framework.internal;
+
+import io.election.api.ElectionEvent;
+import io.election.engine.loop.Container;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.EventContext;
+import jakarta.enterprise.inject.spi.EventMetadata;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.inject.Named;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the CDI observers of one election about its events, in order. An observer with {@code
+ * Named} hears that election, and one without hears the default election. {@code Event.fire} would
+ * tell the latter about all elections, and would stop at the first observer that throws. One thread
+ * at a time calls it. Only Quarkus and Jakarta EE load this class.
+ */
+public final class ObserverEvents implements Consumer<ElectionEvent> {
+
+  private final BeanManager beans;
+  private final Annotation qualifier;
+  private final Container container;
+  private final Executor executor;
+  private final BiConsumer<String, Throwable> failures;
+  private CompletableFuture<Void> lastAsync = CompletableFuture.completedFuture(null);
+
+  /**
+   * Makes the listener of one election.
+   *
+   * @param qualifier of the events; a {@link Named} unless this is the default election
+   * @param executor runs the asynchronous observers
+   * @param failures gets one line for people, and the exception of an observer
+   */
+  public ObserverEvents(
+      BeanManager beans,
+      Annotation qualifier,
+      Container container,
+      Executor executor,
+      BiConsumer<String, Throwable> failures) {
+    this.beans = beans;
+    this.qualifier = qualifier;
+    this.container = container;
+    this.executor = executor;
+    this.failures = failures;
+  }
+
+  @Override
+  public void accept(ElectionEvent event) {
+    Map<Boolean, List<ObserverMethod<? super ElectionEvent>>> byAsync =
+        beans.resolveObserverMethods(event, qualifier).stream()
+            .filter(
+                each ->
+                    !(qualifier instanceof Named)
+                        || each.getObservedQualifiers().contains(qualifier))
+            .sorted(Comparator.comparingInt(ObserverMethod::getPriority))
+            .collect(Collectors.partitioningBy(ObserverMethod::isAsync));
+    List<ObserverMethod<? super ElectionEvent>> async = byAsync.getOrDefault(true, List.of());
+    if (!async.isEmpty()) {
+      lastAsync =
+          lastAsync.handleAsync(
+              (earlier, failure) -> {
+                tell(async, event);
+                return null;
+              },
+              executor);
+    }
+    tell(byAsync.getOrDefault(false, List.of()), event);
+  }
+
+  private void tell(List<ObserverMethod<? super ElectionEvent>> observers, ElectionEvent event) {
+    if (!observers.isEmpty()) {
+      container.run(() -> observers.forEach(observer -> tell(observer, event)));
+    }
+  }
+
+  private void tell(ObserverMethod<? super ElectionEvent> observer, ElectionEvent event) {
+    try {
+      observer.notify(new Delivery<>(event, qualifier));
+    } catch (Exception | Error failure) {
+      failures.accept(
+          "an observer in " + observer.getBeanClass().getName() + " failed on " + event, failure);
+    }
+  }
+
+  private record Delivery<T>(T event, Annotation qualifier)
+      implements EventContext<T>, EventMetadata {
+
+    @Override
+    public T getEvent() {
+      return event;
+    }
+
+    @Override
+    public EventMetadata getMetadata() {
+      return this;
+    }
+
+    @Override
+    public Set<Annotation> getQualifiers() {
+      return Set.copyOf(List.of(Any.Literal.INSTANCE, qualifier));
+    }
+
+    @Override
+    public @Nullable InjectionPoint getInjectionPoint() {
+      return null;
+    }
+
+    @Override
+    public Type getType() {
+      return event.getClass();
+    }
+  }
+}

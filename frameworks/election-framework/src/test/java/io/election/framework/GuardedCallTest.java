@@ -1,0 +1,109 @@
+package io.election.framework;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.Election;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.thread.DaemonThreads;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.member.keys.KeySource;
+import io.election.tasks.GuardedCall;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Guarded calls of an application on real elections. */
+@Timeout(120)
+class GuardedCallTest {
+
+  private final ApplicationElections application = started();
+
+  private static ApplicationElections started() {
+    KeySource keys =
+        KeySource.of(Map.of("election.drain-timeout", "100ms", "election.client.ttl", "1m"));
+    ApplicationElections made =
+        new ApplicationElections(() -> ElectionRuntime.builder(keys, "shop").inProcess());
+    made.start();
+    return made;
+  }
+
+  private static LeaderOnlyMethod leading(ApplicationElections owner, String name)
+      throws Exception {
+    Election election = owner.declared(owner.runtime().elections(), name);
+    assertThat(election.awaitLeadership(Duration.ofMinutes(1))).isPresent();
+    return owner.guard(
+        Runnable.class.getMethod("run"), OnFollower.THROW, name, election, new LeaderOnlyRules());
+  }
+
+  /** Begins a call that lasts until the latch opens. */
+  private static Future<Object> blocked(LeaderOnlyMethod method, CountDownLatch end)
+      throws InterruptedException {
+    CountDownLatch begun = new CountDownLatch(1);
+    FutureTask<Object> call =
+        new FutureTask<>(
+            () ->
+                method.call(
+                    () -> {
+                      begun.countDown();
+                      end.await();
+                      return Thread.interrupted() ? "interrupted" : "done";
+                    }));
+    DaemonThreads.named("caller", call).start();
+    begun.await();
+    return call;
+  }
+
+  @AfterEach
+  void stop() {
+    application.stop();
+  }
+
+  @Test
+  void threadKnowsItsNestedCalls() throws Exception {
+    GuardedCall outer = leading(application, "outer").begin();
+    GuardedCall inner = leading(application, "inner").begin();
+
+    outer.proceed(
+        () -> {
+          assertThat(inner.proceed(GuardedCall::ofThisThread)).containsExactly(inner, outer);
+          return assertThat(GuardedCall.ofThisThread()).containsExactly(outer);
+        });
+
+    assertThat(GuardedCall.ofThisThread()).isEmpty();
+  }
+
+  @Test
+  void callKeepsTheTokenUnderWhichItBegan() throws Exception {
+    GuardedCall call = leading(application, "billing").begin();
+    long token = call.election().leadership().orElseThrow().term();
+
+    application.runtime().elections().leave("billing");
+    application.runtime().elections().election("billing");
+
+    assertThat(call.election().awaitLeadership(Duration.ofMinutes(1)).orElseThrow().term())
+        .isGreaterThan(token);
+    assertThat(call.leadership().orElseThrow().term()).isEqualTo(token);
+  }
+
+  @Test
+  void stopInterruptsACallWhoseNameWasLeftAndNoneOfAnotherApplication() throws Exception {
+    ApplicationElections stopping = started();
+    CountDownLatch end = new CountDownLatch(1);
+    Future<Object> own = blocked(leading(stopping, "billing"), end);
+    Future<Object> other = blocked(leading(application, "billing"), end);
+    stopping.runtime().elections().leave("billing");
+
+    stopping.stop();
+
+    assertThatThrownBy(own::get).hasCauseInstanceOf(InterruptedException.class);
+    end.countDown();
+    assertThat(other.get()).isEqualTo("done");
+  }
+}

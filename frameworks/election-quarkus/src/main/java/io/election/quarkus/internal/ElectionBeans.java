@@ -1,0 +1,103 @@
+package io.election.quarkus.internal;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.LeaderOnly;
+import io.election.api.internal.ReenterableElections;
+import io.election.framework.ApplicationElections;
+import io.election.framework.ElectionRuntime;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.NameTemplate;
+import io.quarkus.arc.InjectableBean;
+import io.smallrye.common.annotation.Identifier;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.inject.Singleton;
+import java.lang.reflect.Method;
+import org.eclipse.microprofile.config.Config;
+
+/** Connects the beans of a Quarkus application to the runtime that all frameworks share. */
+@Singleton
+public class ElectionBeans {
+
+  private final ApplicationElections application;
+  private final Config config;
+  private final Instance<Election> elections;
+  private final Instance<Elections> named;
+
+  ElectionBeans(
+      Instance<ElectionRuntime.Builder> description,
+      Config config,
+      @Any Instance<Election> elections,
+      Instance<Elections> named) {
+    this.application = new ApplicationElections(description::get);
+    this.config = config;
+    this.elections = elections;
+    this.named = named;
+    // An election works as soon as it is injected, so the start may wait for whenLeader().
+    application.start();
+  }
+
+  /** Returns the runtime, and starts it at the first call. */
+  public synchronized ElectionRuntime runtime() {
+    return application.runtime();
+  }
+
+  /** Returns whether the application has replaced the default election, as its tests may. */
+  public boolean hasOwnElection() {
+    InjectableBean<?> bean = bean("");
+    return !bean.isDefaultBean()
+        || !bean.getBeanClass().getPackageName().equals("io.election.quarkus");
+  }
+
+  /**
+   * Returns the election of an annotation, for guards and observers.
+   *
+   * @param written the name before it is expanded; empty for the default election
+   */
+  public Election election(String written) {
+    // Made in any case: the bean of a name enters it, which must not happen after it was left.
+    Election election = select(written).get();
+    return isOfExtension(written) && named.get() instanceof ReenterableElections
+        ? application.declared(named.get(), expanded(written))
+        : election;
+  }
+
+  /** Guards a method that has passed the rules. */
+  public LeaderOnlyMethod guard(Method method, LeaderOnly annotation, LeaderOnlyRules rules) {
+    String written = annotation.value();
+    return application.guard(
+        method,
+        annotation.onFollower(),
+        isOfExtension(written) ? expanded(written) : written,
+        election(written),
+        rules);
+  }
+
+  /** Drains all work and releases all leases. A member's node keeps running. */
+  public void stop() {
+    application.stop();
+  }
+
+  private boolean isOfExtension(String written) {
+    InjectableBean<?> bean = bean(written);
+    return bean.getKind() == InjectableBean.Kind.SYNTHETIC
+        && bean.getQualifiers().contains(Identifier.Literal.of(written));
+  }
+
+  private String expanded(String written) {
+    return NameTemplate.expand(written, key -> config.getOptionalValue(key, String.class));
+  }
+
+  private InjectableBean<?> bean(String written) {
+    return (InjectableBean<?>) select(written).getHandle().getBean();
+  }
+
+  private Instance<Election> select(String written) {
+    return elections.select(
+        written.isEmpty() ? Default.Literal.INSTANCE : NamedLiteral.of(written));
+  }
+}

@@ -1,0 +1,18 @@
+package io.election.quarkus.internal;
+
+import io.election.api.lease.ApplicationResources;
+import io.election.client.ElectionClient;
+import io.election.member.runtime.MemberRuntime;
+
+/** The parts that the extension adds to the runtime. {@code node.jar} has no such bean. */
+public interface ExtensionSupport {
+
+  /** Returns the beans and TLS configurations for a backend. */
+  ApplicationResources resources();
+
+  /** Describes how a member reaches the cluster's leader for its named elections. */
+  ElectionClient.Builder route(MemberRuntime node);
+
+  /** Returns whether the application's code uses the election without a name. */
+  boolean usesDefaultElection();
+}

@@ -1,0 +1,71 @@
+package io.election.quarkus.runtime;
+
+import io.election.api.ElectionStatus;
+import io.election.api.file.TextFile;
+import io.election.api.lease.ApplicationResources;
+import io.election.api.transport.TransportSettings;
+import io.election.client.ElectionClient;
+import io.election.client.NodeAccess;
+import io.election.framework.ClientKeys;
+import io.election.http.access.Endpoints;
+import io.election.http.access.MemberPrincipal;
+import io.election.member.keys.Settings;
+import io.election.member.runtime.MemberRuntime;
+import io.election.quarkus.KeyValues;
+import io.election.quarkus.internal.ExtensionSupport;
+import io.quarkus.arc.Arc;
+import io.quarkus.runtime.LaunchMode;
+import java.net.URI;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.config.Config;
+
+/** Lets the runtime take part in named elections, over HTTP or on a backend. */
+record ClientSupport(
+    Config config, boolean usesDefaultElection, Supplier<TransportSettings> transport)
+    implements ExtensionSupport {
+
+  /** Dev mode and tests ask only their own node, so the keys for others may be unusable there. */
+  static boolean asksOthers() {
+    return LaunchMode.current() == LaunchMode.NORMAL;
+  }
+
+  @Override
+  public ApplicationResources resources() {
+    return new QuarkusResources();
+  }
+
+  @Override
+  public ElectionClient.Builder route(MemberRuntime node) {
+    Settings keys = KeyValues.settings(config);
+    NodeAccess access = asksOthers() ? new ClientKeys(keys).access(false) : ClientKeys.ANONYMOUS;
+    String principal = principal(keys);
+    String scheme = transport.get().security().tlsConfiguration().isPresent() ? "https" : "http";
+    return ElectionClient.beside(
+            request -> node.named().handle(principal, request),
+            () -> otherLeader(scheme, node.monitor().status()))
+        .access(access);
+  }
+
+  /** A member asks its own node as the principal that its login gives it at the others. */
+  private static String principal(Settings keys) {
+    MemberPrincipal principals = Arc.container().instance(MemberPrincipal.class).get();
+    if (!asksOthers()) {
+      return principals.of("", false, null);
+    }
+    Optional<String> user = keys.text("election.client.user");
+    return principals.of(
+        user.orElse(""),
+        user.isEmpty() && keys.file("election.security.shared-secret-file").isPresent(),
+        keys.file("election.client.certificate")
+            .map(file -> String.join("\n", TextFile.read(file).lines(line -> true)))
+            .orElse(null));
+  }
+
+  /** All members have their endpoints at the same path, since they are the same application. */
+  private static Optional<URI> otherLeader(String scheme, ElectionStatus status) {
+    return Optional.ofNullable(status.leader())
+        .filter(leader -> !leader.id().equals(String.valueOf(status.nodeId())))
+        .map(leader -> URI.create(scheme + "://" + leader.address() + Endpoints.prefix()));
+  }
+}

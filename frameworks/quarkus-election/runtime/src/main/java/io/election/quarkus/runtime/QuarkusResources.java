@@ -1,0 +1,46 @@
+package io.election.quarkus.runtime;
+
+import io.election.api.lease.ApplicationResources;
+import io.election.framework.internal.ApplicationBeans;
+import io.quarkus.arc.Arc;
+import io.quarkus.tls.TlsConfiguration;
+import io.quarkus.tls.TlsConfigurationRegistry;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.literal.NamedLiteral;
+import java.lang.annotation.Annotation;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/** Offers beans to a backend. The name of an {@link SSLContext} is that of a TLS configuration. */
+final class QuarkusResources implements ApplicationResources, ApplicationBeans {
+
+  @Override
+  public <T> Stream<T> all(Class<T> type) {
+    return Arc.container().select(type, Any.Literal.INSTANCE).stream();
+  }
+
+  @Override
+  public <T> Optional<T> find(Class<T> type, Optional<String> name) {
+    if (type == SSLContext.class) {
+      TlsConfigurationRegistry registry =
+          Arc.container().select(TlsConfigurationRegistry.class).get();
+      return name.flatMap(registry::get).map(found -> type.cast(context(found)));
+    }
+    Instance<T> beans =
+        Arc.container()
+            .select(type, name.<Annotation>map(NamedLiteral::of).orElse(Default.Literal.INSTANCE));
+    return beans.isUnsatisfied() ? Optional.empty() : Optional.of(beans.get());
+  }
+
+  private static SSLContext context(TlsConfiguration configuration) {
+    try {
+      return configuration.createSSLContext();
+    } catch (Exception unusable) {
+      throw new IllegalArgumentException(
+          "the TLS configuration cannot be used: " + unusable.getMessage(), unusable);
+    }
+  }
+}
