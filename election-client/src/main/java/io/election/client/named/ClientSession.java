@@ -209,8 +209,9 @@ public final class ClientSession implements Leases {
     changes.add(new Change.Refused(name, reason));
   }
 
+  /** At most a second, so that a long ttl does not prolong a short outage. */
   private void pause(long nowNanos) {
-    notBeforeNanos = nowNanos + ttlMillis * 1_000_000 / 20;
+    notBeforeNanos = nowNanos + Math.min(ttlMillis * 1_000_000 / 20, 1_000_000_000);
   }
 
   /** The answer to a request. */

@@ -52,6 +52,17 @@ class ClientSessionTest {
   }
 
   @Test
+  void longTtlDoesNotDelayTheNextAttempt() {
+    ClientSession patient = new ClientSession(new UUID(0, 1), new Client("me", ""), 600_000);
+    patient.want("billing", 0, 0);
+
+    patient.failed(patient.next(0), 0);
+
+    assertThat(patient.next(999_999_999)).isNull();
+    assertThat(patient.next(1_000_000_000)).isNotNull();
+  }
+
+  @Test
   void heldNameIsReassertedInTheFirstRequestHoweverManyWishesThereAre() {
     leads();
     for (int wish = 0; wish < NamedRequest.MOST_OPERATIONS; wish++) {
