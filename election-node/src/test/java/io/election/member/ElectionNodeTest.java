@@ -58,8 +58,17 @@ class ElectionNodeTest {
                 .collect(Collectors.joining(",")))
         .dataDirectory(directory)
         .set("election.named.max-ttl", "5s")
-        .set("election.timeout.min", "1s")
-        .set("election.timeout.max", "1500ms");
+        // A stall of a second must not end a leadership.
+        .set("election.timeout.min", "1500ms")
+        .set("election.timeout.max", "2s");
+  }
+
+  private static ElectionNode.Builder alone() {
+    return ElectionNode.builder(1)
+        .alone()
+        .set("election.drain-timeout", "1h")
+        .set("election.timeout.min", "1m")
+        .set("election.timeout.max", "2m");
   }
 
   private ElectionNode start(ElectionNode.Builder builder) {
@@ -175,7 +184,7 @@ class ElectionNodeTest {
   @Test
   @Timeout(120)
   void closingWaitsForTheLeadersWork() {
-    ElectionNode node = start(ElectionNode.builder(1).alone().set("election.drain-timeout", "1h"));
+    ElectionNode node = start(alone());
     CountDownLatch running = new CountDownLatch(2);
     CountDownLatch interrupted = new CountDownLatch(2);
     CountDownLatch finished = new CountDownLatch(2);
@@ -202,7 +211,7 @@ class ElectionNodeTest {
 
   @Test
   void aTaskMayCloseItsNode() {
-    ElectionNode node = start(ElectionNode.builder(1).alone().set("election.drain-timeout", "1h"));
+    ElectionNode node = start(alone());
     CompletableFuture<Boolean> leadsAfterClose = new CompletableFuture<>();
 
     node.election()

@@ -30,9 +30,6 @@ abstract class RestPeerFixture {
 
   static final Duration NEVER = Duration.ofMinutes(1);
 
-  /** Longer than a busy machine takes to send a call. */
-  static final Duration SHORT = Duration.ofSeconds(1);
-
   static final VoteRequest VOTE = new VoteRequest(Nodes.NODE_1, 5, 3, true);
   static final HeartbeatRequest HEARTBEAT =
       new HeartbeatRequest(Nodes.NODE_1, 5, 4, Set.of(2, 1), "a6", Nodes.PROMISE);

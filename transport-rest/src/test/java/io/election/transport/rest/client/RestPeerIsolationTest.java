@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class RestPeerIsolationTest extends RestPeerFixture {
 
+  /** Long enough to send a call despite a stall of a second. */
+  private static final Duration SHORT = Duration.ofSeconds(2);
+
   private static final String HALF_AN_ANSWER =
       "HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n" + YES;
 

@@ -26,6 +26,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxInternal;
 import jakarta.inject.Inject;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -172,7 +173,7 @@ class RestPeerTransportTest extends RestPeerFixture {
 
   @Test
   void preparingCallsAPeerUntilItAnswersAndAsksItNothing() throws Exception {
-    open(NEVER, SHORT, server.asMember(2));
+    open(NEVER, Duration.ofMillis(100), server.asMember(2));
     transport.prepare();
     server.nextCall().connection().close();
     assertThat(server.nextCall().head()).startsWith("OPTIONS /raft/v1/request-vote HTTP/1.1");
