@@ -4,6 +4,7 @@ import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
+import io.election.api.Leadership;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -22,7 +23,12 @@ class InvoiceJobTest {
         .atMost(Duration.ofSeconds(30))
         .until(() -> !get("/invoices").jsonPath().getList("latest").isEmpty());
 
-    assertThat(get("/invoices").jsonPath().getLong("latest[0].term"))
-        .isEqualTo(election.leadership().orElseThrow().term());
+    // After a stall the node leads in a new term, which the next invoice has.
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () ->
+                assertThat(election.leadership().map(Leadership::term))
+                    .contains(get("/invoices").jsonPath().getLong("latest[0].term")));
   }
 }
