@@ -505,6 +505,28 @@
               </execution>
             </executions>
           </plugin>
+          <!-- Repositories demand a Javadoc jar. Without this file, a module that has only internals would get none. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc-readme</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/reports/apidocs</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/release/javadoc</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
@@ -516,6 +538,42 @@
               <notimestamp>true</notimestamp>
               <detectOfflineLinks>false</detectOfflineLinks>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <!-- Documented classes import the excluded ones. -->
+              <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
+              <!-- The internals. StableClassesTest checks that exactly release/stable/api.txt remains. -->
+              <sourceFileExcludes>
+                <sourceFileExclude>**/internal/**</sourceFileExclude>
+                <sourceFileExclude>io/election/api/file/*</sourceFileExclude>
+                <sourceFileExclude>io/election/api/json/*</sourceFileExclude>
+                <sourceFileExclude>io/election/api/log/*</sourceFileExclude>
+                <sourceFileExclude>io/election/api/thread/*</sourceFileExclude>
+                <sourceFileExclude>io/election/cdi/*</sourceFileExclude>
+                <sourceFileExclude>io/election/cli/**</sourceFileExclude>
+                <sourceFileExclude>io/election/client/finder/*</sourceFileExclude>
+                <sourceFileExclude>io/election/client/lease/LeaseSession.java</sourceFileExclude>
+                <sourceFileExclude>io/election/client/named/*</sourceFileExclude>
+                <sourceFileExclude>io/election/client/participation/*</sourceFileExclude>
+                <sourceFileExclude>io/election/client/partition/*</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/*</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/driver/*</sourceFileExclude>
+                <sourceFileExclude>io/election/engine/named/*</sourceFileExclude>
+                <sourceFileExclude>io/election/framework/**</sourceFileExclude>
+                <sourceFileExclude>io/election/http/**</sourceFileExclude>
+                <sourceFileExclude>io/election/member/keys/KeyFormat.java</sourceFileExclude>
+                <sourceFileExclude>io/election/member/keys/KeySpelling.java</sourceFileExclude>
+                <sourceFileExclude>io/election/member/keys/MemberAddresses.java</sourceFileExclude>
+                <sourceFileExclude>io/election/member/keys/Settings.java</sourceFileExclude>
+                <sourceFileExclude>io/election/member/peer/*</sourceFileExclude>
+                <sourceFileExclude>io/election/member/runtime/*</sourceFileExclude>
+                <sourceFileExclude>io/election/node/*</sourceFileExclude>
+                <sourceFileExclude>io/election/quarkus/**</sourceFileExclude>
+                <sourceFileExclude>io/election/simulator/**</sourceFileExclude>
+                <sourceFileExclude>io/election/spring/*</sourceFileExclude>
+                <sourceFileExclude>io/election/storage/file/*</sourceFileExclude>
+                <sourceFileExclude>io/election/storage/h2/*</sourceFileExclude>
+                <sourceFileExclude>io/election/tasks/**</sourceFileExclude>
+                <sourceFileExclude>io/election/transport/**</sourceFileExclude>
+              </sourceFileExcludes>
             </configuration>
             <executions>
               <execution>

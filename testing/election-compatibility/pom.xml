@@ -11,7 +11,7 @@
 
   <artifactId>election-compatibility</artifactId>
   <name>Election: compatibility with releases</name>
-  <description>Checks the public classes of all jars against the baseline, and runs applications that were compiled against releases.</description>
+  <description>Checks the stable classes and the defaults against the baseline, and runs applications that were compiled against releases.</description>
 
   <properties>
     <slow.tests>ReleasedApplicationTest</slow.tests>
@@ -82,12 +82,12 @@
       <artifactId>quarkus-junit5-internal</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Optional for users, but public signatures name their types. -->
     <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Optional for users, but public signatures name their types. -->
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-scheduler-common</artifactId>

@@ -1,10 +1,5 @@
 package io.election.compatibility;
 
-import com.tngtech.archunit.ArchConfiguration;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.election.fixtures.release.Baseline;
 import io.smallrye.config.ConfigMapping;
 import java.io.IOException;
@@ -12,47 +7,32 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What was compiled against a release compiles and links against this one. */
 class ReleasedJavaApiTest {
 
-  /** The packages and classes that docs/reference/versions.md calls stable. */
-  private static final Pattern STABLE =
-      Pattern.compile(
-          "io\\.election\\.("
-              + "(api|etcd|jdbc|kubernetes|test|contracts|storage\\.tck|spring\\.test)\\..*"
-              + "|(client|member|quarkus|quarkus\\.runtime)\\.[A-Z].*"
-              + "|client\\.lease\\.(RecordBackend|LeaseRecord).*"
-              + "|engine\\.loop\\.Container)");
-
   @Test
-  void nothingGoesAndNothingMoreMustBeImplemented() throws IOException {
-    // The importer only lists the classes.
-    ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
-    List<String> lines =
-        new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("io.election")
-                .stream()
-                .filter(type -> STABLE.matcher(type.getName()).matches())
-                .filter(
-                    type ->
-                        type.getModifiers().contains(JavaModifier.PUBLIC)
-                            || type.getModifiers().contains(JavaModifier.PROTECTED))
-                .<Class<?>>map(JavaClass::reflect)
-                .filter(ReleasedJavaApiTest::isVisible)
-                .flatMap(ReleasedJavaApiTest::describe)
-                .toList();
+  void nothingGoesAndNothingMoreMustBeImplemented() throws IOException, ClassNotFoundException {
+    List<String> lines = new ArrayList<>();
+    for (String name : StableClasses.all()) {
+      withNested(Class.forName(name, false, getClass().getClassLoader()))
+          .flatMap(ReleasedJavaApiTest::describe)
+          .forEach(lines::add);
+    }
 
     Baseline.ofProject().isKeptBy("java.txt", lines);
   }
 
-  private static boolean isVisible(Class<?> type) {
-    return type == null || (isVisible(type.getModifiers()) && isVisible(type.getEnclosingClass()));
+  private static Stream<Class<?>> withNested(Class<?> type) {
+    return Stream.concat(
+        Stream.of(type),
+        Stream.of(type.getDeclaredClasses())
+            .filter(nested -> isVisible(nested.getModifiers()))
+            .flatMap(ReleasedJavaApiTest::withNested));
   }
 
   private static boolean isVisible(int modifiers) {
@@ -77,6 +57,14 @@ class ReleasedJavaApiTest {
             Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods()))
         .filter(method -> isVisible(method.getModifiers()) && !method.isSynthetic())
         .forEach(method -> facts.add(method.toGenericString()));
+    Stream.of(type.getDeclaredMethods())
+        .filter(element -> element.getDefaultValue() != null)
+        .forEach(
+            element ->
+                facts.add(
+                    element.getName()
+                        + " defaults to "
+                        + Arrays.deepToString(new Object[] {element.getDefaultValue()})));
     if (Modifier.isAbstract(type.getModifiers()) && !type.isSealed() && !isConfigMapping(type)) {
       // One line, so that one more is a change.
       facts.add(
