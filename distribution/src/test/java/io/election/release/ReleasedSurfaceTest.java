@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.election.cli.ElectionCommandLine;
 import io.election.cli.control.ForceNewClusterCommand;
+import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.ExitCode;
 import io.election.fixtures.release.Baseline;
+import io.election.fixtures.release.Internals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ class ReleasedSurfaceTest {
 
   private static final Set<String> PROSE =
       Set.of("description", "summary", "example", "examples", "tags");
+  private static final Set<String> FOLLOW_THE_MACHINE = Set.of("--threads");
 
   @Test
   void keysKeepTheirNamesAndDefaults() throws IOException {
@@ -54,8 +57,25 @@ class ReleasedSurfaceTest {
     CommandLine election = new CommandLine(ElectionCommandLine.class);
     election.getSubcommands().get("members").addSubcommand(new ForceNewClusterCommand(null));
     describe(election.getCommandSpec(), lines);
+    describeComputedDefaults(election, lines);
     Stream.of(ExitCode.values()).forEach(code -> lines.add("exit " + code.number() + " " + code));
     Baseline.ofProject().isKeptBy("command-line.txt", lines);
+  }
+
+  /** Picocli does not report these defaults. No command runs here. */
+  private static void describeComputedDefaults(CommandLine election, List<String> lines) {
+    Object run = election.getSubcommands().get("run").getCommand();
+    lines.add("election run --lease=" + Internals.field(run, "DEFAULT_LEASE"));
+    lines.add("election run --ttl=" + Internals.field(run, "DEFAULT_TTL"));
+    Object simulate = election.getSubcommands().get("simulate").getCommand();
+    Object network = Internals.field(Internals.field(simulate, "conditionOptions"), "network");
+    lines.add("election simulate --rtt=" + Internals.field(network, "roundTrip"));
+    lines.add("without --url: " + Internals.call(new NodeAddresses(), "toAsk", ""));
+    CommandLine cluster = election.getSubcommands().get("cluster");
+    election.setCaseInsensitiveEnumValuesAllowed(true).parseArgs("cluster");
+    lines.add(
+        "election cluster --data-dir="
+            + Internals.field(Internals.call(cluster.getCommand(), "plan"), "dataDirectory"));
   }
 
   private static void describe(CommandSpec command, List<String> lines) {
@@ -67,6 +87,13 @@ class ReleasedSurfaceTest {
               ? " (required)"
               : option.defaultValue() == null ? "" : "=" + option.defaultValue();
       Stream.of(option.names()).forEach(written -> lines.add(name + " " + written + value));
+      // Without a declared default, an option keeps the value with which its field begins.
+      Object initial = option.initialValue();
+      if (value.isEmpty()
+          && initial != null
+          && !FOLLOW_THE_MACHINE.contains(option.longestName())) {
+        lines.add(name + " " + option.longestName() + "=" + initial);
+      }
     }
     command
         .positionalParameters()

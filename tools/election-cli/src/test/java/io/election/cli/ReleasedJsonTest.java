@@ -84,6 +84,11 @@ class ReleasedJsonTest {
         "--late=0");
     follow("watch", 3, "--url", leader, "--url", nobody);
     follow("elections watch", 1, "--url", leader);
+    String worker = BILLING.replace("billing", "orders/workers/1/0");
+    String partition = BILLING.replace("billing", "orders/0");
+    node.answers(
+        "/elections", 200, "{\"elections\":[" + partition + "," + worker + "],\"next\":null}");
+    run("elections partitions", "orders", "--url", leader);
 
     Baseline.ofProject().isKeptBy("json.txt", fields);
   }
