@@ -29,7 +29,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class SessionStreamIT {
   private static final String NODE = "127.0.0.1:" + PORTS.get(0);
   private static final String USERS = "-Dquarkus.security.users.embedded.";
 
-  @AutoClose private static LoggedProcess node;
+  private static LoggedProcess node;
 
   private final String session = "/named/v1/sessions/" + UUID.randomUUID();
   private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -66,6 +66,11 @@ class SessionStreamIT {
                 USERS + "users.ben=secret",
                 USERS + "roles.ben=viewer"));
     new ClusterObserver(PORTS).awaitAgreement(List.of(1));
+  }
+
+  @AfterAll
+  static void stopNode() {
+    node.close();
   }
 
   @Test
