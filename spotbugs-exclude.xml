@@ -197,4 +197,9 @@
     <Class name="~io\.election\.(spring\.LeaderOnlyAdvisor|cdi\.GuardInterceptor)"/>
     <Bug code="Se"/>
   </Match>
+  <!-- Only tests use it, to read private defaults. -->
+  <Match>
+    <Class name="io.election.fixtures.release.Internals"/>
+    <Bug code="REFLF"/>
+  </Match>
 </FindBugsFilter>

@@ -104,7 +104,9 @@ public class Shop implements BinaryOperator<String> {
   }
 
   private String expression(String url) throws Exception {
-    report.awaitLeadership(PATIENCE).orElseThrow();
+    if (report.awaitLeadership(PATIENCE).isEmpty()) {
+      return "not elected";
+    }
     var status = NodeClient.of(URI.create(url)).election("report-eu");
     return status.name() + " holder=" + status.holder().id();
   }
