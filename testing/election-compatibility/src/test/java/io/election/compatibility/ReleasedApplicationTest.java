@@ -44,6 +44,9 @@ class ReleasedApplicationTest {
           // The lease of a name outlasts a stall of the machine.
           .overrideConfigKey("election.client.ttl", "15s")
           .overrideConfigKey("election.data-dir", "target/data")
+          // A stall must not end the leadership of the lone node.
+          .overrideConfigKey("election.timeout.min", "1m")
+          .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", String.valueOf(PORT));
 
   @Inject

@@ -28,6 +28,9 @@ class CronJobOnANodeTest {
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(classes -> classes.addClasses(Reports.class))
+          // A stall must not end the leadership of the lone node.
+          .overrideConfigKey("election.timeout.min", "1m")
+          .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("election.schedule.max-clock-skew", SKEW.toString())
           .overrideConfigKey("election.named.token-floor", Long.toString(FLOOR));

@@ -24,6 +24,9 @@ class EngineOfProductionTest {
           .withApplicationRoot(classes -> classes.addClass(Production.class))
           .overrideConfigKey("election.engine", "production")
           .overrideConfigKey("election.client.ttl", "1m")
+          // A stall must not end the leadership of the lone node.
+          .overrideConfigKey("election.timeout.min", "1m")
+          .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", "0");
 
   @Inject Election own;

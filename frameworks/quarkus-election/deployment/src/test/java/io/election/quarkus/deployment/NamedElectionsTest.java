@@ -33,6 +33,9 @@ class NamedElectionsTest {
           .overrideRuntimeConfigKey("region", "us")
           // Meant for production: nobody asks them here.
           .overrideConfigKey("election.client.urls", "http://n1.example:7101")
+          // A stall must not end the leadership of the lone node.
+          .overrideConfigKey("election.timeout.min", "1m")
+          .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", "0");
 
   @Inject Election own;

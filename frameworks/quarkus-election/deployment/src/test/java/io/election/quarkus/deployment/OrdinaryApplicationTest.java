@@ -15,7 +15,12 @@ class OrdinaryApplicationTest {
 
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
-      new QuarkusUnitTest().withEmptyApplication().overrideConfigKey("quarkus.http.test-port", "0");
+      new QuarkusUnitTest()
+          .withEmptyApplication()
+          // A stall must not end the leadership of the lone node.
+          .overrideConfigKey("election.timeout.min", "1m")
+          .overrideConfigKey("election.timeout.max", "2m")
+          .overrideConfigKey("quarkus.http.test-port", "0");
 
   @Inject Election election;
 

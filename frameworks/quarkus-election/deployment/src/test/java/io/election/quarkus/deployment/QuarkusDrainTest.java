@@ -14,6 +14,9 @@ class QuarkusDrainTest {
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(classes -> classes.addClasses(DrainContract.class))
+          // A stall must not end the leadership of the lone node.
+          .overrideConfigKey("election.timeout.min", "1m")
+          .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("election.drain-timeout", DrainContract.DRAIN_TIMEOUT.toString())
           .setAfterUndeployListener(DrainContract::check);

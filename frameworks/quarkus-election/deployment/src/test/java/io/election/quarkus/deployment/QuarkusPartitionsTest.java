@@ -14,6 +14,9 @@ class QuarkusPartitionsTest {
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(classes -> classes.addClasses(PartitionsContract.class))
+          // A stall must not end the leadership of the lone node.
+          .overrideConfigKey("election.timeout.min", "1m")
+          .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("election.drain-timeout", PartitionsContract.DRAIN_TIMEOUT.toString())
           .setAfterUndeployListener(PartitionsContract::check);

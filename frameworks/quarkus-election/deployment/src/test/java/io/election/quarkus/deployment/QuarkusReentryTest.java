@@ -32,6 +32,9 @@ class QuarkusReentryTest {
                   classes
                       .addClasses(ReentryContract.class, OwnBackends.class, Billing.class)
                       .addAsServiceProvider(LeaseBackendProvider.class, OwnBackends.Provider.class))
+          // A stall must not end the leadership of the lone node.
+          .overrideConfigKey("election.timeout.min", "1m")
+          .overrideConfigKey("election.timeout.max", "2m")
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("%test.election.engine", "own-provider");
 
