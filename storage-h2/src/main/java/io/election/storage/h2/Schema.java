@@ -6,6 +6,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.MigrationInfoService;
 
 /** Brings the database to the present schema with Flyway. */
 final class Schema {
@@ -34,11 +35,11 @@ final class Schema {
    *     what it held
    */
   void bringUpToDate(boolean mustExist) throws StoreException {
-    MigrationInfo current = flyway.info().current();
-    if (current == null && mustExist) {
+    MigrationInfoService migrations = flyway.info();
+    if (migrations.current() == null && mustExist) {
       throw StoreException.damaged(file, "its tables are gone", null);
     }
-    for (MigrationInfo applied : flyway.info().applied()) {
+    for (MigrationInfo applied : migrations.applied()) {
       if (!applied.getState().isResolved()) {
         throw ofAnotherVersion(String.valueOf(applied.getVersion()));
       }
