@@ -21,10 +21,10 @@ class CampaignTest {
   private static final long MOST_OF_THE_COMMAND = 1_000_000_000_000_000L;
 
   /** In CI 100,000 elections and three weeks, elsewhere a taste of them. */
-  private static final long SEEDS = IN_CI ? 5_600 : 3_000;
+  private static final long SEEDS = IN_CI ? 5_600 : 1_000;
 
-  private static final long LEAST_ELECTIONS = IN_CI ? 100_000 : 50_000;
-  private static final long LEAST_DAYS = IN_CI ? 20 : 10;
+  private static final long LEAST_ELECTIONS = IN_CI ? 100_000 : 15_000;
+  private static final long LEAST_DAYS = IN_CI ? 20 : 3;
 
   private final Campaign campaign = Campaign.ofAllTrials();
 
@@ -56,7 +56,7 @@ class CampaignTest {
   @Test
   void everythingHoldsWhenClientsLeadNames() throws InterruptedException {
     Campaign named = Campaign.ofNamedElections();
-    long half = IN_CI ? 132 : 32;
+    long half = IN_CI ? 132 : 8;
 
     Totals totals = run(named, 1, half).plus(run(named, TestedCommit.read().firstSeed(half), half));
 
