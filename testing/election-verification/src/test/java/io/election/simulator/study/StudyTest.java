@@ -94,7 +94,7 @@ class StudyTest {
   @Test
   void theLongerProcessesPauseTheLongerAreTheTimeoutsThatAreAdvised() {
     TimingAdvice.Advice still = advice(Duration.ZERO);
-    TimingAdvice.Advice pausing = advice(Duration.ofMillis(200));
+    TimingAdvice.Advice pausing = advice(Duration.ofSeconds(2));
 
     assertThat(pausing.timings().timeoutMin()).isGreaterThan(still.timings().timeoutMin());
     assertThat(pausing.calm().changes()).isZero();
@@ -108,9 +108,10 @@ class StudyTest {
     assertThat(new TimingAdvice(cut, 0.05, 1, 1).search(1, TWO_THREADS)).isEmpty();
   }
 
+  /** A slow network is cheap to simulate, because an hour has few heartbeats. */
   private static TimingAdvice.Advice advice(Duration longestPause) {
     Conditions conditions =
-        new Conditions(3, RoundTrips.everywhere(Duration.ofMillis(50)), 0, 0, DISK, longestPause);
+        new Conditions(3, RoundTrips.everywhere(Duration.ofMillis(500)), 0, 0, DISK, longestPause);
     return new TimingAdvice(conditions, 0.05, 1, 1).search(1, TWO_THREADS).orElseThrow();
   }
 

@@ -20,6 +20,11 @@ import org.w3c.dom.Document;
 
 class SimulateCommandTest {
 
+  /** Long timings are cheap to simulate, because an hour has few heartbeats. */
+  private static final String SLOW_NETWORK =
+      "--nodes 3 --trials 10 --calm-hours 1 --rtt 1s --pause 0ms --late 0"
+          + " --heartbeat-interval 1s --timeout-min 5s --timeout-max 10s";
+
   @TempDir private Path directory;
 
   @Test
@@ -45,31 +50,30 @@ class SimulateCommandTest {
 
   @Test
   void timingsAreRecommendedInTheWordsOfTheConfiguration() {
-    Ran ran = simulate("--nodes 3 --trials 10 --calm-hours 1 --rtt 100ms --pause 0ms --late 0");
+    Ran ran = simulate(SLOW_NETWORK);
 
     assertThat(ran.exitCode()).isZero();
     assertThat(ran.out())
         .contains("False elections, with nothing crashed: none in 1 h")
         .containsPattern("election\\.heartbeat-interval=\\d+ms")
-        .contains("election.timeout.min=300ms")
+        .contains("election.timeout.min=3000ms")
         .containsPattern("election\\.timeout\\.max=\\d+ms")
         .contains("Why: no shorter timeout.min fits the round trips and the disk");
   }
 
   @Test
   void jsonHasTheSameNumbers() throws Exception {
-    Ran ran =
-        simulate("--nodes 3 --trials 10 --calm-hours 1 --rtt 100ms --pause 0ms --late 0 --json");
+    Ran ran = simulate(SLOW_NETWORK + " --json");
 
     JsonNode json = new ObjectMapper().readTree(ran.out());
     assertThat(json.at("/seed").asLong()).isEqualTo(1);
-    assertThat(json.at("/conditions/longestRoundTripMs").asDouble()).isEqualTo(100);
-    assertThat(json.at("/timings/timeoutMinMs").asDouble()).isEqualTo(500);
+    assertThat(json.at("/conditions/longestRoundTripMs").asDouble()).isEqualTo(1000);
+    assertThat(json.at("/timings/timeoutMinMs").asDouble()).isEqualTo(5000);
     assertThat(json.at("/failover/crashes").asInt()).isEqualTo(10);
-    assertThat(json.at("/failover/medianMs").asDouble()).isBetween(400.0, 1500.0);
+    assertThat(json.at("/failover/medianMs").asDouble()).isBetween(4000.0, 15_000.0);
     assertThat(json.at("/falseElections/seen").asInt()).isZero();
     assertThat(json.at("/falseElections/watchedHours").asDouble()).isEqualTo(1);
-    assertThat(json.at("/recommendation/timings/timeoutMinMs").asDouble()).isEqualTo(300);
+    assertThat(json.at("/recommendation/timings/timeoutMinMs").asDouble()).isEqualTo(3000);
   }
 
   @Test
