@@ -1,6 +1,5 @@
 package io.election.faults;
 
-
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.process.Patiently;
 import java.io.IOException;

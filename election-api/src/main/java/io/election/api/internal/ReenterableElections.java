@@ -6,7 +6,9 @@ import java.util.function.Consumer;
 /** Lets a framework follow a name in an annotation when the application leaves and enters it. */
 public interface ReenterableElections {
 
-  /** Enters a name, and passes its election on: now, and each time that it is entered again. */
+  /**
+   * Passes the election of a name on: now, and at each later entry. Enters it unless it is pinned.
+   */
   void follow(String name, Consumer<Election> entered);
 
   /**

@@ -44,7 +44,7 @@ public final class ApplicationElections {
       if (runtime != null) {
         return runtime;
       }
-      made = description.get().afterDrain(() -> GuardedCall.interruptAll(guarding)).build();
+      made = description.get().afterDrain(this::interruptCalls).build();
       runtime = made;
       if (!isRunning) {
         return made;
@@ -98,6 +98,11 @@ public final class ApplicationElections {
       Method method, OnFollower onFollower, String name, Election election, LeaderOnlyRules rules) {
     guarding.add(election);
     return new LeaderOnlyMethod(method, onFollower, name, election, rules);
+  }
+
+  /** Interrupts the guarded calls that have outlasted the last drain (rule R3). */
+  public void interruptCalls() {
+    GuardedCall.interruptAll(guarding);
   }
 
   /** Starts the runtime, now or when it is made. */

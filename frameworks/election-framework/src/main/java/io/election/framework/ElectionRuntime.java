@@ -47,7 +47,8 @@ public final class ElectionRuntime {
 
   private ElectionRuntime(Builder builder, Mode mode, Supplier<Participant> opening) {
     this.opening = opening;
-    this.afterDrain = builder.afterDrain;
+    // A host interrupts calls itself, after its server has waited for requests.
+    this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
     this.entersDefault = builder.host == null;
     this.election = new RestartableElection(builder.container);
     this.elections =

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized void follow(String name, Consumer<Election> follower) {
-    follower.accept(election(name));
+    follower.accept(Objects.requireNonNullElseGet(pinned.get(name), () -> election(name)));
     followers.computeIfAbsent(name, first -> new ArrayList<>()).add(follower);
   }
 

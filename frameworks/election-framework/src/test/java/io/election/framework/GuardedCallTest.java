@@ -10,6 +10,8 @@ import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.member.keys.KeySource;
 import io.election.tasks.GuardedCall;
+import io.election.test.FakeElection;
+import io.election.test.FakeElections;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -105,5 +107,16 @@ class GuardedCallTest {
     assertThatThrownBy(own::get).hasCauseInstanceOf(InterruptedException.class);
     end.countDown();
     assertThat(other.get()).isEqualTo("done");
+  }
+
+  @Test
+  void followingAPinnedNameThatWasLeftDoesNotEnterIt() {
+    FakeElections elections = new FakeElections();
+    FakeElection pinned = (FakeElection) elections.pin("billing");
+    elections.leave("billing");
+
+    application.declared(elections, "billing");
+
+    assertThatThrownBy(pinned::grant).hasMessageContaining("has stopped");
   }
 }

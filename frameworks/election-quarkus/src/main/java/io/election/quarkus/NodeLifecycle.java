@@ -115,6 +115,7 @@ class NodeLifecycle {
     if (!beans.hasOwnElection() && KeyValues.haveNode(config)) {
       nodes.get().close();
     }
+    beans.interruptCalls();
     // Quarkus closes its log handlers soon after this event.
     LogQueue.shared().flush();
   }

@@ -8,6 +8,7 @@ import io.election.api.internal.ReenterableElections;
 import io.election.api.named.PartitionGroup;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -57,7 +58,7 @@ public class FakeElections implements Elections, ReenterableElections {
   /** Serves the framework layers. A test does not need it. */
   @Override
   public void follow(String name, Consumer<Election> entered) {
-    entered.accept(election(name));
+    entered.accept(Objects.requireNonNullElseGet(pinned.get(name), () -> election(name)));
     followers.computeIfAbsent(name, first -> new CopyOnWriteArrayList<>()).add(entered);
   }
 

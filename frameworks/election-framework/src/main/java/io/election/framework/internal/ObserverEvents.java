@@ -81,14 +81,12 @@ public final class ObserverEvents implements Consumer<ElectionEvent> {
   }
 
   private void tell(List<ObserverMethod<? super ElectionEvent>> observers, ElectionEvent event) {
-    if (!observers.isEmpty()) {
-      container.run(() -> observers.forEach(observer -> tell(observer, event)));
-    }
+    observers.forEach(observer -> tell(observer, event));
   }
 
   private void tell(ObserverMethod<? super ElectionEvent> observer, ElectionEvent event) {
     try {
-      observer.notify(new Delivery<>(event, qualifier));
+      container.run(() -> observer.notify(new Delivery<>(event, qualifier)));
     } catch (Exception | Error failure) {
       failures.accept(
           "an observer in " + observer.getBeanClass().getName() + " failed on " + event, failure);

@@ -82,6 +82,11 @@ public class ElectionBeans {
     application.stop();
   }
 
+  /** Interrupts the guarded calls that have outlasted the drain. */
+  public void interruptCalls() {
+    application.interruptCalls();
+  }
+
   private boolean isOfExtension(String written) {
     InjectableBean<?> bean = bean(written);
     return bean.getKind() == InjectableBean.Kind.SYNTHETIC
