@@ -48,7 +48,7 @@ public final class GuardedCall extends DrainHold {
     } else {
       // An application's test may stub isLeader() alone.
       this.leads = election.isLeader();
-      this.leadership = leads ? election.leadership().orElse(null) : null;
+      this.leadership = null;
     }
   }
 
@@ -107,7 +107,10 @@ public final class GuardedCall extends DrainHold {
     return leads;
   }
 
-  /** Returns the leadership under which the call began. Its term is the call's fencing token. */
+  /**
+   * Returns the leadership under which the call began. Its term is the call's fencing token. It is
+   * empty on a follower, and for an election that the application implements or fakes.
+   */
   public Optional<Leadership> leadership() {
     return Optional.ofNullable(leadership);
   }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Election;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.Leadership;
 import io.election.api.thread.DaemonThreads;
+import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.member.keys.KeySource;
@@ -13,7 +15,10 @@ import io.election.tasks.GuardedCall;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -118,5 +123,38 @@ class GuardedCallTest {
     application.declared(elections, "billing");
 
     assertThatThrownBy(pinned::grant).hasMessageContaining("has stopped");
+  }
+
+  @Test
+  void stubThatImplementsOnlyIsLeaderGuardsACall() {
+    FakeElection stub =
+        new FakeElection() {
+          @Override
+          public boolean isLeader() {
+            return true;
+          }
+
+          @Override
+          public Optional<Leadership> leadership() {
+            throw new UnsupportedOperationException();
+          }
+        };
+
+    assertThat(GuardedCall.begin(stub, "a call").leads()).isTrue();
+  }
+
+  @Test
+  void followingAPinnedNameThatWasLeftAsksNoServer() {
+    FakeElections server = new FakeElections();
+    List<Election> entries = new ArrayList<>();
+    server.follow("billing", entries::add);
+    RestartableElections elections = new RestartableElections(Container.NONE);
+    elections.attach(() -> server);
+    elections.pin("billing");
+    elections.leave("billing");
+
+    application.declared(elections, "billing");
+
+    assertThat(entries).hasSize(1);
   }
 }
