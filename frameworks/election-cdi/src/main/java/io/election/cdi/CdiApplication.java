@@ -49,9 +49,7 @@ final class CdiApplication {
 
   // Guarded by this.
   private final Map<String, MethodGuard> guardsByMethod = new HashMap<>();
-
   private final List<Registration> subscriptions = new ArrayList<>();
-
   private @Nullable JobGuards jobs;
   private boolean hasStarted;
   private boolean hasStopped;
@@ -276,7 +274,6 @@ final class CdiApplication {
 
   /** Waits for running calls, releases the leases, and ends all threads. */
   void stop() {
-
     synchronized (this) {
       if (hasStopped) {
         return;

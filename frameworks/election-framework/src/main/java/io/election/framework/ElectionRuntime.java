@@ -146,7 +146,6 @@ public final class ElectionRuntime {
    * {@code election.drain-timeout}.
    */
   public synchronized void beginStop() {
-
     List<RestartableElection> all = new ArrayList<>(elections.detach());
     all.add(election);
     all.forEach(RestartableElection::stopWaiting);

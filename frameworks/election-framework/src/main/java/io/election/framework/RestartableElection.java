@@ -49,7 +49,6 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
   void attach(Election started) {
     synchronized (this) {
       real = started;
-
       registered.replaceAll((register, earlier) -> register.apply(started));
     }
     firstStart.complete(null);

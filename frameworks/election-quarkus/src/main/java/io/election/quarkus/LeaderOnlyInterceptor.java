@@ -50,16 +50,15 @@ class LeaderOnlyInterceptor {
   }
 
   private Uni<?> whenSubscribed(InvocationContext context) {
-    GuardedCall call = method(context).begin();
-    return begun(context, call).onTermination().invoke(call::end);
+    LeaderOnlyMethod method = method(context);
+    GuardedCall call = method.begin();
+    return begun(context, method, call).onTermination().invoke(call::end);
   }
 
-  private Uni<?> begun(InvocationContext context, GuardedCall call) {
+  private static Uni<?> begun(
+      InvocationContext context, LeaderOnlyMethod method, GuardedCall call) {
     if (!call.leads()) {
-      return method(context)
-          .refusal()
-          .map(Uni.createFrom()::failure)
-          .orElseGet(Uni.createFrom()::nullItem);
+      return method.refusal().map(Uni.createFrom()::failure).orElseGet(Uni.createFrom()::nullItem);
     }
     try {
       return Objects.requireNonNull(

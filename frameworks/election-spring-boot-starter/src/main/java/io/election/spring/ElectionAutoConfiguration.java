@@ -112,7 +112,6 @@ public class ElectionAutoConfiguration {
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static GuardedMethods electionGuardedMethods(ConfigurableEnvironment environment) {
-
     return new GuardedMethods(environment);
   }
 

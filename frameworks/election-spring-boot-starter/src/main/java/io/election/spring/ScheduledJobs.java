@@ -22,7 +22,6 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
 
   private final ScheduledMethods methods;
   private final LeaderOnlyAdvisor advisor;
-
   private final JobGuards guards;
 
   ScheduledJobs(
@@ -32,7 +31,6 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
       Settings settings) {
     this.methods = methods;
     this.advisor = advisor;
-
     this.guards =
         new JobGuards(settings, (job, missed) -> holder.metrics().showMissedFirings(job, missed));
   }

@@ -23,7 +23,7 @@ final class TestContexts {
 
   private TestContexts() {}
 
-  static boolean isTest(ConfigurableEnvironment environment) {
+  private static boolean isTest(ConfigurableEnvironment environment) {
     return environment.getPropertySources().contains(MARK);
   }
 

@@ -72,16 +72,12 @@ public final class ObserverEvents implements Consumer<ElectionEvent> {
       lastAsync =
           lastAsync.handleAsync(
               (earlier, failure) -> {
-                tell(async, event);
+                async.forEach(observer -> tell(observer, event));
                 return null;
               },
               executor);
     }
-    tell(byAsync.getOrDefault(false, List.of()), event);
-  }
-
-  private void tell(List<ObserverMethod<? super ElectionEvent>> observers, ElectionEvent event) {
-    observers.forEach(observer -> tell(observer, event));
+    byAsync.getOrDefault(false, List.of()).forEach(observer -> tell(observer, event));
   }
 
   private void tell(ObserverMethod<? super ElectionEvent> observer, ElectionEvent event) {

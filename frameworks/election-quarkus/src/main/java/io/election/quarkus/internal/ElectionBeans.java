@@ -59,7 +59,7 @@ public class ElectionBeans {
    * @param written the name before it is expanded; empty for the default election
    */
   public Election election(String written) {
-    // Made in any case: the bean of a name enters it, which must not happen after it was left.
+    // First, because making the bean pins its name; a pinned name that was left stays out.
     Election election = select(written).get();
     return isOfExtension(written) && named.get() instanceof ReenterableElections
         ? application.declared(named.get(), expanded(written))

@@ -77,7 +77,6 @@ public class LeaderJobs {
       List<String> own = predicates.byMethod().getOrDefault(description, List.of());
       String name = uses.ofScheduledMethods().getOrDefault(description, "");
       Supplier<Election> election = () -> election(name);
-
       for (int index = 0; index < own.size(); index++) {
         Scheduled schedule = method.getSchedules().get(index);
         String id = identity(schedule, index, description);
@@ -97,7 +96,6 @@ public class LeaderJobs {
                   ::runs;
         } else {
           CronGuard cron = guards.cron(description, election, () -> nextFiring(id));
-
           job = firing -> !unwanted.test(firing) && cron.runs(firing.getScheduledFireTime());
         }
         jobs.computeIfAbsent(description, first -> new LinkedHashMap<>()).put(id, job);
