@@ -104,7 +104,7 @@ class LifecycleTest {
 
   @ParameterizedTest
   @CsvSource({"election.jdbc.create-table=maybe", "election.jdbc.datasource=other"})
-  void keyOfTheTableFailsTheStartAlthoughTheClientOpensLater(String key) {
+  void keyOfTheTableFailsTheStart(String key) {
     assertThat(
             contexts.refusal(
                 List.of(Contexts.Real.class, Database.class),
@@ -126,6 +126,17 @@ class LifecycleTest {
     replica(BlockingListener.class);
 
     assertThat(isHeld("orders")).isTrue();
+  }
+
+  @Test
+  void databaseThatRefusesConnectionsDoesNotFailTheStart() {
+    ConfigurableApplicationContext context =
+        contexts.start(
+            List.of(Contexts.Real.class, Database.class), "url=jdbc:h2:mem:absent;IFEXISTS=TRUE");
+
+    ElectionMonitor monitor = context.getBean(ElectionMonitor.class);
+    await("the failure is reported", () -> monitor.status().impediment() != null);
+    assertThat(monitor.status().isLeader()).isFalse();
   }
 
   @Test
