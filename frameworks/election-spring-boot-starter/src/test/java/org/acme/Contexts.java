@@ -3,13 +3,13 @@ package org.acme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.election.fixtures.Awaiting;
 import io.election.member.keys.StartRefusedException;
 import io.election.spring.ElectionAutoConfiguration;
 import io.election.spring.test.AutoConfigureFakeElection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -61,7 +61,11 @@ public final class Contexts implements AfterEachCallback {
   }
 
   static void await(String what, BooleanSupplier condition) {
-    Awaiting.await(what, PATIENCE, condition);
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!condition.getAsBoolean()) {
+      assertThat(deadline - System.nanoTime()).as(what).isPositive();
+      LockSupport.parkNanos(5_000_000);
+    }
   }
 
   @Override

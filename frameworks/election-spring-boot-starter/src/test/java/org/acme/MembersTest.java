@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
-import io.election.fixtures.servers.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,18 @@ class MembersTest {
 
   private final List<ConfigurableApplicationContext> members = new ArrayList<>();
 
+  private static List<String> addressKeys() throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket first = new ServerSocket(0, 1, loopback);
+        ServerSocket second = new ServerSocket(0, 1, loopback);
+        ServerSocket third = new ServerSocket(0, 1, loopback)) {
+      return List.of(
+          "election.members.1=127.0.0.1:" + first.getLocalPort(),
+          "election.members.2=127.0.0.1:" + second.getLocalPort(),
+          "election.members.3=127.0.0.1:" + third.getLocalPort());
+    }
+  }
+
   private ConfigurableApplicationContext awaitLeader(
       Function<ConfigurableApplicationContext, Election> election) {
     List<ConfigurableApplicationContext> leaders = new ArrayList<>();
@@ -36,11 +50,8 @@ class MembersTest {
   }
 
   @Test
-  void membersElectHandOverAndStartAgain(@TempDir Path data) {
-    List<String> addresses =
-        Stream.of(1, 2, 3)
-            .map(id -> "election.members." + id + "=127.0.0.1:" + Ports.free())
-            .toList();
+  void membersElectHandOverAndStartAgain(@TempDir Path data) throws IOException {
+    List<String> addresses = addressKeys();
     for (int id = 1; id <= 3; id++) {
       Stream<String> own =
           Stream.of(
