@@ -23,10 +23,13 @@ class QueuedLoggingTest {
           "\\bget(Message|Anonymous)?Logger\\(|::getLogger|System\\.(out|err)\\b|printStackTrace"
               + "|io\\.quarkus\\.logging|FileDescriptor\\.(out|err)");
 
-  /** The queue itself, programs of their own, and {@code node.jar}, whose streams are queued. */
+  /**
+   * The queue itself, the tests' log capture, programs of their own, and {@code node.jar}, whose
+   * streams are queued.
+   */
   private static final Pattern EXEMPT =
       Pattern.compile(
-          "/api/log/|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|src/test)/");
+          "/api/log/|/fixtures/LogLines\\.java|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|src/test)/");
 
   @Test
   void noModuleWritesPastTheQueue() throws IOException {
