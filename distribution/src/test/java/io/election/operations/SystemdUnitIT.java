@@ -30,10 +30,13 @@ class SystemdUnitIT {
         unit.replace("ExecStart=/usr/bin/java ", "ExecStart=" + java + " "));
   }
 
+  /** systemd also reports on the units that are installed on this machine, by their paths. */
   @Test
   void isUnderstoodWithoutAWarning() {
     Program analyze = Program.assumeInstalled("systemd-analyze");
-    assertThat(analyze.run(directory, "verify", "--man=no", directory.resolve(UNIT).toString()))
+    String report =
+        analyze.run(directory, "verify", "--man=no", directory.resolve(UNIT).toString());
+    assertThat(report.lines().filter(line -> !line.matches("(/usr)?/(lib|etc|run)/systemd/.*")))
         .isEmpty();
   }
 
