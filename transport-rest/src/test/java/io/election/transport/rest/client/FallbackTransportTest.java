@@ -116,7 +116,8 @@ class FallbackTransportTest {
 
   @Test
   void aMemberWithoutAnHttpServerIsCalledByStream() throws IOException {
-    InetSocketAddress address = new InetSocketAddress("127.0.0.1", Ports.free());
+    InetSocketAddress address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
     started(
         new StreamTransportFactory()
             .open(TestNode.settings(1), new TestNode(byStream, Optional.of(address))));
