@@ -15,7 +15,9 @@
 
   <properties>
     <module.name>engine.jdbc</module.name>
+    <dbcp.version>2.13.0</dbcp.version>
     <hikari.version>6.3.3</hikari.version>
+    <spring.version>6.2.19</spring.version>
     <tomcat-jdbc.version>11.0.29</tomcat-jdbc.version>
     <slow.tests>MariaDb*Test,MySql*Test,PgBouncer*Test,PostgreSql*Test</slow.tests>
   </properties>
@@ -95,6 +97,24 @@
       <artifactId>tomcat-jdbc</artifactId>
       <version>${tomcat-jdbc.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-dbcp2</artifactId>
+      <version>${dbcp.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>spring-jcl</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.agroal</groupId>

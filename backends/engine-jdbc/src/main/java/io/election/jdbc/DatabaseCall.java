@@ -10,7 +10,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,22 +30,25 @@ final class DatabaseCall {
   /** How long the server has to end a statement after it was told to. */
   private static final long GRACE_NANOS = 250_000_000;
 
+  private final DataSource database;
   private final JdbcTimeouts deadlines;
+  private final ConnectionRace race;
 
   /** For the running thread only. */
-  private @Nullable Connection connection;
+  private @Nullable HeldConnection held;
 
   // The rest is guarded by this.
   private long deadlineNanos;
   private Duration limit;
   private @Nullable Thread connecting;
+  private boolean hasBegun;
   private boolean hasConnected;
   private boolean isAbandoned;
   private boolean isBeingStopped;
   private @Nullable Statement running;
 
-  /** The driver's own connection while this call has it: a pool's wrapper may not pass an abort. */
-  private @Nullable Connection physical;
+  /** The connection, while another thread may stop this call on it. */
+  private @Nullable HeldConnection stoppable;
 
   /** Something that is done with a connection. */
   interface Work<T> {
@@ -58,45 +60,42 @@ final class DatabaseCall {
     T apply(A argument) throws SQLException;
   }
 
-  DatabaseCall(JdbcTimeouts deadlines) {
+  DatabaseCall(DataSource database, JdbcTimeouts deadlines, Duration wait, ConnectionRace race) {
+    this.database = database;
     this.deadlines = deadlines;
-    this.limit = deadlines.connection();
+    this.race = race;
+    this.limit = wait;
     this.deadlineNanos = System.nanoTime() + limit.toNanos();
   }
 
-  <T> T run(DataSource database, Work<T> work) throws SQLException {
-    try (Connection borrowed = connect(database)) {
-      begin(deadlines.statement(), null);
-      connection = borrowed;
-      Connection own = unwrapped(borrowed);
-      synchronized (this) {
-        physical = own;
-      }
-      try {
-        return inAutoCommit(borrowed, own, work);
-      } catch (SQLException | UndeclaredThrowableException wrapped) {
-        SQLException failure = SqlFailures.ofDriver(wrapped);
-        if (SqlFailures.isOfConnection(failure)) {
-          DriverInternals.removeFromPool(borrowed);
-        }
-        throw failure;
-      } finally {
-        letGo(own);
-      }
+  ConnectionRace race() {
+    return race;
+  }
+
+  <T> T run(Connections.Source source, Work<T> work) throws SQLException {
+    HeldConnection own = connect(source);
+    SQLException failure = null;
+    try {
+      claim(own);
+      held = own;
+      return inAutoCommit(own, work);
+    } catch (SQLException | UndeclaredThrowableException wrapped) {
+      failure = SqlFailures.ofDriver(wrapped);
+      throw failure;
+    } finally {
+      letGo(own);
+      source.giveBack(own, failure);
     }
   }
 
-  private Connection connect(DataSource database) throws SQLException {
+  private HeldConnection connect(Connections.Source source) throws SQLException {
     synchronized (this) {
       requireWanted();
+      hasBegun = true;
       connecting = Thread.currentThread();
     }
     try {
-      Connection borrowed = database.getConnection();
-      synchronized (this) {
-        hasConnected = true;
-      }
-      return borrowed;
+      return source.take();
     } finally {
       synchronized (this) {
         connecting = null;
@@ -106,58 +105,43 @@ final class DatabaseCall {
     }
   }
 
-  private static Connection unwrapped(Connection borrowed) {
-    try {
-      return Objects.requireNonNullElse(borrowed.unwrap(Connection.class), borrowed);
-    } catch (SQLException | UndeclaredThrowableException noWrapper) {
-      return borrowed;
+  private synchronized void claim(HeldConnection own) throws SQLException {
+    requireWanted();
+    if (!race.win()) {
+      throw new SQLException("another connection does the work");
     }
+    begin(deadlines.statement(), null);
+    hasConnected = true;
+    stoppable = own;
   }
 
-  private <T> T inAutoCommit(Connection borrowed, Connection own, Work<T> work)
-      throws SQLException {
-    boolean wasAutoCommit = borrowed.getAutoCommit();
-    int usualMillis = networkTimeout(borrowed);
+  private <T> T inAutoCommit(HeldConnection own, Work<T> work) throws SQLException {
+    boolean wasAutoCommit = own.connection().getAutoCommit();
     try {
-      if (usualMillis >= 0) {
-        borrowed.setNetworkTimeout(Runnable::run, (int) deadlines.network().toMillis());
-      }
+      own.setNetworkTimeout(deadlines.network().toMillis());
       if (!wasAutoCommit) {
-        // Turning auto-commit on would commit what the last borrower left unfinished.
-        borrowed.rollback();
-        borrowed.setAutoCommit(true);
+        AutoCommit.turnOn(own, database);
       }
       return work.with(this);
     } finally {
       try {
         if (!wasAutoCommit) {
-          borrowed.setAutoCommit(false);
+          own.connection().setAutoCommit(false);
         }
-        if (usualMillis >= 0) {
-          borrowed.setNetworkTimeout(Runnable::run, usualMillis);
-        }
+        own.setNetworkTimeout(own.usualTimeoutMillis());
       } catch (SQLException | UndeclaredThrowableException notAsItCame) {
-        abort(own);
+        own.abort();
       }
     }
   }
 
-  /** Negative if the driver or the pool has none. */
-  private static int networkTimeout(Connection borrowed) throws SQLException {
-    try {
-      return borrowed.getNetworkTimeout();
-    } catch (SQLFeatureNotSupportedException none) {
-      return -1;
-    }
-  }
-
   /** Waits for a cancel that is under way, which would otherwise hit the application. */
-  private void letGo(Connection own) {
+  private void letGo(HeldConnection own) {
     while (true) {
-      boolean isClosed = isAbandoned() && isClosed(own);
+      boolean isClosed = isAbandoned() && own.isClosed();
       synchronized (this) {
         if (isClosed || !isBeingStopped) {
-          physical = null;
+          stoppable = null;
           notifyAll();
           return;
         }
@@ -166,16 +150,8 @@ final class DatabaseCall {
     }
   }
 
-  private static boolean isClosed(Connection own) {
-    try {
-      return own.isClosed();
-    } catch (SQLException broken) {
-      return true;
-    }
-  }
-
   Connection connection() {
-    return Objects.requireNonNull(connection);
+    return Objects.requireNonNull(held).connection();
   }
 
   /** Runs a statement within the usual time. */
@@ -188,6 +164,7 @@ final class DatabaseCall {
       String sql, List<?> parameters, Duration time, Step<PreparedStatement, T> execution)
       throws SQLException {
     try (PreparedStatement statement = connection().prepareStatement(sql)) {
+      DriverInternals.keepUnnamed(statement, Objects.requireNonNull(held).physical());
       int index = 0;
       for (Object parameter : parameters) {
         statement.setObject(++index, parameter);
@@ -264,7 +241,7 @@ final class DatabaseCall {
   }
 
   synchronized boolean hasBegun() {
-    return connecting != null || hasConnected;
+    return hasBegun;
   }
 
   /**
@@ -318,10 +295,10 @@ final class DatabaseCall {
 
   private void interfere(boolean isAbort) {
     Statement statement;
-    Connection own;
+    HeldConnection own;
     synchronized (this) {
       statement = running;
-      own = physical;
+      own = stoppable;
       if (own == null) {
         return;
       }
@@ -329,9 +306,9 @@ final class DatabaseCall {
     }
     try {
       if (isAbort) {
-        abort(own);
+        own.abort();
       } else if (statement != null) {
-        DriverInternals.cancel(statement, own);
+        DriverInternals.cancel(statement, own.physical());
       }
     } catch (SQLException | RuntimeException failure) {
       LOG.log(Level.DEBUG, "a statement could not be cancelled", failure);
@@ -343,18 +320,9 @@ final class DatabaseCall {
     }
   }
 
-  private static void abort(Connection own) {
-    DriverInternals.closeSocketsOfH2(own);
-    try {
-      own.abort(Runnable::run);
-    } catch (SQLException failure) {
-      LOG.log(Level.DEBUG, "a connection could not be closed", failure);
-    }
-  }
-
   private synchronized void awaitEnd() {
     long end = System.nanoTime() + GRACE_NANOS;
-    while (physical != null && end - System.nanoTime() > 0) {
+    while (stoppable != null && end - System.nanoTime() > 0) {
       pause(end - System.nanoTime());
     }
   }

@@ -54,7 +54,7 @@ abstract class Dialect {
     String product = database.getDatabaseProductName();
     return switch (product) {
       case "PostgreSQL" -> new PostgreSqlDialect();
-      case "MySQL", "MariaDB" -> MySqlDialect.of(database.getDatabaseProductVersion());
+      case "MySQL", "MariaDB" -> MySqlDialect.detect(call);
       case "H2" -> H2Dialect.detect(call);
       default -> throw new Unsupported(product);
     };

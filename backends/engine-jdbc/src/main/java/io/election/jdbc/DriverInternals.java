@@ -5,14 +5,14 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.reflect.Field;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
 /**
  * Reaches by reflection what JDBC does not offer, since this module depends on no driver. Each
@@ -22,32 +22,86 @@ final class DriverInternals {
 
   private static final Logger LOG = QueuedLogger.create();
 
+  private static final Pattern DRIVER =
+      Pattern.compile("(org\\.(postgresql|mariadb|h2)|com\\.mysql)\\.");
+  private static final List<String> CONNECTION_TYPES =
+      List.of(
+          "org.postgresql.PGConnection",
+          "org.mariadb.jdbc.Connection",
+          "com.mysql.cj.jdbc.JdbcConnection",
+          "org.h2.jdbc.JdbcConnection");
+  private static final int MOST_WRAPPERS = 8;
+
   private DriverInternals() {}
 
-  /** A class of the application, or of this module's class path. */
-  static Optional<Class<?>> find(String name) {
-    return find(name, Thread.currentThread().getContextClassLoader())
-        .or(() -> find(name, DriverInternals.class.getClassLoader()));
+  static boolean isOfDriver(Connection connection) {
+    return DRIVER.matcher(connection.getClass().getName()).lookingAt();
   }
 
-  private static Optional<Class<?>> find(String name, @Nullable ClassLoader loader) {
-    try {
-      return Optional.of(Class.forName(name, false, loader));
-    } catch (ClassNotFoundException | LinkageError absent) {
-      return Optional.empty();
+  /** Returns the driver's connection, or else the innermost wrapper that can be reached. */
+  static Connection physical(Connection borrowed) {
+    Connection inner = unwrapped(borrowed);
+    if (!isOfDriver(inner)) {
+      inner = unwrapped(behindProxies(inner));
     }
+    for (String type : CONNECTION_TYPES) {
+      if (!isOfDriver(inner)
+          && Reflection.unwrap(inner, type).orElse(null) instanceof Connection own) {
+        return own;
+      }
+    }
+    return inner;
+  }
+
+  private static Connection unwrapped(Connection borrowed) {
+    try {
+      return Objects.requireNonNullElse(borrowed.unwrap(Connection.class), borrowed);
+    } catch (SQLException | RuntimeException | AbstractMethodError noWrapper) {
+      return borrowed;
+    }
+  }
+
+  /** The proxies of Spring and WildFly unwrap to themselves. */
+  private static Connection behindProxies(Connection borrowed) {
+    Connection inner = borrowed;
+    for (int depth = 0; depth < MOST_WRAPPERS; depth++) {
+      Connection outer = inner;
+      if (!(Reflection.get(outer, "getTargetConnection")
+              .or(() -> Reflection.get(outer, "getUnderlyingConnection"))
+              .orElse(null)
+          instanceof Connection target)) {
+        break;
+      }
+      inner = target;
+    }
+    return inner;
+  }
+
+  /** Asks the driver, without a round trip. */
+  static boolean isInPostgreSqlTransaction(Connection physical) {
+    return Reflection.unwrap(physical, "org.postgresql.jdbc.PgConnection")
+        .flatMap(own -> Reflection.get(own, "getTransactionState"))
+        .filter(state -> !state.toString().equals("IDLE"))
+        .isPresent();
   }
 
   /**
    * Keeps PostgreSQL's driver from preparing a statement under a name. That would stay in the
    * session, which fails behind PgBouncer, and keep a plan that was made for an empty table.
    */
-  static void keepUnnamed(Statement statement, Class<?> pgStatement) {
+  static void keepUnnamed(Statement statement, Connection physical) {
+    if (isOfDriver(physical) && !physical.getClass().getName().startsWith("org.postgresql.")) {
+      return;
+    }
+
     try {
+      Class<?> pgStatement =
+          Reflection.findBeside(physical, "org.postgresql.PGStatement")
+              .orElseThrow(ClassNotFoundException::new);
       pgStatement
           .getMethod("setPrepareThreshold", int.class)
           .invoke(statement.unwrap(pgStatement), 0);
-    } catch (ReflectiveOperationException | SQLException otherDriver) {
+    } catch (ReflectiveOperationException | SQLException | RuntimeException otherDriver) {
       LOG.log(Level.TRACE, "the driver prepares statements as it is configured", otherDriver);
     }
   }
@@ -57,7 +111,7 @@ final class DriverInternals {
    * statement, but any number for a connection.
    */
   static void cancel(Statement statement, Connection connection) throws SQLException {
-    Optional<Class<?>> type = find("org.postgresql.PGConnection");
+    Optional<Class<?>> type = Reflection.findBeside(connection, "org.postgresql.PGConnection");
     if (type.isPresent() && connection.isWrapperFor(type.get())) {
       try {
         type.get().getMethod("cancelQuery").invoke(connection.unwrap(type.get()));
@@ -89,13 +143,13 @@ final class DriverInternals {
    */
   static void closeSocketsOfH2(Connection connection) {
     try {
-      Optional<Class<?>> type = find("org.h2.jdbc.JdbcConnection");
+      Optional<Class<?>> type = Reflection.findBeside(connection, "org.h2.jdbc.JdbcConnection");
       if (type.isEmpty() || !connection.isWrapperFor(type.get())) {
         return;
       }
       Object session = type.get().getMethod("getSession").invoke(connection.unwrap(type.get()));
-      for (Object transfer : List.copyOf((List<?>) field(session, "transferList"))) {
-        ((Closeable) field(transfer, "socket")).close();
+      for (Object transfer : List.copyOf((List<?>) Reflection.field(session, "transferList"))) {
+        ((Closeable) Reflection.field(transfer, "socket")).close();
       }
     } catch (ReflectiveOperationException | SQLException | IOException | RuntimeException none) {
       LOG.log(Level.TRACE, "the connection has no socket to close", none);
@@ -106,7 +160,7 @@ final class DriverInternals {
    * Removes a broken connection from the pool of Payara or GlassFish, which by default lends it out
    * for minutes. Other pools are left alone: after this call, Agroal would never get it back.
    */
-  static void removeFromPool(Connection borrowed) {
+  private static void removeFromPayara(Connection borrowed) {
     if (borrowed.getClass().getName().startsWith("com.sun.gjc.")) {
       try {
         borrowed.abort(Runnable::run);
@@ -116,9 +170,21 @@ final class DriverInternals {
     }
   }
 
-  private static Object field(Object owner, String name) throws ReflectiveOperationException {
-    Field field = owner.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(owner);
+  /** Marks a connection as broken in the pools that may not notice it themselves. */
+  static void removeFromPool(Connection borrowed) {
+    removeFromPayara(borrowed);
+    Connection pooled = behindProxies(borrowed);
+    try {
+      if (pooled.getClass().getName().startsWith("io.agroal.")) {
+        Reflection.call(Reflection.call(pooled, "getHandler"), "setFlushOnly");
+      }
+      Optional<Object> ofTomcat =
+          Reflection.unwrap(pooled, "org.apache.tomcat.jdbc.pool.PooledConnection");
+      if (ofTomcat.isPresent()) {
+        Reflection.call(ofTomcat.get(), "setDiscarded", true);
+      }
+    } catch (ReflectiveOperationException otherVersion) {
+      LOG.log(Level.DEBUG, "a broken connection could not be removed from its pool", otherVersion);
+    }
   }
 }

@@ -20,6 +20,11 @@ record JdbcTimeouts(Duration connection, Duration statement, Duration network) {
     return new JdbcTimeouts(bounded(ttl.dividedBy(2)), statement, statement.multipliedBy(8));
   }
 
+  /** How long a call waits for the pool alone, before it also tries the spare connection. */
+  Duration pool() {
+    return statement.dividedBy(2);
+  }
+
   private static Duration bounded(Duration time) {
     if (time.compareTo(SHORTEST) < 0) {
       return SHORTEST;

@@ -4,6 +4,7 @@ import io.election.api.lease.CallPolicy;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.LeaseRecords.WriteResults;
 import io.election.jdbc.TableSetup.Table;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -12,6 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
@@ -31,15 +37,17 @@ public final class LeaseTable implements LeaseRecords {
   /** Long enough for another replica to commit. */
   private static final long COMMIT_NANOS = 30_000_000;
 
+  private static final long START_WAIT_MILLIS = 2000;
+
   private final DatabaseThreads threads;
   private final TableSetup setup;
   private final BatchWriter writer;
+  private final Future<?> firstLook;
 
   /**
    * Uses the table with the {@linkplain JdbcOptions#defaults default options}.
    *
-   * @param database of the application. It has to have a free connection within the ttl all the
-   *     time
+   * @param database of the application
    * @param ttl the shortest that is asked for; a database that does not answer is given up in time
    */
   public LeaseTable(DataSource database, Duration ttl) {
@@ -49,8 +57,7 @@ public final class LeaseTable implements LeaseRecords {
   /**
    * Uses the table that the options name. It begins to look for it in the background.
    *
-   * @param database of the application. It has to have a free connection within the ttl all the
-   *     time
+   * @param database of the application
    * @param ttl the shortest that is asked for; a database that does not answer is given up in time
    */
   public LeaseTable(DataSource database, Duration ttl, JdbcOptions options) {
@@ -62,7 +69,30 @@ public final class LeaseTable implements LeaseRecords {
     threads = new DatabaseThreads(database, deadlines);
     setup = new TableSetup(threads, options, migrations);
     writer = new BatchWriter(new Statements(), System::nanoTime, deadlines.statement().toNanos());
-    setup.begin();
+    firstLook = setup.begin();
+  }
+
+  /**
+   * Waits a moment for the database, and returns this table unless it can never work there.
+   *
+   * @throws IllegalArgumentException if the database is not supported; the table is then closed
+   */
+  LeaseTable requireSupported() {
+    try {
+      firstLook.get(START_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException | CancellationException failure) {
+      // Any other failure may heal, and the first call reports it.
+      if (failure.getCause() instanceof Dialect.Unsupported unsupported) {
+        close();
+        throw new IllegalArgumentException(
+            unsupported.getMessage()
+                + "; name another data source in election.jdbc.datasource, or another engine in election.engine",
+            failure);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return this;
   }
 
   @Override

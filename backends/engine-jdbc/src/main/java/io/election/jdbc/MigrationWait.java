@@ -36,7 +36,7 @@ final class MigrationWait {
   }
 
   static boolean hasFlyway() {
-    return DriverInternals.find("org.flywaydb.core.Flyway").isPresent();
+    return Reflection.find("org.flywaydb.core.Flyway").isPresent();
   }
 
   /** Whether to leave the schema empty for now. The first call begins the wait. */

@@ -17,16 +17,26 @@ final class MySqlDialect extends CountingDialect {
   /** MariaDB may put a version in front of its own for the sake of old clients. */
   private static final Pattern VERSION = Pattern.compile("(?:5\\.5\\.5-)?(\\d+)\\.(\\d+)\\.(\\d+)");
 
-  private static final String ROW = "?, ?, ?, ?, ?, ?, ?, ?";
+  /** MariaDB's mode {@code EMPTY_STRING_IS_NULL} would put a null into {@code wanted}. */
+  private static final String ROW = "?, ?, ?, ?, COALESCE(?, SPACE(0)), ?, ?, ?";
+
+  private static final int UNSAFE_UPDATE = 1175;
 
   private final String product;
 
   /** Compares bytes, and unlike {@code utf8mb4_bin} also trailing blanks. */
   private final String collation;
 
+  private volatile boolean hasSafeUpdates;
+
   private MySqlDialect(String product, String collation) {
     this.product = product;
     this.collation = collation;
+  }
+
+  /** Asks the server, because ProxySQL greets with a version of its own. */
+  static MySqlDialect detect(DatabaseCall call) throws SQLException {
+    return of(call.texts("SELECT CONCAT(VERSION())", List.of()).get(0));
   }
 
   /** Refuses a version that lacks {@code SKIP LOCKED} or the collation. */
@@ -94,6 +104,25 @@ final class MySqlDialect extends CountingDialect {
         + " t FORCE INDEX (PRIMARY) ON t.name = w.name";
   }
 
+  /** {@code sql_safe_updates} refuses a join with values, although it uses the key. */
+  private int updateJoined(DatabaseCall call, String rest, List<?> parameters) throws SQLException {
+    if (!hasSafeUpdates) {
+      try {
+        return call.update("UPDATE " + rest, parameters);
+      } catch (SQLException failure) {
+        if (failure.getErrorCode() != UNSAFE_UPDATE) {
+          throw failure;
+        }
+        hasSafeUpdates = true;
+      }
+    }
+    String start =
+        product.equals("MariaDB")
+            ? "SET STATEMENT sql_safe_updates = 0 FOR UPDATE "
+            : "UPDATE /*+ SET_VAR(sql_safe_updates = 0) */ ";
+    return call.update(start + rest, parameters);
+  }
+
   private List<@Nullable Object> parameters(List<Stored> writes) {
     List<@Nullable Object> parameters = new ArrayList<>();
     writes.forEach(write -> parameters.addAll(values(write)));
@@ -111,12 +140,9 @@ final class MySqlDialect extends CountingDialect {
 
   @Override
   int replace(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
-    return call.update(
-        "UPDATE "
-            + joined(table, writes.size())
-            + " SET "
-            + assignments("t.")
-            + " WHERE t.beat = w.beat",
+    return updateJoined(
+        call,
+        joined(table, writes.size()) + " SET " + assignments("t.") + " WHERE t.beat = w.beat",
         parameters(writes));
   }
 

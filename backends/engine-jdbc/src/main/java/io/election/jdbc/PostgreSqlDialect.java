@@ -31,8 +31,6 @@ final class PostgreSqlDialect extends Dialect {
       " FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace"
           + " WHERE c.relkind IN ('r', 'p', 'v', 'f') AND c.relpersistence <> 't' AND ";
 
-  private final Optional<Class<?>> pgStatement = DriverInternals.find("org.postgresql.PGStatement");
-
   @Override
   String product() {
     return "PostgreSQL";
@@ -78,22 +76,6 @@ final class PostgreSqlDialect extends Dialect {
   private List<String> texts(DatabaseCall call, String sql, String... parameters)
       throws SQLException {
     return query(call, sql, List.of(parameters), DatabaseCall::firstColumn);
-  }
-
-  @Override
-  <T> T query(
-      DatabaseCall call,
-      String sql,
-      List<?> parameters,
-      DatabaseCall.Step<PreparedStatement, T> execution)
-      throws SQLException {
-    return call.execute(
-        sql,
-        parameters,
-        statement -> {
-          pgStatement.ifPresent(type -> DriverInternals.keepUnnamed(statement, type));
-          return execution.apply(statement);
-        });
   }
 
   @Override

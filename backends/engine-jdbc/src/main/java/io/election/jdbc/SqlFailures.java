@@ -2,6 +2,7 @@ package io.election.jdbc;
 
 import io.election.api.lease.LeaseException;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
@@ -13,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlFailures {
 
   private static final String NO_ANSWER = "the database does not answer: ";
-  private static final String EXHAUSTED =
-      "; if the pool is exhausted, enlarge it, or give the election a data source of its own";
+  private static final String EXHAUSTED = "; if the pool is exhausted, enlarge it";
   private static final String BROKEN =
       "; if this lasts while the database runs, turn on the pool's validation of connections";
   private static final String LOCKED =
@@ -83,6 +83,13 @@ final class SqlFailures {
     return has(failure, "08", "57P", "90067", "90098", "90121");
   }
 
+  /** Unlike a failed login or a pool's timeout, this is about a connection that exists. */
+  static boolean isOfClosedConnection(SQLException failure) {
+    return isOfConnection(failure)
+        && !has(failure, "08001")
+        && !(failure instanceof SQLTransientException);
+  }
+
   static LeaseException of(SQLException failure) {
     if (isOfConnection(failure)) {
       return new LeaseException(NO_ANSWER + words(failure) + BROKEN, failure);
@@ -96,11 +103,26 @@ final class SqlFailures {
         || MYSQL_READ_ONLY.contains(failure.getErrorCode());
   }
 
+  /** Whether the server is read-only, so that a connection to another server may work. */
+  static boolean isOfStandby(SQLException failure) {
+    return causes(failure)
+        .anyMatch(cause -> has(cause, "25006") || MYSQL_READ_ONLY.contains(cause.getErrorCode()));
+  }
+
+  /** Whether a session with another role or login may succeed. */
+  static boolean mayBeOfSession(SQLException failure) {
+    return isDenied(failure) || isMissingTable(failure);
+  }
+
+  private static boolean isDenied(SQLException failure) {
+    return has(failure, "42501", "90096") || MYSQL_DENIED.contains(failure.getErrorCode());
+  }
+
   private static String remedy(SQLException failure) {
     if (isReadOnly(failure)) {
       return "; give the election a data source that writes to the primary";
     }
-    if (has(failure, "42501", "90096") || MYSQL_DENIED.contains(failure.getErrorCode())) {
+    if (isDenied(failure)) {
       return "; grant SELECT, INSERT and UPDATE on the table of leases";
     }
     if (has(failure, "42703", "42S22")) {
@@ -150,6 +172,9 @@ final class SqlFailures {
   }
 
   static LeaseException overdueConnection(Duration limit, @Nullable SQLException refusal) {
+    if (refusal != null && isOfConnection(refusal)) {
+      return new LeaseException(NO_ANSWER + words(innermost(refusal)), refusal);
+    }
     return new LeaseException(
         "the data source gave no connection within "
             + limit.toMillis()
@@ -166,7 +191,9 @@ final class SqlFailures {
       return new LeaseException("the data source failed: " + words(cause), failure);
     }
     if (isOfConnection(refusal)) {
-      return new LeaseException(NO_ANSWER + words(refusal), failure);
+      boolean wasLentClosed = has(refusal, "08003", "90098", "90121");
+      return new LeaseException(
+          NO_ANSWER + words(refusal) + (wasLentClosed ? BROKEN : ""), failure);
     }
     String remedy = refusal.getSQLState() == null ? EXHAUSTED : "";
     return new LeaseException(

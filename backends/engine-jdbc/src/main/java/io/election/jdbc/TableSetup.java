@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -82,8 +83,8 @@ final class TableSetup {
   /**
    * Looks for the table in the background, before the application changes a connection's schema.
    */
-  void begin() {
-    threads.attempt(this::find);
+  Future<?> begin() {
+    return threads.attempt(this::find);
   }
 
   /** Returns the table, which existed when it was last used. */
@@ -93,7 +94,9 @@ final class TableSetup {
       return table;
     }
     try {
-      return threads.call(this::findOrCreate);
+      return table == null
+          ? threads.callOnPool(this::findOrCreate)
+          : threads.call(this::findOrCreate);
     } catch (Unusable | Dialect.Unsupported failure) {
       throw new LeaseException(String.valueOf(failure.getMessage()), failure);
     } catch (SQLException failure) {

@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Data sources that give no connection, or one to the wrong kind of database. */
 class DataSourceTroubleTest extends DatabaseTestBase {
 
+  private static final int SPARE = 1;
+
   private final String url = "jdbc:h2:mem:" + Servers.newName() + ";DB_CLOSE_DELAY=-1";
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -135,7 +137,7 @@ class DataSourceTroubleTest extends DatabaseTestBase {
       assertThat(failure(() -> table.read(BILLING))).contains("no connection");
     }
 
-    assertThat(spy.threads()).hasSizeBetween(1, DatabaseThreads.MOST_CALLS);
+    assertThat(spy.threads()).hasSizeBetween(1, DatabaseThreads.MOST_CALLS + SPARE);
   }
 
   @Test
@@ -195,18 +197,26 @@ class DataSourceTroubleTest extends DatabaseTestBase {
     "MySQL, 5.5.5-10.5.2-MariaDB, MariaDB 10.5.2"
   })
   void otherDatabaseIsRefusedByName(String product, String version, String named) throws Exception {
-    DatabaseMetaData about =
-        answering(
-            DatabaseMetaData.class,
-            Map.of("getDatabaseProductName", product, "getDatabaseProductVersion", version));
-    Connection connection =
-        answering(
-            Connection.class,
-            Map.of("getMetaData", about, "getAutoCommit", true, "getNetworkTimeout", 0));
-    LeaseTable table =
-        table(answering(DataSource.class, Map.of("getConnection", connection)), PATIENT);
+    LeaseTable table = table(database(product, version), PATIENT);
 
     assertThat(failure(() -> table.read(BILLING)))
         .startsWith("the database is " + named + ", and engine-jdbc supports only PostgreSQL");
+  }
+
+  private DataSource database(String product, String version) throws SQLException {
+    DatabaseMetaData about =
+        answering(DatabaseMetaData.class, Map.of("getDatabaseProductName", product));
+    Connection real = closedLater(DriverManager.getConnection(url));
+    Map<String, Object> answers =
+        Map.of(
+            "getMetaData", about, "getAutoCommit", true, "getNetworkTimeout", 0, "isClosed", false);
+    Connection connection =
+        proxy(
+            Connection.class,
+            (proxy, method, arguments) ->
+                method.getName().equals("prepareStatement")
+                    ? real.prepareStatement("SELECT '" + version + "'")
+                    : answers.get(method.getName()));
+    return answering(DataSource.class, Map.of("getConnection", connection));
   }
 }

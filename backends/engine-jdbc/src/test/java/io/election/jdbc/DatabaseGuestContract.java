@@ -34,7 +34,10 @@ abstract class DatabaseGuestContract extends GoodGuestContract {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {DataSource.class},
-                (source, method, arguments) -> DriverManager.getConnection(linked)));
+                (source, method, arguments) ->
+                    method.getName().equals("unwrap")
+                        ? null
+                        : DriverManager.getConnection(linked)));
   }
 
   @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.client.lease.LeaseRecords.WriteResults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The table in MariaDB. */
 class MariaDbTableTest extends ServerTableContract {
@@ -60,5 +62,31 @@ class MariaDbTableTest extends ServerTableContract {
     assertLeads(table(url));
 
     eventually(() -> logged().stream().anyMatch(line -> line.contains("as bytes")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET sql_safe_updates = 1",
+        "SET sql_mode = CONCAT(@@sql_mode, IF(VERSION() LIKE '%MariaDB%', ',EMPTY_STRING_IS_NULL', ''))"
+      })
+  void unusualModeOfTheSessionChangesNothing(String setting) throws Exception {
+    Pool.Opened pool = Pool.HIKARI.open(url, 1, true, setting);
+    closedLater(pool.closing()::run);
+    LeaseTable table = table(pool.source(), PATIENT);
+
+    assertLeads(table);
+    assertThat(table.writeAll(inserts(shards(3))).written()).hasSize(3);
+    assertThat(table.writeAll(writes(shards(3), "ada", "1")).written()).hasSize(3);
+    // Older replicas read any other value as the name of a replica.
+    assertThat(column(url, "SELECT LENGTH(wanted) FROM election_lease")).containsOnly("0");
+  }
+
+  @Test
+  void versionWithWhichAProxyGreetsIsIgnored() throws Exception {
+    Spy proxySql = new Spy(pool(url));
+    proxySql.greetWith("8.0.11");
+
+    assertLeads(table(proxySql.source(), PATIENT));
   }
 }

@@ -3,12 +3,14 @@ package io.election.jdbc;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** Notes which threads use a data source, and which statements they prepare. */
 final class Spy {
@@ -16,6 +18,7 @@ final class Spy {
   private final DataSource source;
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
   private final List<String> statements = new CopyOnWriteArrayList<>();
+  private volatile @Nullable String version;
   private volatile Listener listener = sql -> {};
 
   /** Is called before a statement is prepared. */
@@ -38,8 +41,14 @@ final class Spy {
                 statements.add(arguments[0].toString().toLowerCase(Locale.ROOT));
                 listener.prepares(arguments[0].toString());
               }
+              if (version != null && method.getName().equals("getDatabaseProductVersion")) {
+                return version;
+              }
               try {
                 Object result = method.invoke(target, arguments);
+                if (result instanceof DatabaseMetaData about) {
+                  return watched(DatabaseMetaData.class, about);
+                }
                 return method.getName().equals("getConnection")
                     ? watched(Connection.class, (Connection) result)
                     : result;
@@ -51,6 +60,10 @@ final class Spy {
 
   DataSource source() {
     return source;
+  }
+
+  void greetWith(String serverVersion) {
+    version = serverVersion;
   }
 
   void listen(Listener next) {

@@ -90,6 +90,6 @@ class TableOptionsTest extends DatabaseTestBase {
   @Test
   void neitherFlywayNorJacksonIsOnTheClassPath() {
     assertThat(MigrationWait.hasFlyway()).isFalse();
-    assertThat(DriverInternals.find("com.fasterxml.jackson.core.JsonParser")).isEmpty();
+    assertThat(Reflection.find("com.fasterxml.jackson.core.JsonParser")).isEmpty();
   }
 }

@@ -1,0 +1,176 @@
+package io.election.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.election.contracts.FaultyLink;
+import io.election.contracts.FaultyLink.State;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.SQLException;
+import java.util.Properties;
+import java.util.concurrent.FutureTask;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** Pools of PostgreSQL, and the cases that need only one kind of database. */
+class PostgreSqlPoolTest extends PoolContract {
+
+  @Override
+  String newDatabase() throws Exception {
+    return Servers.newPostgreSqlDatabase("");
+  }
+
+  @Override
+  String useSchema(String name) {
+    return "SET search_path TO " + name;
+  }
+
+  @Override
+  String becomeReadOnly() {
+    return "SET default_transaction_read_only = on";
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void schemaThatHikariHasNotCommittedSurvives(Wrapping wrapping) throws Exception {
+    HikariDataSource pool = (HikariDataSource) pool(Pool.HIKARI, url, 1, false);
+    pool.setSchema(sales);
+
+    assertLeads(table(wrapping.around(pool), PATIENT));
+
+    assertThat(column(url, "SELECT schemaname FROM pg_tables WHERE tablename = 'election_lease'"))
+        .containsExactly(sales);
+    assertIntact(pool, 1, false);
+  }
+
+  @Test
+  void callsThatAreGivenUpBehindALazyProxyLeakNothing() throws Exception {
+    HikariDataSource pool = (HikariDataSource) inSales(Pool.HIKARI, url, 2, true);
+    DataSource lazy = Wrapping.LAZY.around(Wrapping.OPAQUE.around(pool));
+    lazy.getConnection().close();
+    Borrowed all = closedLater(borrow(pool, 2));
+    LeaseTable table = table(lazy, HASTY);
+    for (int call = 0; call < 3; call++) {
+      failure(() -> table.read(BILLING));
+    }
+
+    all.close();
+    table.close();
+
+    assertIntact(pool, 2, true);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void fullPoolCostsOneMoreConnectionUntilTheClose(Pool kind) throws Exception {
+    FaultyLink link = closedLater(new FaultyLink(port()));
+    DataSource pool = pool(kind, through(link), 1, true);
+    LeaseTable table = table(pool, HASTY);
+    eventually(() -> renew(table));
+    closedLater(borrow(pool, 1));
+
+    for (int call = 0; call < 10; call++) {
+      eventually(() -> renew(table));
+    }
+
+    eventually(() -> renew(table) && link.openConnections() == 2);
+    table.close();
+    eventually(() -> link.openConnections() == 1 && ourThreads().isEmpty());
+  }
+
+  @Test
+  void unknownPoolKeepsOneConnectionForTheElection() throws Exception {
+    HikariDataSource pool = (HikariDataSource) inSales(Pool.HIKARI, url, SIZE, true);
+    borrow(pool, SIZE).close();
+    LeaseTable table = table(Wrapping.OPAQUE.around(pool), MODERATE);
+    eventually(() -> renew(table) && pool.getHikariPoolMXBean().getActiveConnections() == 1);
+    Borrowed rest = closedLater(borrow(pool, SIZE - 1));
+    FutureTask<Connection> last = new FutureTask<>(pool::getConnection);
+    new Thread(last).start();
+    eventually(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() > 0);
+
+    assertThat(renew(table)).isTrue();
+
+    table.close();
+    last.get().close();
+    rest.close();
+    assertIntact(pool, SIZE, true);
+  }
+
+  @Test
+  void poolWithLeakDetectionHasEachConnectionBackAfterACall() throws Exception {
+    HikariDataSource pool = (HikariDataSource) pool(Pool.HIKARI, url, 2, true);
+    pool.setLeakDetectionThreshold(2000);
+    LeaseTable table = table(pool, MODERATE);
+    eventually(() -> renew(table));
+
+    // A pool can report only a connection that it has lent.
+    eventually(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+    Borrowed all = closedLater(borrow(pool, 2));
+    eventually(() -> renew(table));
+    all.close();
+    eventually(() -> renew(table) && pool.getHikariPoolMXBean().getActiveConnections() == 0);
+  }
+
+  @Test
+  void spareIsNeverOfAnotherDatabase() throws Exception {
+    String other = newDatabase();
+    DataSource wrong = pool(other);
+    assertLeads(table(wrong, PATIENT));
+    DataSource right = pool(Pool.HIKARI, url, 1, true);
+    LeaseTable table =
+        table(
+            new DelegatingDataSource(wrong) {
+              @Override
+              public Connection getConnection() throws SQLException {
+                return right.getConnection();
+              }
+            },
+            HASTY);
+    eventually(() -> renew(table));
+    closedLater(borrow(right, 1));
+
+    assertThat(failure(() -> renew(table))).isNotEmpty();
+  }
+
+  @Test
+  void poolWithoutValidationLosesItsBrokenConnections() throws Exception {
+    FaultyLink link = closedLater(new FaultyLink(port()));
+    LeaseTable table = table(pool(Pool.TOMCAT, through(link), 1, true), PATIENT);
+    assertLeads(table);
+
+    link.become(State.WORKING);
+
+    eventually(() -> renew(table));
+  }
+
+  /** An application server loads the driver in a module that the application does not see. */
+  @Test
+  void driverOfAnotherClassLoaderPreparesNoNamedStatement() throws Exception {
+    URL jar = org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation();
+    URLClassLoader module =
+        closedLater(new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader()));
+    Driver driver =
+        module
+            .loadClass("org.postgresql.Driver")
+            .asSubclass(Driver.class)
+            .getConstructor()
+            .newInstance();
+    Connection session = closedLater(driver.connect(url, new Properties()));
+    LeaseTable table = table(new SingleConnectionDataSource(session, true), PATIENT);
+
+    for (int call = 0; call < 10; call++) {
+      assertThat(renew(table)).isTrue();
+    }
+
+    assertThat(column(session, "SELECT statement FROM pg_prepared_statements"))
+        .noneMatch(sql -> sql.contains("election_lease"));
+  }
+}
