@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,6 +46,7 @@ final class CallQueue<K> {
     private final long order = added++;
     private long dueNanos;
     private long pauseNanos = shortestPauseNanos;
+    private long pauseLimitNanos = longestPauseNanos;
 
     private Entry(K key) {
       this.key = key;
@@ -81,11 +83,16 @@ final class CallQueue<K> {
     }
   }
 
-  /** Moves a key, with its latest failure, to another queue, where it is due at once. */
-  void moveTo(CallQueue<K> other, K key) {
+  /**
+   * Moves a key, with its latest failure, to another queue, where it is due at once.
+   *
+   * @param pauseLimitNanos its longest pause there, until a call succeeds
+   */
+  void moveTo(CallQueue<K> other, K key, long pauseLimitNanos) {
     String cause = failures.get(key);
     remove(key);
     other.schedule(key, Long.MIN_VALUE);
+    Objects.requireNonNull(other.entries.get(key)).pauseLimitNanos = pauseLimitNanos;
     if (cause != null) {
       other.failures.put(key, cause);
     }
@@ -132,6 +139,7 @@ final class CallQueue<K> {
     for (Entry entry : end(keys)) {
       failures.remove(entry.key);
       entry.pauseNanos = shortestPauseNanos;
+      entry.pauseLimitNanos = longestPauseNanos;
       waiting.add(entry);
     }
   }
@@ -140,7 +148,7 @@ final class CallQueue<K> {
     for (Entry entry : end(keys)) {
       failures.put(entry.key, cause);
       schedule(entry.key, nowNanos + entry.pauseNanos);
-      entry.pauseNanos = Math.min(2 * entry.pauseNanos, longestPauseNanos);
+      entry.pauseNanos = Math.min(2 * entry.pauseNanos, entry.pauseLimitNanos);
     }
   }
 

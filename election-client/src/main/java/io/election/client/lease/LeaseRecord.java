@@ -33,6 +33,18 @@ public record LeaseRecord(
     return new LeaseRecord(name, holder, Math.max(token, floor), ttl, wanted);
   }
 
+  /** The record of a grant while no transfer is asked for. */
+  static LeaseRecord of(Grant grant) {
+    return new LeaseRecord(grant.name(), grant.owner(), grant.token(), grant.ttl(), "");
+  }
+
+  /** G9: a renewal undoes an edit that has shortened the ttl. */
+  LeaseRecord renewedBy(Grant grant) {
+    return ttl.compareTo(grant.ttl()) < 0
+        ? new LeaseRecord(name, holder, token, grant.ttl(), wanted)
+        : this;
+  }
+
   boolean isHeldBy(Grant grant) {
     return token == grant.token() && grant.owner().equals(holder);
   }

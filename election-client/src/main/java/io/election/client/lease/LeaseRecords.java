@@ -91,6 +91,18 @@ public interface LeaseRecords extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Gives a new version to each record that is stored exactly like this, without a read (rule G13).
+   * The comparison and the write must be one atomic step. The default writes nothing.
+   *
+   * @param held records that have a holder; no name occurs twice
+   * @return the names that were certainly written. The others are then read and written
+   * @throws LeaseException if the call failed as a whole
+   */
+  default Set<String> touch(List<LeaseRecord> held) throws LeaseException {
+    return Set.of();
+  }
+
   /** See {@link io.election.api.lease.LeaseBackend#callPolicy}. */
   default CallPolicy callPolicy() {
     return CallPolicy.DEFAULT;

@@ -260,7 +260,8 @@ public final class LeaseSession implements Leases {
     desire.grant = null;
     desire.lapsed = isTaken ? null : grant;
     changes.add(new Change.Lost(grant, isTaken));
-    schedule.renewals.moveTo(schedule.acquisitions, grant.name());
+    // G11: it has to be back within its head start.
+    schedule.renewals.moveTo(schedule.acquisitions, grant.name(), schedule.beatNanos());
   }
 
   private void acquired(List<Grant> grants, long sentAtNanos, long nowNanos) {

@@ -13,6 +13,8 @@ import io.election.api.lease.Renewal;
 import io.election.api.lease.TokenFloor;
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.LeaseRecords.WriteResults;
+import io.election.client.lease.Sighting.Moment;
+import io.election.client.lease.internal.Outages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,9 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Leases on a server that only stores records. Each renewal writes the record anew. Who wants to
@@ -34,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  * times of day, and the server needs no clock.
  */
 public final class RecordBackend implements LeaseBackend {
-
-  /** Stands for the version of a record that was just written. No server gives it. */
-  private static final String WRITTEN_HERE = "written here";
 
   /** The token of the record with this name is the floor for all others (rule F1). */
   private static final String FLOOR = "election-token-floor";
@@ -48,20 +48,8 @@ public final class RecordBackend implements LeaseBackend {
   /** A floor that the server may not have yet. */
   private volatile long unstoredFloor = TokenFloor.NONE;
 
-  /** What was seen last of each name. Guarded by itself. */
-  private final Map<String, Sighting> sightings = new HashMap<>();
-
-  /**
-   * A record as it was seen first in its present version.
-   *
-   * @param token the highest that was ever seen
-   */
-  private record Sighting(String version, long token, Duration ttl, long sinceNanos) {
-
-    boolean isOlderThan(Duration time, long nowNanos) {
-      return Duration.ofNanos(nowNanos - sinceNanos).compareTo(time) >= 0;
-    }
-  }
+  private final Sightings sightings = new Sightings();
+  private final Outages outages;
 
   /**
    * @param clock nanoseconds of a monotonic clock; that of the session that calls this
@@ -69,25 +57,29 @@ public final class RecordBackend implements LeaseBackend {
   public RecordBackend(LeaseRecords records, LongSupplier clock) {
     this.records = records;
     this.clock = clock;
+    this.outages = new Outages(clock);
   }
 
   @Override
   public List<Grant> acquire(Collection<String> names, Owner owner, Duration ttl)
       throws LeaseException {
     storeFloor();
-    Map<String, Stored> found = records.read(names);
-    // After the answer: the holder may have renewed it while the question was under way.
+    sightings.useTtl(ttl);
+    outages.useTtl(ttl);
+    Map<String, Sighting> seen = look(names, () -> records.read(names));
     long now = clock.getAsLong();
     Map<String, Sighting> free = new LinkedHashMap<>();
-    for (String name : names) {
-      Stored stored = found.get(name);
-      Sighting sighting = see(name, stored, now);
-      if (isFree(stored, sighting, owner, now)) {
-        free.put(name, sighting);
-      } else {
-        refused.remove(name);
-      }
-    }
+    List<Stored> repairs = new ArrayList<>();
+    seen.forEach(
+        (name, sighting) -> {
+          if (isFree(sighting, owner, now)) {
+            free.put(name, sighting);
+          } else {
+            refused.remove(name);
+            raiseLowToken(sighting).ifPresent(repairs::add);
+          }
+        });
+    tryToWrite(repairs);
     if (names.size() > 1) {
       free.keySet().removeIf(name -> refused.rests(name, now));
     }
@@ -99,7 +91,11 @@ public final class RecordBackend implements LeaseBackend {
     List<Stored> writes = new ArrayList<>();
     free.forEach(
         (name, sighting) -> {
-          long token = Math.max(floor, sighting.token()) + 1;
+          if (sighting.record() == null && sighting.token() > floor) {
+            sightings.warnOfLoss(name, sighting.token(), now);
+          }
+          long highest = Math.max(sighting.token(), sightings.forgottenToken());
+          long token = Math.max(floor, highest) + 1;
           writes.add(new Stored(new LeaseRecord(name, owner, token, ttl, ""), sighting.version()));
         });
     WriteResults results = records.writeAll(writes);
@@ -108,8 +104,7 @@ public final class RecordBackend implements LeaseBackend {
     for (Stored write : writes) {
       LeaseRecord record = write.record();
       if (results.written().contains(record.name())) {
-        // G4: its own token counts as seen, should somebody delete the record.
-        see(record.name(), new Stored(record, WRITTEN_HERE), clock.getAsLong());
+        sightings.granted(record, moment());
         refused.remove(record.name());
         grants.add(new Grant(record.name(), owner, ttl, record.token()));
       }
@@ -146,48 +141,80 @@ public final class RecordBackend implements LeaseBackend {
     return stored == null ? TokenFloor.NONE : stored.record().token();
   }
 
-  private Sighting see(String name, @Nullable Stored stored, long nowNanos) {
-    synchronized (sightings) {
-      Sighting before = sightings.get(name);
-      String version = stored == null ? LeaseRecords.NO_VERSION : stored.version();
-      if (before != null && before.version().equals(version)) {
-        return before;
-      }
-      long token = before == null ? 0 : before.token();
-      Duration ttl = before == null ? Duration.ZERO : before.ttl();
-      Sighting sighting =
-          stored == null
-              ? new Sighting(version, token, ttl, nowNanos)
-              : new Sighting(
-                  version,
-                  Math.max(token, stored.record().token()),
-                  stored.record().ttl(),
-                  nowNanos);
-      sightings.put(name, sighting);
-      return sighting;
+  /** Reads, and returns the sightings of these names or, without names, of the whole answer. */
+  private Map<String, Sighting> look(
+      Collection<String> names, Outages.Read<Map<String, Stored>> read) throws LeaseException {
+    long sentOrder = sightings.nextOrder();
+    Map<String, Stored> found = outages.watch(read);
+    // After the answer: the holder may have renewed it while the question was under way.
+    Moment now = moment();
+    Map<String, Sighting> seen = new LinkedHashMap<>();
+    for (String name : names.isEmpty() ? found.keySet() : names) {
+      seen.put(name, sightings.see(name, found.get(name), sentOrder, now));
     }
+    sightings.forgetUnused(now.nanos());
+    return seen;
   }
 
-  private static boolean isFree(
-      @Nullable Stored stored, Sighting sighting, Owner owner, long nowNanos) {
-    boolean isFree =
-        stored != null
-            && (owner.equals(stored.record().holder())
-                || stored.record().holder() == null && stored.record().isWantedBy(owner));
-    // G4: who led by a record that somebody has deleted may not know it yet.
-    return isFree || sighting.isOlderThan(sighting.ttl(), nowNanos);
+  private Moment moment() {
+    return new Moment(clock.getAsLong(), sightings.nextOrder(), outages.count());
+  }
+
+  private boolean isFree(Sighting sighting, Owner owner, long nowNanos) {
+    LeaseRecord record = sighting.record();
+    boolean isOffered =
+        record != null
+            && (owner.equals(record.holder())
+                || (record.holder() == null && record.isWantedBy(owner)));
+    return isOffered
+        ? sighting.doubt().isOver(nowNanos)
+        : hasExpired(sighting, sighting.ttl(), nowNanos);
+  }
+
+  private boolean hasExpired(Sighting sighting, Duration time, long nowNanos) {
+    return sighting.isOlderThan(time, nowNanos)
+        && sighting.doubt().isOver(nowNanos)
+        && !(sighting.isHeld() && outages.isHeadStart(sighting.since().outages(), sighting.ttl()));
+  }
+
+  /**
+   * G10: a fence refuses a holder with a token from before a restore. This write ends its grant,
+   * and it takes the name again with a higher token.
+   */
+  private static Optional<Stored> raiseLowToken(Sighting sighting) {
+    return Optional.ofNullable(sighting.record())
+        .filter(record -> sighting.isRenewedBelow())
+        .map(record -> new Stored(record.raisedTo(sighting.token()), sighting.version()));
+  }
+
+  private void tryToWrite(List<Stored> writes) {
+    try {
+      if (!writes.isEmpty()) {
+        records.writeAll(writes.stream().limit(records.callPolicy().namesPerCall()).toList());
+      }
+    } catch (LeaseException unwritten) {
+      // The result of the call is right without it, and the next call tries again.
+    }
   }
 
   @Override
   public Map<Grant, Renewal> renew(Collection<Grant> grants) throws LeaseException {
-    RecordUpdate update = changeHeld(grants, record -> record);
+    sightings.forgetUnused(clock.getAsLong());
+    Map<String, LeaseRecord> held = new LinkedHashMap<>();
+    grants.forEach(grant -> held.put(grant.name(), LeaseRecord.of(grant)));
+    Set<String> touched = records.touch(List.copyOf(held.values()));
+    RecordUpdate update =
+        changeHeld(
+            grants.stream().filter(grant -> !touched.contains(grant.name())).toList(),
+            LeaseRecord::renewedBy);
     Map<Grant, Renewal> renewals = new LinkedHashMap<>();
     for (Grant grant : grants) {
       if (update.failed.containsKey(grant.name())) {
         continue;
       }
       refused.remove(grant.name());
-      LeaseRecord record = update.written.get(grant.name());
+      LeaseRecord record =
+          (touched.contains(grant.name()) ? held : update.written).get(grant.name());
       if (record == null || !record.isHeldBy(grant)) {
         renewals.put(grant, Renewal.LOST);
       } else {
@@ -204,21 +231,27 @@ public final class RecordBackend implements LeaseBackend {
 
   @Override
   public void release(Collection<Grant> grants) throws LeaseException {
-    changeHeld(grants, LeaseRecord::released).requireSuccess();
+    RecordUpdate update = changeHeld(grants, (record, grant) -> record.released());
+    update.written.keySet().forEach(sightings::released);
+    update.requireSuccess();
   }
 
   /** Changes each record that one of these grants still holds. */
-  private RecordUpdate changeHeld(Collection<Grant> grants, UnaryOperator<LeaseRecord> change) {
+  private RecordUpdate changeHeld(
+      Collection<Grant> grants, BiFunction<LeaseRecord, Grant, LeaseRecord> change) {
     Map<String, List<Grant>> byName =
         grants.stream().collect(groupingBy(Grant::name, LinkedHashMap::new, toList()));
     return RecordUpdate.run(
         records,
         byName.keySet(),
         (name, record) ->
-            record != null
-                    && byName.getOrDefault(name, List.of()).stream().anyMatch(record::isHeldBy)
-                ? change.apply(record)
-                : null);
+            record == null
+                ? null
+                : byName.getOrDefault(name, List.of()).stream()
+                    .filter(record::isHeldBy)
+                    .findFirst()
+                    .map(grant -> change.apply(record, grant))
+                    .orElse(null));
   }
 
   @Override
@@ -238,18 +271,23 @@ public final class RecordBackend implements LeaseBackend {
 
   @Override
   public Optional<Leader> observe(String name) throws LeaseException {
-    Stored stored = records.read(List.of(name)).get(name);
-    return holder(name, stored, clock.getAsLong());
+    List<String> names = List.of(name);
+    Sighting sighting = Objects.requireNonNull(look(names, () -> records.read(names)).get(name));
+    return holder(sighting, clock.getAsLong());
   }
 
   @Override
   public Map<String, Leader> holders(String prefix) throws LeaseException {
-    Map<String, Stored> found = records.list(prefix);
+    Map<String, Sighting> seen = look(List.of(), () -> records.list(prefix));
     long now = clock.getAsLong();
     Map<String, Leader> holders = new HashMap<>();
-    found.forEach(
-        (name, stored) -> holder(name, stored, now).ifPresent(held -> holders.put(name, held)));
-    clearAbandoned(found.values(), now);
+    List<Stored> repairs = new ArrayList<>();
+    seen.forEach(
+        (name, sighting) -> {
+          holder(sighting, now).ifPresent(held -> holders.put(name, held));
+          raiseLowToken(sighting).or(() -> clearAbandoned(sighting, now)).ifPresent(repairs::add);
+        });
+    tryToWrite(repairs);
     return holders;
   }
 
@@ -258,36 +296,27 @@ public final class RecordBackend implements LeaseBackend {
    * count that holder for a ttl. The condition is that of a take-over (rule G3), with a second ttl
    * in which nothing competes with one.
    */
-  private void clearAbandoned(Collection<Stored> found, long now) {
-    List<Stored> writes = new ArrayList<>();
-    for (Stored stored : found) {
-      LeaseRecord record = stored.record();
-      if (record.holder() != null
-          && writes.size() < records.callPolicy().namesPerCall()
-          && see(record.name(), stored, now).isOlderThan(record.ttl().multipliedBy(2), now)) {
-        writes.add(new Stored(record.released(), stored.version()));
-      }
-    }
-    try {
-      if (!writes.isEmpty()) {
-        records.writeAll(writes);
-      }
-    } catch (LeaseException unwritten) {
-      // The list is right without it, and the next one tries again.
-    }
+  private Optional<Stored> clearAbandoned(Sighting sighting, long now) {
+    Duration time = sighting.ttl().multipliedBy(2);
+    return Optional.ofNullable(sighting.record())
+        .filter(record -> record.holder() != null && hasExpired(sighting, time, now))
+        .map(
+            record -> new Stored(record.released().raisedTo(sighting.token()), sighting.version()));
   }
 
   /** Q1: a holder whose record has not changed for its ttl counts as absent. */
-  private Optional<Leader> holder(String name, @Nullable Stored stored, long now) {
-    Sighting sighting = see(name, stored, now);
-    if (stored == null || stored.record().holder() == null) {
+  private static Optional<Leader> holder(Sighting sighting, long now) {
+    LeaseRecord record = sighting.record();
+    if (record == null || !sighting.isHeld() || sighting.isOlderThan(sighting.ttl(), now)) {
       return Optional.empty();
     }
-    Owner holder = Objects.requireNonNull(stored.record().holder());
-    return sighting.isOlderThan(sighting.ttl(), now)
-        ? Optional.empty()
-        : Optional.of(
-            new Leader(holder.name(), holder.address(), stored.record().token(), Instant.now()));
+    Owner holder = Objects.requireNonNull(record.holder());
+    return Optional.of(new Leader(holder.name(), holder.address(), record.token(), Instant.now()));
+  }
+
+  /** The number of names in memory (rule G14). */
+  int rememberedNames() {
+    return sightings.size();
   }
 
   @Override

@@ -8,6 +8,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Records at the other end of a network. */
 public record DistantRecords(LeaseRecords records, LeaseNetwork network) implements LeaseRecords {
@@ -30,6 +32,19 @@ public record DistantRecords(LeaseRecords records, LeaseNetwork network) impleme
   @Override
   public WriteResults writeAll(List<Stored> writes) throws LeaseException {
     return network.ask(() -> records.writeAll(writes));
+  }
+
+  @Override
+  public Set<String> touch(List<LeaseRecord> held) throws LeaseException {
+    // The default sends no request.
+    return isDefault("touch") ? Set.of() : network.ask(() -> records.touch(held));
+  }
+
+  private boolean isDefault(String name) {
+    return Stream.of(records.getClass().getMethods())
+        .anyMatch(
+            method ->
+                method.getName().equals(name) && method.getDeclaringClass() == LeaseRecords.class);
   }
 
   @Override

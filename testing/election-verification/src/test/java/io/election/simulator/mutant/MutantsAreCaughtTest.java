@@ -2,6 +2,7 @@ package io.election.simulator.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.contracts.lease.RecordsTrial;
 import io.election.simulator.LeaseHarness;
 import io.election.simulator.PartitionsTrial;
 import io.election.simulator.ScheduleTrial;
@@ -36,6 +37,7 @@ class MutantsAreCaughtTest {
   private static final int ONE_IN = Integer.getInteger("mutants.one.in", 6);
 
   private static final String TRANSCRIPT = "transcript ";
+  private static final String RECORDS = "RecordsTrial ";
 
   /** What every server has to pass whose leases others elect by. */
   private static final String LEASES = "LeaseTrial";
@@ -68,6 +70,9 @@ class MutantsAreCaughtTest {
     }
     if (judge.equals(PartitionsTrial.class.getSimpleName())) {
       return world.run(PartitionsTrial.Seeds.class);
+    }
+    if (judge.startsWith(RECORDS)) {
+      return world.run(RecordsTrial.Seeds.class, judge.substring(RECORDS.length()));
     }
     if (judge.equals(LEASES)) {
       return world.run(LeaseHarness.class);

@@ -1,0 +1,291 @@
+package io.election.contracts.lease;
+
+import static io.election.contracts.lease.Replicas.nanos;
+import static io.election.contracts.lease.Replicas.require;
+
+import io.election.api.lease.Grant;
+import io.election.api.lease.Owner;
+import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.LeaseRecords.Stored;
+import io.election.client.lease.internal.ClearedHolder;
+import io.election.contracts.lease.Replicas.Version;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+
+/** Outages, restores and operators' edits of a table that replicas of all versions share. */
+public final class RecordsTrial {
+  private static final String NAME = "shards/0";
+
+  private final Version version;
+  private final SplittableRandom random;
+  private final Replicas replicas;
+  private final SimulatedTable table;
+
+  enum Scenario {
+    EDIT,
+    RESTORE,
+    NEWCOMER_AFTER_RESTORE,
+    COMMON_OUTAGE,
+    REPEATED_OUTAGES,
+    LAGGING_READS,
+    PURGE,
+    RANDOM_FAULTS
+  }
+
+  /** Runs one scenario in the world of a mutant. */
+  public record Seeds(String scenario) implements Callable<String> {
+    @Override
+    public String call() {
+      return firstViolation(Scenario.valueOf(scenario), Version.CURRENT, 2_000);
+    }
+  }
+
+  private RecordsTrial(Scenario scenario, Version version, long seed) {
+    this.version = version;
+    this.random = new SplittableRandom(seed);
+    double drift = scenario == Scenario.RANDOM_FAULTS && random.nextBoolean() ? 0.49 : 0.05;
+    this.replicas = new Replicas(random.nextBoolean() ? 2 : 20, drift, random);
+    this.table = replicas.table;
+  }
+
+  /**
+   * Returns the first violation, or an empty text.
+   *
+   * @param version of the replicas on which the scenario's rule depends; the others have any
+   */
+  static String firstViolation(Scenario scenario, Version version, int seeds) {
+    for (int seed = 1; seed <= seeds; seed++) {
+      try {
+        new RecordsTrial(scenario, version, seed).run(scenario);
+      } catch (AssertionError violation) {
+        return "seed " + seed + ": " + violation.getMessage();
+      }
+    }
+    return "";
+  }
+
+  private void run(Scenario scenario) {
+    switch (scenario) {
+      case EDIT -> edit();
+      case RESTORE -> restore();
+      case NEWCOMER_AFTER_RESTORE -> newcomerAfterRestore();
+      case COMMON_OUTAGE -> commonOutage();
+      case REPEATED_OUTAGES -> repeatedOutages();
+      case LAGGING_READS -> laggingReads();
+      case PURGE -> purge();
+      case RANDOM_FAULTS -> randomFaults();
+    }
+  }
+
+  private <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  private Version anyVersion() {
+    return random.nextBoolean() ? version : any(List.of(Version.V0_1_0, Version.V0_2_0));
+  }
+
+  /** Starts a replica, and lets it take the free names and see the others. */
+  private LeaseClient join(Version its) {
+    LeaseClient replica = replicas.start(its);
+    replicas.pass(random.nextDouble(0.7, 1));
+    return replica;
+  }
+
+  /** G9. */
+  private void edit() {
+    Version ofHolder = anyVersion();
+    LeaseClient holder = join(ofHolder);
+    join(version);
+    int kind = random.nextInt(4);
+    // With all columns of the holder cleared, only a known version tells an edit from a release.
+    boolean keepsVersion = kind == 1 || random.nextBoolean();
+    if (kind == 1) {
+      holder.network.cutOff(nanos(1));
+      replicas.pass(0.25);
+    }
+    for (Stored row : random.nextBoolean() ? table.rows().values() : List.of(table.row(NAME))) {
+      LeaseRecord old = row.record();
+      Owner owner =
+          switch (kind) {
+            case 0 -> ClearedHolder.of(old.holder().instance());
+            case 1 -> null;
+            case 2 -> new Owner("replica-1", "", old.holder().instance());
+            default -> old.holder();
+          };
+      LeaseRecord edited =
+          new LeaseRecord(
+              old.name(), owner, old.token(), kind == 3 ? Duration.ZERO : old.ttl(), "");
+      if (keepsVersion) {
+        table.set(old.name(), new Stored(edited, row.version()));
+      } else {
+        table.put(edited);
+      }
+    }
+    if (kind == 0) {
+      replicas.start(version);
+    } else if (kind == 3 && ofHolder == version && random.nextBoolean()) {
+      replicas.pass(0.3);
+      replicas.start(anyVersion());
+    }
+    holder.network.cutOff(nanos(random.nextDouble(2)));
+    replicas.pass(5);
+    replicas.requireLeaders();
+  }
+
+  private void moveAllNames() {
+    for (LeaseClient replica : replicas.running) {
+      replicas.names.forEach(replica::leave);
+      replicas.pass(0.3);
+      replicas.names.forEach(replica::want);
+    }
+    replicas.pass(random.nextDouble(0.7, 1));
+  }
+
+  /** Returns a backup in which the names are missing, held or released. */
+  private Map<String, Stored> backupOfTwoReplicas() {
+    LeaseClient first = join(version);
+    Map<String, Stored> held = table.rows();
+    replicas.names.forEach(first::leave);
+    replicas.pass(0.1);
+    Map<String, Stored> backup = any(List.of(Map.of(), held, table.rows()));
+    replicas.names.forEach(first::want);
+    join(version);
+    moveAllNames();
+    return backup;
+  }
+
+  /** G10. */
+  private void restore() {
+    table.restore(backupOfTwoReplicas());
+    any(replicas.running).network.cutOff(nanos(random.nextDouble(2)));
+    replicas.pass(5);
+    replicas.requireLeaders();
+  }
+
+  /** G10: a replica that never saw the lost tokens is the first to take the names. */
+  private void newcomerAfterRestore() {
+    Map<String, Stored> backup = backupOfTwoReplicas();
+    long highest = replicas.latest.get(NAME).token();
+    replicas.running.forEach(replica -> replica.network.cutOff(nanos(4)));
+    replicas.pass(1);
+    table.restore(backup);
+    replicas.latest.clear();
+    replicas.start(anyVersion());
+    replicas.pass(8);
+    replicas.requireLeaders();
+    require(replicas.latest.get(NAME).token() > highest, "the token stays low");
+  }
+
+  /** G11. The holder's pool may need a little longer to connect. */
+  private void commonOutage() {
+    LeaseClient holder = join(anyVersion());
+    LeaseClient other = join(version);
+    for (int outage = 0; outage < 5; outage++) {
+      double length = random.nextDouble(0.8, 5);
+      other.network.cutOff(nanos(length));
+      holder.network.cutOff(nanos(length + random.nextDouble(0.3)));
+      replicas.pass(length + 3);
+      require(
+          replicas.names.stream().allMatch(name -> holder.grant(name) != null), "a name has moved");
+    }
+  }
+
+  /** G11: the head starts of a dead holder come to an end. */
+  private void repeatedOutages() {
+    LeaseClient holder = join(anyVersion());
+    LeaseClient other = join(version);
+    replicas.kill(holder);
+    for (int outage = 0; outage < 20 && other.grant(NAME) == null; outage++) {
+      other.network.cutOff(nanos(0.6));
+      replicas.pass(1.4);
+    }
+    replicas.requireLeaders();
+  }
+
+  /** G13. */
+  private void laggingReads() {
+    LeaseClient holder = join(version);
+    join(anyVersion());
+    Grant grant = holder.grant(NAME);
+    table.lagNanos = () -> nanos(1.6);
+    replicas.pass(30);
+    require(grant.equals(holder.grant(NAME)), "the holder has lost its name");
+  }
+
+  /** F3: the documented steps, while replicas come and go. */
+  private void purge() {
+    for (int round = 0; round < 4; round++) {
+      leadAndLeave();
+      long floor =
+          table.rows().values().stream().mapToLong(row -> row.record().token()).max().orElseThrow();
+      table.put(new LeaseRecord(EarlierRules.FLOOR, null, floor, Duration.ZERO, ""));
+      if (random.nextBoolean()) {
+        leadAndLeave();
+      }
+      replicas.pass(1);
+      table
+          .rows()
+          .forEach(
+              (name, row) -> {
+                if (row.record().holder() == null
+                    && row.record().token() <= floor
+                    && !name.equals(EarlierRules.FLOOR)) {
+                  table.set(name, null);
+                }
+              });
+    }
+  }
+
+  private void leadAndLeave() {
+    LeaseClient replica = join(version);
+    replicas.requireLeaders();
+    replicas.names.forEach(replica::leave);
+    replicas.pass(0.1);
+    replicas.kill(replica);
+  }
+
+  /** All versions side by side, while processes and networks fail and some reads lag. */
+  private void randomFaults() {
+    join(version);
+    join(version);
+    join(anyVersion());
+    if (random.nextInt(3) == 0) {
+      table.lagNanos = () -> random.nextBoolean() ? 0 : nanos(3);
+    }
+    double ttls = 0;
+    while (ttls < 40) {
+      ttls += random.nextDouble(random.nextInt(20) == 0 ? 30 : 1.5);
+      replicas.world.after(nanos(ttls), this::strike);
+    }
+    replicas.pass(ttls);
+    table.lagNanos = () -> 0;
+    replicas.running.forEach(replica -> replica.network.disturb(0, 1));
+    replicas.start(version);
+    replicas.pass(8);
+    replicas.requireLeaders();
+  }
+
+  private void strike() {
+    LeaseClient replica = any(replicas.running);
+    String name = any(replicas.names);
+    switch (random.nextInt(8)) {
+      case 0 -> {
+        replicas.kill(replica);
+        replicas.start(anyVersion());
+      }
+      case 1 -> replica.network.freeze(nanos(random.nextDouble(2)));
+      case 2, 3 -> replica.network.cutOff(nanos(random.nextDouble(2)));
+      case 4 -> replica.network.disturb(random.nextDouble(0.2), nanos(1.5));
+      case 5 -> replica.network.disturb(0, 1);
+      case 6 -> {
+        replica.leave(name);
+        replica.want(name);
+      }
+      default -> replica.prefer(name, "replica-" + random.nextInt(3));
+    }
+  }
+}

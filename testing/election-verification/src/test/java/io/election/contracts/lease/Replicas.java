@@ -1,0 +1,125 @@
+package io.election.contracts.lease;
+
+import io.election.api.lease.Grant;
+import io.election.api.lease.LeaseBackend;
+import io.election.api.lease.Owner;
+import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.RecordBackend;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Replicas of several versions on one table. No name may have two leaders, and tokens must rise.
+ */
+final class Replicas {
+  static final Duration TTL = Duration.ofSeconds(5);
+
+  /** The rules that a replica follows. */
+  enum Version {
+    V0_1_0,
+    V0_2_0,
+    CURRENT
+  }
+
+  final World world = new World(World.VIRTUAL, this::check);
+  final SimulatedTable table = new SimulatedTable(world);
+  final List<LeaseClient> running = new ArrayList<>();
+
+  /** The names that are checked. */
+  final List<String> names;
+
+  /** The grant with the highest token of each name. */
+  final Map<String, Grant> latest = new HashMap<>();
+
+  private final SplittableRandom random;
+  private final double drift;
+  private int started;
+
+  Replicas(int nameCount, double drift, SplittableRandom random) {
+    this.names = IntStream.range(0, nameCount).mapToObj(number -> "shards/" + number).toList();
+    this.drift = drift;
+    this.random = random;
+  }
+
+  private record Server(SimulatedTable table, Version version) implements LeaseServer {
+    @Override
+    public LeaseBackend connect(LongSupplier clock, LeaseNetwork network) {
+      LeaseRecords records = new DistantRecords(table, network);
+      return version == Version.CURRENT
+          ? new RecordBackend(records, clock)
+          : new EarlierRules(records, clock, version == Version.V0_2_0);
+    }
+
+    @Override
+    public void restart() {}
+
+    @Override
+    public void close() {}
+  }
+
+  LeaseClient start(Version version) {
+    return start(version, names);
+  }
+
+  LeaseClient start(Version version, List<String> wanted) {
+    Owner owner = new Owner("replica-" + started % 3, "", Integer.toString(started));
+    started++;
+    LeaseNetwork network = new LeaseNetwork(world, random.split(), nanos(0.125));
+    double rate = random.nextBoolean() ? 1 : 1 / (1 - drift);
+    LeaseClient replica =
+        new LeaseClient(world, network, new Server(table, version), owner, TTL, rate, drift);
+    running.add(replica);
+    wanted.forEach(replica::want);
+    return replica;
+  }
+
+  void kill(LeaseClient replica) {
+    replica.kill();
+    running.remove(replica);
+  }
+
+  static long nanos(double ttls) {
+    return (long) (ttls * TTL.toNanos());
+  }
+
+  void pass(double ttls) {
+    world.pass(nanos(ttls));
+  }
+
+  void requireLeaders() {
+    for (String name : names) {
+      require(
+          running.stream().anyMatch(replica -> replica.grant(name) != null),
+          "nobody leads " + name);
+    }
+  }
+
+  static void require(boolean condition, String violation) {
+    if (!condition) {
+      throw new AssertionError(violation);
+    }
+  }
+
+  private void check() {
+    for (String name : names) {
+      Grant leader = null;
+      for (LeaseClient replica : running) {
+        Grant grant = replica.grant(name);
+        if (grant != null && leader != null) {
+          throw new AssertionError("two lead: " + leader + " and " + grant);
+        }
+        leader = grant == null ? leader : grant;
+      }
+      Grant before = leader == null ? null : latest.put(name, leader);
+      if (before != null && !before.equals(leader) && leader.token() <= before.token()) {
+        throw new AssertionError("the token does not rise: " + leader + " after " + before);
+      }
+    }
+  }
+}
