@@ -4,6 +4,8 @@ import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.client.lease.internal.ClearedHolder;
+import io.election.jdbc.TableSetup.Table;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,11 @@ abstract class Dialect {
 
   /** So many of the columns, from the first on, are text. */
   static final int TEXT_COLUMNS = 5;
+
+  /** The row {@code t} is the record {@code w}, whatever its beat. */
+  static final String SAME_RECORD =
+      "t.holder = w.holder AND t.instance = w.instance AND t.token = w.token"
+          + " AND t.ttl_millis = w.ttl_millis AND t.wanted = w.wanted";
 
   /** How long an insert waits for a row that another transaction has inserted. */
   static final int INSERT_WAIT_MILLIS = 20;
@@ -167,7 +175,7 @@ abstract class Dialect {
           String holder = rows.getString(2);
           Owner owner =
               holder == null
-                  ? null
+                  ? ClearedHolder.of(text(rows.getString(4)))
                   : new Owner(text(holder), text(rows.getString(3)), text(rows.getString(4)));
           LeaseRecord record =
               new LeaseRecord(
@@ -190,6 +198,19 @@ abstract class Dialect {
    */
   abstract Set<String> update(DatabaseCall call, String table, List<Stored> writes)
       throws SQLException;
+
+  /**
+   * Raises the beat of each row that is the {@link #SAME_RECORD}, and skips locked rows (rule G13).
+   * It writes nothing into a table without its key.
+   *
+   * @return the names that were certainly written, durably
+   */
+  abstract Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException;
+
+  /**
+   * G12: whether the table refuses a second row of a name. Also true of a table that is missing.
+   */
+  abstract boolean hasKey(DatabaseCall call, Table table) throws SQLException;
 
   /**
    * Inserts rows in the given order. It may fail as a whole if one of them exists or is locked.
@@ -224,7 +245,17 @@ abstract class Dialect {
         stored(record.wanted()),
         record.token(),
         record.ttl().toMillis(),
-        write.version().equals(LeaseRecords.NO_VERSION) ? 1L : Long.parseLong(write.version()));
+        write.version().equals(LeaseRecords.NO_VERSION)
+            ? firstBeat(record)
+            : Long.parseLong(write.version()));
+  }
+
+  /**
+   * F3: a late write for a deleted row must not match the beat of its successor. The token 1 shows
+   * that there is no floor, so no row was deleted.
+   */
+  private static long firstBeat(LeaseRecord record) {
+    return record.token() == 1 ? 1 : ThreadLocalRandom.current().nextLong(1, 1 << 30);
   }
 
   /** One array for each of the {@link #COLUMNS}. */

@@ -1,10 +1,12 @@
 package io.election.jdbc;
 
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.jdbc.TableSetup.Table;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +21,13 @@ final class H2Dialect extends CountingDialect {
           + ") w("
           + COLUMNS
           + ")";
+
+  /** Finds the table if it lacks a unique index on the name. A view has no index of its own. */
+  private static final String KEYLESS =
+      "SELECT b.TABLE_NAME FROM INFORMATION_SCHEMA.TABLES b WHERE b.TABLE_SCHEMA = ?"
+          + " AND b.TABLE_NAME = ? AND b.TABLE_TYPE = 'BASE TABLE' AND NOT EXISTS (SELECT 1"
+          + " FROM INFORMATION_SCHEMA.INDEX_COLUMNS i WHERE i.TABLE_SCHEMA = b.TABLE_SCHEMA"
+          + " AND i.TABLE_NAME = b.TABLE_NAME AND i.IS_UNIQUE AND UPPER(i.COLUMN_NAME) = 'NAME')";
 
   private static final String NO_ADMIN = "90040";
 
@@ -144,6 +153,35 @@ final class H2Dialect extends CountingDialect {
             columns(writes));
     sync(call);
     return count;
+  }
+
+  @Override
+  boolean hasKey(DatabaseCall call, Table table) throws SQLException {
+    return call.texts(KEYLESS, List.of(table.schema(), table.name())).isEmpty();
+  }
+
+  /** H2 needs a query of its own to find locked rows. */
+  @Override
+  Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException {
+    if (!canSkipLocked || unlocked(call, table.sql(), held).size() != held.size()) {
+      return Set.of();
+    }
+    List<Object> parameters = new ArrayList<>(columns(held));
+    parameters.addAll(List.of(table.schema(), table.name()));
+    int count =
+        call.update(
+            "MERGE INTO "
+                + table.sql()
+                + " t USING "
+                + ROWS
+                + " ON t.name = w.name AND "
+                + SAME_RECORD
+                + " WHEN MATCHED AND NOT EXISTS ("
+                + KEYLESS
+                + ") THEN UPDATE SET beat = t.beat + 1",
+            parameters);
+    sync(call);
+    return count == held.size() ? Set.copyOf(names(held)) : Set.of();
   }
 
   @Override

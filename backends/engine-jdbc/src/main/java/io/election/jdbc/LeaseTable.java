@@ -4,12 +4,13 @@ import io.election.api.lease.CallPolicy;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
-import io.election.client.lease.LeaseRecords.WriteResults;
 import io.election.jdbc.TableSetup.Table;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +68,7 @@ public final class LeaseTable implements LeaseRecords {
   LeaseTable(DataSource database, Duration ttl, JdbcOptions options, MigrationWait migrations) {
     JdbcTimeouts deadlines = JdbcTimeouts.of(ttl);
     threads = new DatabaseThreads(database, deadlines);
-    setup = new TableSetup(threads, options, migrations);
+    setup = new TableSetup(threads, options, migrations, ttl);
     writer = new BatchWriter(new Statements(), System::nanoTime, deadlines.statement().toNanos());
     firstLook = setup.begin();
   }
@@ -141,6 +142,28 @@ public final class LeaseTable implements LeaseRecords {
     return results;
   }
 
+  @Override
+  public Set<String> touch(List<LeaseRecord> held) throws LeaseException {
+    Table table = setup.table();
+    List<Stored> rows =
+        held.stream()
+            .sorted(Comparator.comparing(LeaseRecord::name))
+            .map(record -> new Stored(record, NO_VERSION))
+            .toList();
+    Set<String> touched = new HashSet<>();
+    for (List<Stored> part : BatchWriter.inParts(rows)) {
+      try {
+        touched.addAll(threads.call(call -> table.dialect().touch(call, table, part)));
+      } catch (SQLException failure) {
+        if (SqlFailures.isOfConnection(failure) || SqlFailures.isReadOnly(failure)) {
+          throw setup.failure(table, failure);
+        }
+        // The read and the write that follow find the row or the cause, and report it.
+      }
+    }
+    return touched;
+  }
+
   private final class Statements implements BatchWriter.Rows {
 
     @Override
@@ -148,10 +171,12 @@ public final class LeaseTable implements LeaseRecords {
       Table table = setup.table();
       try {
         return threads.call(
-            call ->
-                BatchWriter.isInsert(batch.get(0))
-                    ? table.dialect().insert(call, table.sql(), batch)
-                    : table.dialect().update(call, table.sql(), batch));
+            call -> {
+              TableSetup.requireKey(call, table);
+              return BatchWriter.isInsert(batch.get(0))
+                  ? table.dialect().insert(call, table.sql(), batch)
+                  : table.dialect().update(call, table.sql(), batch);
+            });
       } catch (SQLException failure) {
         if (SqlFailures.mayBeOfOneRow(failure)) {
           throw failure;

@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.jdbc.TableSetup.Table;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +22,8 @@ final class MySqlDialect extends CountingDialect {
   private static final String ROW = "?, ?, ?, ?, COALESCE(?, SPACE(0)), ?, ?, ?";
 
   private static final int UNSAFE_UPDATE = 1175;
+
+  private static final int NO_SUCH_KEY = 1176;
 
   private final String product;
 
@@ -144,6 +147,44 @@ final class MySqlDialect extends CountingDialect {
         call,
         joined(table, writes.size()) + " SET " + assignments("t.") + " WHERE t.beat = w.beat",
         parameters(writes));
+  }
+
+  @Override
+  boolean hasKey(DatabaseCall call, Table table) throws SQLException {
+    try {
+      call.texts(
+          "SELECT name FROM " + table.sql() + " FORCE INDEX (PRIMARY) WHERE 1 = 0", List.of());
+      return true;
+    } catch (SQLException failure) {
+      if (failure.getErrorCode() == NO_SUCH_KEY) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  /** The limit makes the server run the inner query first, so the update meets no locked row. */
+  @Override
+  Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException {
+    String unlocked =
+        "SELECT t.name, t.beat FROM "
+            + joined(table.sql(), held.size())
+            + " AND "
+            + SAME_RECORD
+            + " LIMIT "
+            + held.size()
+            + " FOR UPDATE SKIP LOCKED";
+    int count =
+        updateJoined(
+            call,
+            "("
+                + unlocked
+                + ") s STRAIGHT_JOIN "
+                + table.sql()
+                + " u FORCE INDEX (PRIMARY) ON u.name = s.name SET u.beat = u.beat + 1"
+                + " WHERE u.beat = s.beat",
+            parameters(held));
+    return count == held.size() ? Set.copyOf(names(held)) : Set.of();
   }
 
   @Override

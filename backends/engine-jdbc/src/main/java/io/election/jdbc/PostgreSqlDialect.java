@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.jdbc.TableSetup.Table;
 import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -30,6 +31,20 @@ final class PostgreSqlDialect extends Dialect {
   private static final String TABLES =
       " FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace"
           + " WHERE c.relkind IN ('r', 'p', 'v', 'f') AND c.relpersistence <> 't' AND ";
+
+  /**
+   * Finds the table if it lacks a unique index on the name alone. A view has no index of its own.
+   */
+  private static final String KEYLESS =
+      "SELECT c.relname"
+          + TABLES
+          + "n.nspname = ?::name AND c.relname = ?::name AND c.relkind IN ('r', 'p')"
+          + " AND NOT EXISTS (SELECT FROM pg_catalog.pg_index i JOIN pg_catalog.pg_attribute a"
+          + " ON a.attrelid = i.indrelid AND a.attnum = i.indkey[0] WHERE i.indrelid = c.oid"
+          + " AND i.indisunique AND i.indisvalid AND i.indnkeyatts = 1 AND a.attname = 'name')";
+
+  /** Pgpool-II would send a query to a standby, which may lag. */
+  private static final String ON_PRIMARY = "/*NO LOAD BALANCE*/ ";
 
   @Override
   String product() {
@@ -79,6 +94,16 @@ final class PostgreSqlDialect extends Dialect {
   }
 
   @Override
+  <T> T query(
+      DatabaseCall call,
+      String sql,
+      List<?> parameters,
+      DatabaseCall.Step<PreparedStatement, T> execution)
+      throws SQLException {
+    return call.execute(sql.startsWith("SELECT") ? ON_PRIMARY + sql : sql, parameters, execution);
+  }
+
+  @Override
   Map<String, Stored> select(
       DatabaseCall call, String all, Collection<String> names, Set<String> wanted)
       throws SQLException {
@@ -88,22 +113,43 @@ final class PostgreSqlDialect extends Dialect {
   }
 
   @Override
-  Set<String> update(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+  boolean hasKey(DatabaseCall call, Table table) throws SQLException {
+    return texts(call, KEYLESS, table.schema(), table.name()).isEmpty();
+  }
+
+  @Override
+  Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException {
+    String sql = updateWhere(table.sql(), SAME_RECORD, "beat = t.beat + 1");
     return write(
         call,
-        "WITH unlocked AS (SELECT w.* FROM "
-            + ROWS
-            + " JOIN "
-            + table
-            + " t ON t.name = w.name AND t.beat = w.beat FOR NO KEY UPDATE OF t SKIP LOCKED)"
-            + " UPDATE "
-            + table
-            + " t SET "
-            + assignments("")
-            + " FROM unlocked w WHERE t.name = w.name AND t.beat = w.beat AND "
-            + DURABLY
-            + " RETURNING t.name",
-        writes);
+        sql + " AND NOT EXISTS (" + KEYLESS + ") RETURNING t.name",
+        held,
+        table.schema(),
+        table.name());
+  }
+
+  @Override
+  Set<String> update(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    return write(
+        call, updateWhere(table, "t.beat = w.beat", assignments("")) + " RETURNING t.name", writes);
+  }
+
+  private static String updateWhere(String table, String condition, String assignments) {
+    return "WITH unlocked AS (SELECT w.* FROM "
+        + ROWS
+        + " JOIN "
+        + table
+        + " t ON t.name = w.name AND "
+        + condition
+        + " FOR NO KEY UPDATE OF t SKIP LOCKED)"
+        + " UPDATE "
+        + table
+        + " t SET "
+        + assignments
+        + " FROM unlocked w WHERE t.name = w.name AND "
+        + condition
+        + " AND "
+        + DURABLY;
   }
 
   @Override
@@ -120,21 +166,23 @@ final class PostgreSqlDialect extends Dialect {
             + INSERT_WAIT_MILLIS
             + "', true)) IS NOT NULL AND "
             + DURABLY
-            + " ON CONFLICT DO NOTHING RETURNING name",
+            // G12: with the column named, this fails if the key was dropped a moment ago.
+            + " ON CONFLICT (name) DO NOTHING RETURNING name",
         writes);
   }
 
-  private Set<String> write(DatabaseCall call, String sql, List<Stored> writes)
+  private Set<String> write(DatabaseCall call, String sql, List<Stored> writes, String... further)
       throws SQLException {
-    List<Array> arrays = new ArrayList<>();
+    List<Object> parameters = new ArrayList<>();
     for (Object[] column : columns(writes)) {
-      String type = arrays.size() < TEXT_COLUMNS ? "text" : "int8";
-      arrays.add(call.connection().createArrayOf(type, column));
+      String type = parameters.size() < TEXT_COLUMNS ? "text" : "int8";
+      parameters.add(call.connection().createArrayOf(type, column));
     }
+    parameters.addAll(List.of(further));
     return query(
         call,
         sql,
-        arrays,
+        parameters,
         statement -> {
           List<String> written = DatabaseCall.firstColumn(statement);
           requireReplicated(statement);

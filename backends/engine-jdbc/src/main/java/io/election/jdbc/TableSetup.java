@@ -6,6 +6,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,11 @@ final class TableSetup {
   private final AtomicReference<@Nullable Table> pinned = new AtomicReference<>();
 
   private volatile boolean exists;
+
+  /** A restore drops the table, and fails if it is back too soon (rule G12). */
+  private final Duration restoreWait;
+
+  private volatile long droppedAtNanos;
 
   /**
    * A table, which may not exist yet.
@@ -74,7 +80,8 @@ final class TableSetup {
     }
   }
 
-  TableSetup(DatabaseThreads threads, JdbcOptions options, MigrationWait migrations) {
+  TableSetup(DatabaseThreads threads, JdbcOptions options, MigrationWait migrations, Duration ttl) {
+    this.restoreWait = ttl;
     this.threads = threads;
     this.options = options;
     this.migrations = migrations;
@@ -104,11 +111,28 @@ final class TableSetup {
     }
   }
 
+  /** G12: a restore adds the key last, and cannot add it if a name has two rows by then. */
+  static void requireKey(DatabaseCall call, Table table) throws SQLException {
+    if (!table.dialect().hasKey(call, table)) {
+      throw new Unusable(
+          table.shown()
+              + " has no primary key, so nothing is written to it; wait for the restore to end, or"
+              + " keep the row with the highest token of each name and run ALTER TABLE "
+              + table.sql()
+              + " ADD PRIMARY KEY (name)",
+          null);
+    }
+  }
+
   /** Words the failure of a statement. If the table is gone, the next call looks for it again. */
   LeaseException failure(Table table, SQLException failure) {
+    if (failure instanceof Unusable) {
+      return new LeaseException(String.valueOf(failure.getMessage()), failure);
+    }
     if (!SqlFailures.isMissingTable(failure)) {
       return SqlFailures.of(failure);
     }
+    droppedAtNanos = System.nanoTime();
     exists = false;
     return new LeaseException(
         table.shown()
@@ -159,6 +183,12 @@ final class TableSetup {
           table.shown()
               + " does not exist, and election.jdbc.create-table is false; "
               + script(table),
+          null);
+    }
+    if (pinned.get() != null && System.nanoTime() - droppedAtNanos < restoreWait.toNanos()) {
+      throw new Unusable(
+          table.shown()
+              + " was dropped; unless a restore brings it back within the ttl, it is created again",
           null);
     }
     if (creates.isEmpty()

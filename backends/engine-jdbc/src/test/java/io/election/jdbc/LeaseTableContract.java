@@ -20,21 +20,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The promises of the table on every database. */
-abstract class LeaseTableContract extends DatabaseTestBase {
+abstract class LeaseTableContract extends RecordRulesContract {
 
   private static final List<String> LOOKALIKES =
       List.of("billing", "Billing", "bílling", "billing ", "😀", "😁", "'\"\\{,}?`", "NULL");
-
-  String url = "";
-
-  /** Returns the URL of an empty database. */
-  abstract String newDatabase() throws Exception;
 
   /** The name of the shipped script. */
   abstract String scriptName();
@@ -45,11 +39,6 @@ abstract class LeaseTableContract extends DatabaseTestBase {
   /** The same database, without a proxy that shares sessions. */
   String directUrl() throws Exception {
     return url;
-  }
-
-  @BeforeEach
-  void createDatabase() throws Exception {
-    url = newDatabase();
   }
 
   @Test
@@ -314,6 +303,11 @@ abstract class LeaseTableContract extends DatabaseTestBase {
     Servers.execute(url, "DROP TABLE election_lease");
 
     assertThat(failure(() -> table.read(BILLING))).contains("was dropped", "election.token-floor");
+    assertThat(failure(() -> table.read(BILLING))).contains("unless a restore brings it back");
+    LeaseTable hasty = table(pool(url), HASTY);
+    eventually(() -> renew(hasty));
+    Servers.execute(url, "DROP TABLE election_lease");
+    eventually(() -> hasty.read(BILLING).isEmpty());
     assertLeads(table);
   }
 

@@ -124,7 +124,8 @@ class PostgreSqlTableTest extends ServerTableContract {
     table.close();
     int before = server.log().size();
 
-    assertThat(renew(table)).isTrue();
+    assertThat(table.read(BILLING)).hasSize(1);
+    assertThat(table.touch(List.of(held("billing", "ada")))).hasSize(1);
 
     assertThat(server.log().stream().skip(before).filter(line -> line.contains("LOG:")))
         .filteredOn(line -> line.contains("execute") || line.contains("statement"))

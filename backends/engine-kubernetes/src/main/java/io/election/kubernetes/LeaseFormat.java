@@ -9,6 +9,7 @@ import io.election.api.internal.Digests;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.internal.ClearedHolder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -146,7 +147,7 @@ final class LeaseFormat {
     return new LeaseRecord(
         name,
         holder.isEmpty()
-            ? null
+            ? ClearedHolder.of(text(annotations, INSTANCE))
             : new Owner(holder, text(annotations, ADDRESS), text(annotations, INSTANCE)),
         Math.max(spec.path("leaseTransitions").asLong(), token(name, annotations)),
         Duration.ofSeconds(spec.path("leaseDurationSeconds").asLong()),

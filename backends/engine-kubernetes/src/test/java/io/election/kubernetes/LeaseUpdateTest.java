@@ -10,9 +10,11 @@ import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.client.lease.RecordBackend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -154,5 +156,21 @@ class LeaseUpdateTest {
 
     assertThatThrownBy(() -> leases.write(RECORD, NO_VERSION))
         .hasMessageContaining("did not store a Lease as it was sent");
+  }
+
+  @Test
+  void holderThatAnOperatorRemovesIsWaitedFor() throws Exception {
+    server.apply(
+        """
+        {"metadata": {"name": "billing", "annotations": {"election/instance": "1"}},
+         "spec": {"leaseDurationSeconds": 5, "leaseTransitions": 3}}
+        """);
+    AtomicLong clock = new AtomicLong();
+    RecordBackend backend = new RecordBackend(leases, clock::get);
+    Owner bob = new Owner("bob", "", "2");
+
+    assertThat(backend.acquire(List.of("billing"), bob, RECORD.ttl())).isEmpty();
+    clock.set(RECORD.ttl().toNanos());
+    assertThat(backend.acquire(List.of("billing"), bob, RECORD.ttl())).hasSize(1);
   }
 }

@@ -1,0 +1,146 @@
+package io.election.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
+
+import io.election.api.lease.Grant;
+import io.election.api.lease.Owner;
+import io.election.api.lease.Renewal;
+import io.election.client.lease.RecordBackend;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The SQL behind the rules for edits, restores, renewals and deletions, on every database. */
+abstract class RecordRulesContract extends DatabaseTestBase {
+  private static final Duration TTL = Duration.ofSeconds(5);
+  private static final Owner ADA = new Owner("ada", "", "1");
+  private static final Owner BOB = new Owner("bob", "", "2");
+
+  String url = "";
+
+  private final AtomicLong clock = new AtomicLong();
+
+  /** Returns the URL of an empty database. */
+  abstract String newDatabase() throws Exception;
+
+  @BeforeEach
+  void createDatabase() throws Exception {
+    url = newDatabase();
+  }
+
+  private RecordBackend replica() throws SQLException {
+    return new RecordBackend(table(pool(Pool.HIKARI, url, 2, true), PATIENT), clock::get);
+  }
+
+  @Test
+  void holderThatAnOperatorClearsIsWaitedFor() throws Exception {
+    RecordBackend ada = replica();
+    RecordBackend bob = replica();
+    List<Grant> grants = ada.acquire(BILLING, ADA, TTL);
+
+    Servers.execute(url, "UPDATE election_lease SET holder = NULL");
+
+    assertThat(bob.acquire(BILLING, BOB, TTL)).isEmpty();
+    assertThat(bob.observe("billing")).isEmpty();
+    assertThat(ada.renew(grants).values()).containsExactly(Renewal.LOST);
+    assertThat(ada.acquire(BILLING, ADA, TTL)).isEmpty();
+    assertThat(logged()).anyMatch(line -> line.matches("WARNING .*changed by hand.*"));
+    clock.addAndGet(TTL.toNanos());
+    assertThat(bob.acquire(BILLING, BOB, TTL)).hasSize(1);
+  }
+
+  @Test
+  void restoredRowIsReportedAndItsTokenExceeded() throws Exception {
+    RecordBackend ada = replica();
+    ada.release(ada.acquire(BILLING, ADA, TTL));
+    ada.release(ada.acquire(BILLING, ADA, TTL));
+
+    Servers.execute(url, "UPDATE election_lease SET token = 1, beat = 2");
+
+    assertThat(ada.acquire(BILLING, ADA, TTL)).isEmpty();
+    assertThat(logged()).anyMatch(line -> line.matches("WARNING .*no longer shows the token 2 .*"));
+    clock.addAndGet(TTL.toNanos());
+    assertThat(ada.acquire(BILLING, ADA, TTL)).extracting(Grant::token).containsExactly(3L);
+  }
+
+  @Test
+  void tableWithoutItsKeyIsNotWritten() throws Exception {
+    RecordBackend ada = replica();
+    List<Grant> grants = ada.acquire(BILLING, ADA, TTL);
+    String key =
+        url.startsWith("jdbc:postgresql") ? "CONSTRAINT election_lease_pkey" : "PRIMARY KEY";
+
+    Servers.execute(url, "ALTER TABLE election_lease DROP " + key);
+
+    assertThat(failure(() -> ada.acquire(shards(2), ADA, TTL))).contains("has no primary key");
+    assertThat(failure(() -> ada.renew(grants))).contains("ADD PRIMARY KEY (name)");
+    assertThat(column(url, "SELECT beat FROM election_lease")).containsExactly("1");
+    Servers.execute(url, "ALTER TABLE election_lease ADD PRIMARY KEY (name)");
+    assertThat(ada.renew(grants).values()).containsExactly(Renewal.RENEWED);
+  }
+
+  @Test
+  void renewalIsOneStatement() throws Exception {
+    Spy spy = new Spy(pool(url));
+    RecordBackend ada = new RecordBackend(table(spy.source(), PATIENT), clock::get);
+    List<Grant> grants = ada.acquire(shards(3), ADA, TTL);
+    int before = spy.statementsOnLeases();
+
+    assertThat(ada.renew(grants).values()).hasSize(3).containsOnly(Renewal.RENEWED);
+
+    assertThat(spy.statementsOnLeases() - before).isEqualTo(url.startsWith("jdbc:h2") ? 2 : 1);
+    assertThat(column(url, "SELECT beat FROM election_lease")).containsOnly("2");
+  }
+
+  @Test
+  void renewalWithoutAReadSkipsRowsThatDifferOrAreLocked() throws Exception {
+    LeaseTable table = table(url);
+    List<String> edits =
+        List.of(
+            "holder = 'bob'", "instance = '2'", "token = 2", "ttl_millis = 1", "wanted = 'bob'");
+    table.writeAll(inserts(shards(7)));
+    for (int row = 0; row < edits.size(); row++) {
+      Servers.execute(
+          url,
+          "UPDATE election_lease SET " + edits.get(row) + " WHERE name = 'shards/" + row + "'");
+    }
+    uncommitted(url, "UPDATE election_lease SET beat = 9 WHERE name = 'shards/5'");
+
+    for (String name : shards(6)) {
+      assertThat(
+              assertTimeout(Duration.ofSeconds(40), () -> table.touch(List.of(held(name, "ada")))))
+          .isEmpty();
+    }
+
+    assertThat(column(url, "SELECT beat FROM election_lease")).containsOnly("1");
+    assertThat(table.touch(List.of(held("shards/6", "ada")))).containsExactly("shards/6");
+  }
+
+  /** The statement is that of the guide. */
+  @Test
+  void rowsUnderTheFloorCanBeDeleted() throws Exception {
+    RecordBackend ada = replica();
+    ada.release(ada.acquire(BILLING, ADA, TTL));
+    ada.acquire(List.of("held"), ADA, TTL);
+
+    Servers.execute(
+        url,
+        "INSERT INTO election_lease (name, token, ttl_millis, beat, wanted) VALUES ('election-token-floor', 0, 0, 1, '')",
+        "UPDATE election_lease SET token = GREATEST(token, 1), beat = beat + 1 WHERE name = 'election-token-floor'",
+        "DELETE FROM election_lease WHERE instance IS NULL AND token <= 1 AND name <> 'election-token-floor'");
+
+    assertThat(column(url, "SELECT name FROM election_lease"))
+        .containsExactlyInAnyOrder("held", "election-token-floor");
+    RecordBackend bob = replica();
+    List<Grant> grants = bob.acquire(BILLING, BOB, TTL);
+    assertThat(grants).extracting(Grant::token).containsExactly(2L);
+    bob.renew(grants);
+    assertThat(table(url).write(held("billing", "late"), "2"))
+        .as("a write for the deleted row")
+        .isFalse();
+  }
+}
