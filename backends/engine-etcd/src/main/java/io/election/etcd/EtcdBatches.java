@@ -45,8 +45,9 @@ final class EtcdBatches {
    * @param leader null if nobody leads
    * @param wanted who is to lead; null if it does not matter
    * @param term the Raft term in which a majority of etcd has confirmed the read
+   * @param revision of etcd at the read
    */
-  record Seen(@Nullable KeyValue leader, @Nullable KeyValue wanted, long term) {}
+  record Seen(@Nullable KeyValue leader, @Nullable KeyValue wanted, long term, long revision) {}
 
   /**
    * The results of the names that have one.
@@ -96,7 +97,8 @@ final class EtcdBatches {
                     new Seen(
                         key(answer.operations().get(0)),
                         key(answer.operations().get(1)),
-                        answer.header().getRaftTerm())));
+                        answer.header().getRaftTerm(),
+                        answer.header().getRevision())));
     return new Results<>(found, answers.failure());
   }
 

@@ -7,6 +7,7 @@ import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.api.lease.TokenFloor;
+import io.election.client.lease.internal.Outages;
 import io.election.etcd.EtcdBatches.Seen;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RequestOp;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -42,6 +45,11 @@ public final class EtcdLeases implements LeaseBackend {
   private final Duration ttl;
   private final EtcdBatches batches;
   private final EtcdHoldings holdings;
+  private final EtcdRestores restores;
+  private final Outages outages;
+
+  /** The wanted names that another process held, each with the number of outages until then. */
+  private final Map<String, Long> heldByOthers = new ConcurrentHashMap<>();
 
   /** A floor that etcd may not have yet. */
   private volatile long unstoredFloor = TokenFloor.NONE;
@@ -70,32 +78,53 @@ public final class EtcdLeases implements LeaseBackend {
     // A client asks for each name that it wants at least once in a ttl.
     this.batches = new EtcdBatches(etcd, clock, ttl.multipliedBy(2));
     this.holdings = new EtcdHoldings(etcd, batches);
+    this.restores = new EtcdRestores(clock, ttl);
+    this.outages = new Outages(clock);
+    outages.useTtl(ttl);
   }
 
   @Override
   public List<Grant> acquire(Collection<String> names, Owner owner, Duration ttl)
       throws LeaseException {
     storeFloor();
+    Map<String, Seen> found = outages.watch(() -> batches.look(names).some());
+    if (restores.sawRevision(found.values().stream().mapToLong(Seen::revision).max().orElse(0))) {
+      continueAbove(restores.highestToken());
+    }
+    heldByOthers.keySet().retainAll(Set.copyOf(names));
     Map<String, Seen> free = new LinkedHashMap<>();
     Map<String, RequestOp> forgotten = new LinkedHashMap<>();
-    batches
-        .look(names)
-        .some()
-        .forEach(
-            (name, seen) -> {
-              KeyValue leader = seen.leader();
-              KeyValue wanted = seen.wanted();
-              if (leader != null && EtcdKeys.isOf(owner, leader)) {
-                forgotten.put(name, EtcdKeys.of(name).free(leader.getCreateRevision()));
-              } else if (leader != null) {
-                return;
-              }
-              if (wanted == null || EtcdKeys.names(wanted, owner)) {
-                free.put(name, seen);
-              }
-            });
+    found.forEach(
+        (name, seen) -> {
+          KeyValue leader = seen.leader();
+          KeyValue wanted = seen.wanted();
+          if (leader != null && EtcdKeys.isOf(owner, leader)) {
+            forgotten.put(name, EtcdKeys.of(name).free(leader.getCreateRevision()));
+          } else if (leader != null) {
+            restores.saw(EtcdKeys.token(leader));
+            heldByOthers.put(name, outages.count());
+            return;
+          }
+          if (wanted == null ? !isKeptForItsHolder(name) : EtcdKeys.names(wanted, owner)) {
+            free.put(name, seen);
+          }
+        });
     batches.change(forgotten);
-    return free.isEmpty() ? List.of() : take(free, owner, ttl, free.size() == names.size());
+    return free.isEmpty() || restores.isWaiting()
+        ? List.of()
+        : take(free, owner, ttl, free.size() == names.size());
+  }
+
+  /** G11: its lease may have expired in an outage that this process had, too. */
+  private boolean isKeptForItsHolder(String name) {
+    Long outagesThen = heldByOthers.get(name);
+    return outagesThen != null && outages.isHeadStart(outagesThen, ttl);
+  }
+
+  /** G10: the floor also lifts the tokens of replicas that never saw this one. */
+  private void continueAbove(long token) throws LeaseException {
+    raiseTokenFloor(Math.min(token, TokenFloor.HIGHEST));
+    storeFloor();
   }
 
   /**
@@ -105,6 +134,7 @@ public final class EtcdLeases implements LeaseBackend {
    */
   private List<Grant> take(Map<String, Seen> free, Owner owner, Duration ttl, boolean areAll)
       throws LeaseException {
+    long highest = restores.highestToken();
     EtcdFloor floor = storedFloor();
     long lease = holdings.newLease(ttl);
     Map<String, RequestOp> steps = new LinkedHashMap<>();
@@ -120,9 +150,18 @@ public final class EtcdLeases implements LeaseBackend {
               if (revision > 0) {
                 Grant grant = new Grant(name, owner, ttl, floor.value() + revision);
                 holdings.taken(grant, revision, lease);
+                heldByOthers.remove(name);
+                restores.saw(grant.token());
                 grants.add(grant);
               }
             });
+    if (grants.stream().anyMatch(grant -> grant.token() <= highest)) {
+      // The floor was lost, or the revision fell unseen.
+      restores.noticed();
+      continueAbove(highest);
+      holdings.release(grants);
+      return List.of();
+    }
     return grants;
   }
 
@@ -174,6 +213,7 @@ public final class EtcdLeases implements LeaseBackend {
   public Map<String, Leader> holders(String prefix) throws LeaseException {
     Map<String, Leader> holders = new LinkedHashMap<>();
     for (KeyValue key : transact(EtcdKeys.leadersUnder(prefix)).getResponseRange().getKvsList()) {
+      restores.saw(EtcdKeys.token(key));
       holders.put(EtcdKeys.name(key), EtcdKeys.leader(key));
     }
     return holders;

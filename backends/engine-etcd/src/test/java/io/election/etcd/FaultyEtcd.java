@@ -26,7 +26,7 @@ final class FaultyEtcd implements Etcd {
   Predicate<Message> withholds = request -> false;
   BiFunction<Message, Reply, Reply> onReply = (request, reply) -> reply;
 
-  private final Etcd etcd;
+  private Etcd etcd;
 
   FaultyEtcd(EtcdServers servers) {
     this(EtcdCluster.at(servers.addresses()));
@@ -34,6 +34,12 @@ final class FaultyEtcd implements Etcd {
 
   FaultyEtcd(EtcdCluster cluster) {
     this.etcd = new EtcdConnection(cluster, Duration.ofSeconds(30));
+  }
+
+  /** Turns to other servers, which is how a restore looks to a client. */
+  void moveTo(EtcdServers servers) {
+    etcd.close();
+    etcd = new EtcdConnection(EtcdCluster.at(servers.addresses()), Duration.ofSeconds(30));
   }
 
   /** Whether a request changes the keys of names. */
