@@ -197,6 +197,11 @@ public final class LeaseTable implements LeaseRecords {
   }
 
   @Override
+  public boolean allowsSessions() {
+    return true;
+  }
+
+  @Override
   public String description() {
     return setup.description()
         + "; if the database loses its latest commits, it can forget who leads";

@@ -120,7 +120,7 @@ abstract class RecordRulesContract extends DatabaseTestBase {
     assertThat(table.touch(List.of(held("shards/6", "ada")))).containsExactly("shards/6");
   }
 
-  /** The statement is that of the guide. */
+  /** The statements are those of the guide. */
   @Test
   void rowsUnderTheFloorCanBeDeleted() throws Exception {
     RecordBackend ada = replica();
@@ -142,5 +142,36 @@ abstract class RecordRulesContract extends DatabaseTestBase {
     assertThat(table(url).write(held("billing", "late"), "2"))
         .as("a write for the deleted row")
         .isFalse();
+  }
+
+  @Test
+  void manyNamesAreRenewedByOneRowAndTakenOverAfterTheTtl() throws Exception {
+    RecordBackend ada = replica();
+    RecordBackend bob = replica();
+    List<Grant> grants = ada.acquire(shards(20), ADA, TTL);
+    for (int renewal = 0; renewal < 4; renewal++) {
+      clock.addAndGet(TTL.toNanos() / 2);
+      assertThat(ada.renew(grants).values()).hasSize(20).containsOnly(Renewal.RENEWED);
+      assertThat(bob.acquire(shards(20), BOB, TTL)).isEmpty();
+    }
+    assertThat(column(url, "SELECT name FROM election_lease WHERE beat > 2"))
+        .containsExactly("election-session-1");
+    assertThat(bob.holders("shards/")).hasSize(20);
+
+    Servers.execute(url, "DELETE FROM election_lease WHERE name LIKE 'election-session-%'");
+    assertThat(bob.acquire(shards(20), BOB, TTL)).isEmpty();
+    assertThat(ada.renew(grants).values()).hasSize(20).containsOnly(Renewal.RENEWED);
+
+    Servers.execute(
+        url, "UPDATE election_lease SET wanted = 'bob', beat = beat + 1 WHERE name = 'shards/0'");
+    assertThat(ada.renew(grants)).containsEntry(grants.get(0), Renewal.WANTED_ELSEWHERE);
+    ada.release(grants.subList(0, 2));
+    assertThat(bob.acquire(shards(20), BOB, TTL)).hasSize(2);
+
+    clock.addAndGet(TTL.toNanos());
+    assertThat(bob.acquire(List.of("shards/2"), BOB, TTL)).hasSize(1);
+    assertThat(replica().acquire(shards(20), new Owner("eve", "", "3"), TTL)).hasSize(17);
+    assertThat(ada.renew(grants).values()).containsOnly(Renewal.LOST);
+    assertThat(logged()).noneMatch(line -> line.startsWith("WARNING election"));
   }
 }

@@ -38,11 +38,9 @@ public record LeaseRecord(
     return new LeaseRecord(grant.name(), grant.owner(), grant.token(), grant.ttl(), "");
   }
 
-  /** G9: a renewal undoes an edit that has shortened the ttl. */
-  LeaseRecord renewedBy(Grant grant) {
-    return ttl.compareTo(grant.ttl()) < 0
-        ? new LeaseRecord(name, holder, token, grant.ttl(), wanted)
-        : this;
+  /** G9: undoes an edit that has shortened the ttl. */
+  LeaseRecord withTtlOfAtLeast(Duration least) {
+    return ttl.compareTo(least) < 0 ? new LeaseRecord(name, holder, token, least, wanted) : this;
   }
 
   boolean isHeldBy(Grant grant) {

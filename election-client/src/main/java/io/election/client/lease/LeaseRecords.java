@@ -103,6 +103,15 @@ public interface LeaseRecords extends AutoCloseable {
     return Set.of();
   }
 
+  /**
+   * Whether a process with many names may renew one further record in place of theirs (rule G15).
+   * That needs {@link #touch}, calls that are not parallel, and a server that stores the instance
+   * and the ttl in milliseconds exactly. Never blocks.
+   */
+  default boolean allowsSessions() {
+    return false;
+  }
+
   /** See {@link io.election.api.lease.LeaseBackend#callPolicy}. */
   default CallPolicy callPolicy() {
     return CallPolicy.DEFAULT;

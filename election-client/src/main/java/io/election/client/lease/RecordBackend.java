@@ -31,10 +31,10 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Leases on a server that only stores records. Each renewal writes the record anew. Who wants to
- * take over looks at it until it has stood unchanged for the holder's ttl by its own clock (rule
- * G3): then the holder's lease is over, since that counts from before the write. Nobody compares
- * times of day, and the server needs no clock.
+ * Leases on a server that only stores records. Each renewal writes the record anew, or the record
+ * of its session (rule G15). Who wants to take over looks at it until it has stood unchanged for
+ * the holder's ttl by its own clock (rule G3): then the holder's lease is over, since that counts
+ * from before the write. Nobody compares times of day, and the server needs no clock.
  */
 public final class RecordBackend implements LeaseBackend {
 
@@ -50,6 +50,10 @@ public final class RecordBackend implements LeaseBackend {
 
   private final Sightings sightings = new Sightings();
   private final Outages outages;
+  private final SessionRenewals sessions;
+
+  /** The records as a process sees and writes them that is not their holder. */
+  private final LeaseRecords view;
 
   /**
    * @param clock nanoseconds of a monotonic clock; that of the session that calls this
@@ -58,6 +62,8 @@ public final class RecordBackend implements LeaseBackend {
     this.records = records;
     this.clock = clock;
     this.outages = new Outages(clock);
+    this.sessions = new SessionRenewals(records, clock);
+    this.view = new SessionView(records, instance -> false);
   }
 
   @Override
@@ -66,7 +72,7 @@ public final class RecordBackend implements LeaseBackend {
     storeFloor();
     sightings.useTtl(ttl);
     outages.useTtl(ttl);
-    Map<String, Sighting> seen = look(names, () -> records.read(names));
+    Map<String, Sighting> seen = look(names, () -> view.read(names));
     long now = clock.getAsLong();
     Map<String, Sighting> free = new LinkedHashMap<>();
     List<Stored> repairs = new ArrayList<>();
@@ -98,7 +104,7 @@ public final class RecordBackend implements LeaseBackend {
           long token = Math.max(floor, highest) + 1;
           writes.add(new Stored(new LeaseRecord(name, owner, token, ttl, ""), sighting.version()));
         });
-    WriteResults results = records.writeAll(writes);
+    WriteResults results = new SessionView(records, owner.instance()::equals).writeAll(writes);
     noteFailures(names, results.failed(), ttl);
     List<Grant> grants = new ArrayList<>();
     for (Stored write : writes) {
@@ -190,7 +196,7 @@ public final class RecordBackend implements LeaseBackend {
   private void tryToWrite(List<Stored> writes) {
     try {
       if (!writes.isEmpty()) {
-        records.writeAll(writes.stream().limit(records.callPolicy().namesPerCall()).toList());
+        view.writeAll(writes.stream().limit(records.callPolicy().namesPerCall()).toList());
       }
     } catch (LeaseException unwritten) {
       // The result of the call is right without it, and the next call tries again.
@@ -202,11 +208,11 @@ public final class RecordBackend implements LeaseBackend {
     sightings.forgetUnused(clock.getAsLong());
     Map<String, LeaseRecord> held = new LinkedHashMap<>();
     grants.forEach(grant -> held.put(grant.name(), LeaseRecord.of(grant)));
-    Set<String> touched = records.touch(List.copyOf(held.values()));
+    Set<String> touched = sessions.renew(List.copyOf(held.values()));
     RecordUpdate update =
         changeHeld(
             grants.stream().filter(grant -> !touched.contains(grant.name())).toList(),
-            LeaseRecord::renewedBy);
+            (record, grant) -> record.withTtlOfAtLeast(grant.ttl()));
     Map<Grant, Renewal> renewals = new LinkedHashMap<>();
     for (Grant grant : grants) {
       if (update.failed.containsKey(grant.name())) {
@@ -241,8 +247,7 @@ public final class RecordBackend implements LeaseBackend {
       Collection<Grant> grants, BiFunction<LeaseRecord, Grant, LeaseRecord> change) {
     Map<String, List<Grant>> byName =
         grants.stream().collect(groupingBy(Grant::name, LinkedHashMap::new, toList()));
-    return RecordUpdate.run(
-        records,
+    return sessions.detach(
         byName.keySet(),
         (name, record) ->
             record == null
@@ -266,19 +271,19 @@ public final class RecordBackend implements LeaseBackend {
           LeaseRecord next = change.apply(present == null ? LeaseRecord.unused(name) : present);
           return next.equals(present) ? null : next;
         };
-    RecordUpdate.run(records, List.of(name), edit).requireSuccess();
+    RecordUpdate.run(view, List.of(name), edit).requireSuccess();
   }
 
   @Override
   public Optional<Leader> observe(String name) throws LeaseException {
     List<String> names = List.of(name);
-    Sighting sighting = Objects.requireNonNull(look(names, () -> records.read(names)).get(name));
+    Sighting sighting = Objects.requireNonNull(look(names, () -> view.read(names)).get(name));
     return holder(sighting, clock.getAsLong());
   }
 
   @Override
   public Map<String, Leader> holders(String prefix) throws LeaseException {
-    Map<String, Sighting> seen = look(List.of(), () -> records.list(prefix));
+    Map<String, Sighting> seen = look(List.of(), () -> view.list(prefix));
     long now = clock.getAsLong();
     Map<String, Leader> holders = new HashMap<>();
     List<Stored> repairs = new ArrayList<>();

@@ -84,8 +84,11 @@ record Sighting(
         || Objects.equals(record.holder(), next.record.holder())) {
       return false;
     }
-    return version.equals(next.version)
-        || (next.record.token() == record.token() && next.record.holder() != null);
+    // A release detaches a record from its session, and so restores its ttl.
+    boolean isRelease =
+        next.record.holder() == null
+            && !next.record.ttl().equals(SessionId.storedTtl(record.ttl()));
+    return version.equals(next.version) || (next.record.token() == record.token() && !isRelease);
   }
 
   boolean isHeld() {

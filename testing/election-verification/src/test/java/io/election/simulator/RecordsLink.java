@@ -29,7 +29,9 @@ final class RecordsLink implements WorkerLink {
 
   RecordsLink(SimulatedWorker worker, LeaseRecords records, double maxClockDrift) {
     this.worker = worker;
-    this.backend = new RecordBackend(records, worker::now);
+    this.backend =
+        new RecordBackend(
+            worker.id % 3 == 0 ? records : new RecordsWithSessions(records), worker::now);
     this.session =
         new LeaseSession(
             new Owner(worker.name, "", String.valueOf(worker.id)),

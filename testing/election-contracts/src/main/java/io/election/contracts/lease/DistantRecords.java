@@ -58,6 +58,11 @@ public record DistantRecords(LeaseRecords records, LeaseNetwork network) impleme
   }
 
   @Override
+  public boolean allowsSessions() {
+    return records.allowsSessions();
+  }
+
+  @Override
   public String description() {
     return records.description();
   }

@@ -23,6 +23,7 @@ public final class RecordsTrial {
   private final SplittableRandom random;
   private final Replicas replicas;
   private final SimulatedTable table;
+  private boolean hasStandby;
 
   enum Scenario {
     EDIT,
@@ -32,6 +33,10 @@ public final class RecordsTrial {
     REPEATED_OUTAGES,
     LAGGING_READS,
     PURGE,
+    MANY_NAMES,
+    STRAY_NAME,
+    TRANSFER_BEHIND_A_STANDBY,
+    STALLED_STANDBY,
     RANDOM_FAULTS
   }
 
@@ -46,8 +51,10 @@ public final class RecordsTrial {
   private RecordsTrial(Scenario scenario, Version version, long seed) {
     this.version = version;
     this.random = new SplittableRandom(seed);
-    double drift = scenario == Scenario.RANDOM_FAULTS && random.nextBoolean() ? 0.49 : 0.05;
-    this.replicas = new Replicas(random.nextBoolean() ? 2 : 20, drift, random);
+    boolean allowsAnyDrift = scenario == Scenario.RANDOM_FAULTS || scenario == Scenario.MANY_NAMES;
+    double drift = allowsAnyDrift && random.nextBoolean() ? 0.49 : 0.05;
+    boolean hasSessions = scenario == Scenario.MANY_NAMES || random.nextInt(3) > 0;
+    this.replicas = new Replicas(hasSessions ? 10 : 2, drift, random);
     this.table = replicas.table;
   }
 
@@ -76,6 +83,10 @@ public final class RecordsTrial {
       case REPEATED_OUTAGES -> repeatedOutages();
       case LAGGING_READS -> laggingReads();
       case PURGE -> purge();
+      case MANY_NAMES -> manyNames();
+      case STRAY_NAME -> strayName();
+      case TRANSFER_BEHIND_A_STANDBY -> transferBehindAStandby();
+      case STALLED_STANDBY -> stalledStandby();
       case RANDOM_FAULTS -> randomFaults();
     }
   }
@@ -248,12 +259,61 @@ public final class RecordsTrial {
     replicas.kill(replica);
   }
 
+  /** G15 to G17: few writes, an earlier version that waits, and a take-over in the usual time. */
+  private void manyNames() {
+    LeaseClient holder = join(version);
+    join(Version.V0_1_0);
+    join(version);
+    Grant grant = holder.grant(NAME);
+    long before = table.rowVersions;
+    replicas.pass(30);
+    require(grant.equals(holder.grant(NAME)), "the holder has lost its name");
+    // Five renewals and about one row in each ttl, on a clock of up to twice the speed.
+    require(table.rowVersions - before < 30 * 12, "the writes grow with the names");
+    replicas.kill(holder);
+    replicas.pass(1.5);
+    replicas.requireLeaders();
+  }
+
+  /** G17: the holder gives a name up and cannot release it. */
+  private void strayName() {
+    LeaseClient holder = join(version);
+    join(version);
+    table.isRefused = record -> record.name().equals(NAME) && record.holder() == null;
+    holder.leave(NAME);
+    replicas.pass(3);
+    replicas.requireLeaders();
+  }
+
+  /** G16: the holder's reads lag, so it does not see a request for a transfer. */
+  private void transferBehindAStandby() {
+    LeaseClient holder = join(version);
+    LeaseClient other = join(version);
+    replicas.pass(3);
+    replicas.tables.get(holder).lagNanos = () -> nanos(3);
+    other.prefer(NAME, "replica-1");
+    replicas.pass(8);
+    require(other.grant(NAME) != null, "the name was not handed over");
+  }
+
+  /** G16: the other replica sees no renewal, so only the condition of its write stops it. */
+  private void stalledStandby() {
+    LeaseClient holder = join(version);
+    LeaseClient other = join(anyVersion());
+    Grant grant = holder.grant(NAME);
+    long stalledAt = replicas.world.nowNanos();
+    replicas.tables.get(other).lagNanos = () -> replicas.world.nowNanos() - stalledAt;
+    replicas.pass(30);
+    require(grant.equals(holder.grant(NAME)), "the holder has lost its name");
+  }
+
   /** All versions side by side, while processes and networks fail and some reads lag. */
   private void randomFaults() {
     join(version);
     join(version);
     join(anyVersion());
-    if (random.nextInt(3) == 0) {
+    hasStandby = random.nextInt(3) == 0;
+    if (hasStandby) {
       table.lagNanos = () -> random.nextBoolean() ? 0 : nanos(3);
     }
     double ttls = 0;
@@ -269,10 +329,19 @@ public final class RecordsTrial {
     replicas.requireLeaders();
   }
 
+  /** The guide allows this at any time, provided that reads go to the primary. */
+  private void deleteSessions() {
+    for (String name : table.rows().keySet()) {
+      if (!hasStandby && name.startsWith("election-session-")) {
+        table.set(name, null);
+      }
+    }
+  }
+
   private void strike() {
     LeaseClient replica = any(replicas.running);
     String name = any(replicas.names);
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(9)) {
       case 0 -> {
         replicas.kill(replica);
         replicas.start(anyVersion());
@@ -285,6 +354,7 @@ public final class RecordsTrial {
         replica.leave(name);
         replica.want(name);
       }
+      case 7 -> deleteSessions();
       default -> replica.prefer(name, "replica-" + random.nextInt(3));
     }
   }

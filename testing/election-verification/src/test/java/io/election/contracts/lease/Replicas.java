@@ -30,6 +30,7 @@ final class Replicas {
   final World world = new World(World.VIRTUAL, this::check);
   final SimulatedTable table = new SimulatedTable(world);
   final List<LeaseClient> running = new ArrayList<>();
+  final Map<LeaseClient, SimulatedTable> tables = new HashMap<>();
 
   /** The names that are checked. */
   final List<String> names;
@@ -72,9 +73,11 @@ final class Replicas {
     started++;
     LeaseNetwork network = new LeaseNetwork(world, random.split(), nanos(0.125));
     double rate = random.nextBoolean() ? 1 : 1 / (1 - drift);
+    SimulatedTable own = new SimulatedTable(table);
     LeaseClient replica =
-        new LeaseClient(world, network, new Server(table, version), owner, TTL, rate, drift);
+        new LeaseClient(world, network, new Server(own, version), owner, TTL, rate, drift);
     running.add(replica);
+    tables.put(replica, own);
     wanted.forEach(replica::want);
     return replica;
   }

@@ -1,5 +1,6 @@
 package io.election.contracts.lease;
 
+import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A table of leases that an operator edits, purges and restores, and whose reads may lag. */
@@ -18,15 +20,29 @@ final class SimulatedTable implements LeaseRecords {
   private final World world;
 
   /** All versions of each row by their time; an empty one stands for a deletion. */
-  private final Map<String, NavigableMap<Long, Optional<Stored>>> history = new TreeMap<>();
+  private final Map<String, NavigableMap<Long, Optional<Stored>>> history;
+
+  /** Has the count of versions and the faults that all replicas share. */
+  private final SimulatedTable shared;
 
   /** The age of the state that the next read gets. */
   LongSupplier lagNanos = () -> 0;
 
+  Predicate<LeaseRecord> isRefused = record -> false;
   long rowVersions;
 
   SimulatedTable(World world) {
     this.world = world;
+    this.history = new TreeMap<>();
+    this.shared = this;
+  }
+
+  /** The same rows for one replica, whose reads may have a lag of their own. */
+  SimulatedTable(SimulatedTable shared) {
+    this.world = shared.world;
+    this.history = shared.history;
+    this.shared = shared;
+    this.lagNanos = () -> shared.lagNanos.getAsLong();
   }
 
   private Map<String, Stored> rowsAt(long nanos, Collection<String> names) {
@@ -56,7 +72,7 @@ final class SimulatedTable implements LeaseRecords {
   }
 
   void put(LeaseRecord record) {
-    set(record.name(), new Stored(record, Long.toString(++rowVersions)));
+    set(record.name(), new Stored(record, Long.toString(++shared.rowVersions)));
   }
 
   void restore(Map<String, Stored> backup) {
@@ -74,7 +90,10 @@ final class SimulatedTable implements LeaseRecords {
   }
 
   @Override
-  public boolean write(LeaseRecord record, String version) {
+  public boolean write(LeaseRecord record, String version) throws LeaseException {
+    if (shared.isRefused.test(record)) {
+      throw new LeaseException("a trigger refuses the row", null);
+    }
     Stored row = row(record.name());
     boolean isLatest = version.equals(row == null ? NO_VERSION : row.version());
     if (isLatest) {
@@ -94,6 +113,11 @@ final class SimulatedTable implements LeaseRecords {
       }
     }
     return touched;
+  }
+
+  @Override
+  public boolean allowsSessions() {
+    return true;
   }
 
   @Override
