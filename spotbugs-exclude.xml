@@ -24,6 +24,11 @@
     <Class name="io.election.test.Standing"/>
     <Bug pattern="IS2_INCONSISTENT_SYNC"/>
   </Match>
+  <!-- The first beat of a row is no secret. It only has to differ from those of a deleted row. -->
+  <Match>
+    <Class name="io.election.jdbc.Dialect"/>
+    <Bug pattern="PREDICTABLE_RANDOM"/>
+  </Match>
   <!-- A simulation is repeated by its seed. -->
   <Match>
     <Class name="~io\.election\.simulator\..*"/>

@@ -76,7 +76,7 @@ final class EarlierRules implements LeaseBackend {
   /** These versions take a cleared holder for a release. */
   private static boolean isOffered(LeaseRecord record, Owner owner) {
     Owner holder = record.holder();
-    return holder == null || ClearedHolder.is(holder)
+    return (holder == null || ClearedHolder.is(holder))
         ? isWanted(record, owner)
         : holder.equals(owner);
   }

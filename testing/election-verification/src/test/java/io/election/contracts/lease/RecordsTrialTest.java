@@ -54,7 +54,7 @@ class RecordsTrialTest {
     replicas.pass(1);
     long before = replicas.table.rowVersions;
 
-    replicas.world.pass(Duration.ofSeconds(120).toNanos());
+    replicas.world.pass(Duration.ofMinutes(2).toNanos());
 
     assertThat((replicas.table.rowVersions - before) / 120).isBetween(8L, 29L);
     assertThat(replicas.running.get(7).grant("7/127").token()).isEqualTo(1);
