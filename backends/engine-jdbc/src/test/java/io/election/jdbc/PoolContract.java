@@ -19,6 +19,8 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +77,7 @@ abstract class PoolContract extends DatabaseTestBase {
 
   @Tag("long")
   @Timeout(600)
+  @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @MethodSource("allSetups")
   void applicationKeepsItsPoolThroughTenOutagesAndPeaks(

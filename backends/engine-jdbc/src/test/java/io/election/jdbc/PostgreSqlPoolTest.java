@@ -3,6 +3,8 @@ package io.election.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.election.contracts.FaultyLink;
 import io.election.contracts.FaultyLink.State;
 import java.net.URL;
@@ -143,7 +145,16 @@ class PostgreSqlPoolTest extends PoolContract {
   @Test
   void poolWithoutValidationLosesItsBrokenConnections() throws Exception {
     FaultyLink link = closedLater(new FaultyLink(port()));
-    LeaseTable table = table(pool(Pool.TOMCAT, through(link), 1, true), PATIENT);
+    DataSource pool =
+        closedLater(
+            AgroalDataSource.from(
+                new AgroalDataSourceConfigurationSupplier()
+                    .connectionPoolConfiguration(
+                        all ->
+                            all.maxSize(2)
+                                .connectionFactoryConfiguration(
+                                    one -> one.jdbcUrl(through(link))))));
+    LeaseTable table = table(pool, PATIENT);
     assertLeads(table);
 
     link.become(State.WORKING);
