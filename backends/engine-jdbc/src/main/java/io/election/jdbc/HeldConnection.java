@@ -64,6 +64,19 @@ record HeldConnection(
     }
   }
 
+  /** Returns it for a close that ends the session. On a dead socket, H2 would wait for ever. */
+  HeldConnection outsidePool() {
+    return new HeldConnection(
+        connection,
+        physical,
+        usualTimeoutMillis,
+        address,
+        () -> {
+          DriverInternals.closeSocketsOfH2(physical);
+          closing.close();
+        });
+  }
+
   void setNetworkTimeout(long millis) throws SQLException {
     try {
       if (usualTimeoutMillis >= 0) {

@@ -74,7 +74,7 @@ record KnownPool(
   /** Logs in. It blocks, and the caller closes the result. */
   HeldConnection open() throws SQLException {
     try {
-      return factory.call();
+      return factory.call().outsidePool();
     } catch (Exception failure) {
       throw SqlFailures.ofDriver(failure);
     }

@@ -6,6 +6,7 @@ import io.election.contracts.FaultyLink;
 import io.election.contracts.FaultyLink.State;
 import io.election.fixtures.servers.H2Server;
 import java.nio.file.Path;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,9 +57,9 @@ class H2ServerTest extends LeaseTableContract {
   void callEndsWithItsThreadWhenTheConnectionDiesSilently() throws Exception {
     FaultyLink link = closedLater(new FaultyLink(server.port()));
     // This pool does not validate a connection, so the statement finds it dead.
-    LeaseTable table =
-        table(
-            pool(Pool.TOMCAT, url.replace(":" + server.port(), ":" + link.port()), 1, true), HASTY);
+    // It is hidden, because nothing could end the login of a spare connection.
+    DataSource pool = pool(Pool.TOMCAT, through(link), 1, true);
+    LeaseTable table = table(Wrapping.OPAQUE.around(pool), HASTY);
     eventually(() -> renew(table));
 
     link.become(State.SILENT);
@@ -66,5 +67,25 @@ class H2ServerTest extends LeaseTableContract {
     eventually(() -> failure(() -> renew(table)).startsWith("the database does not answer: "));
     table.close();
     eventually(() -> ourThreads().isEmpty());
+  }
+
+  @Test
+  void spareThatDiedSilentlyIsClosed() throws Exception {
+    FaultyLink link = new FaultyLink(server.port());
+    DataSource pool = pool(Pool.TOMCAT, through(link), 1, true);
+    LeaseTable table = table(pool, PoolContract.MODERATE);
+    eventually(() -> renew(table));
+    closedLater(pool.getConnection());
+    closedLater(link);
+    eventually(() -> renew(table));
+
+    link.become(State.SILENT);
+    table.close();
+
+    eventually(() -> ourThreads().isEmpty());
+  }
+
+  private String through(FaultyLink link) {
+    return url.replace(":" + server.port(), ":" + link.port());
   }
 }
