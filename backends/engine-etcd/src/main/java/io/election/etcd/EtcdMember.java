@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
@@ -223,12 +224,27 @@ final class EtcdMember {
     if (request instanceof LeaseGrantRequest grant) {
       return call(entered, LeaseGrpc.getLeaseGrantMethod(), grant, deadline);
     } else if (request instanceof LeaseKeepAliveRequest keepAlive) {
-      // etcd has only a stream for that. One request and its answer make a stream, too.
-      return call(entered, LeaseGrpc.getLeaseKeepAliveMethod(), keepAlive, deadline);
+      return keepAlive(entered, keepAlive, deadline);
     } else if (request instanceof LeaseTimeToLiveRequest list) {
       return call(entered, LeaseGrpc.getLeaseTimeToLiveMethod(), list, deadline);
     }
     return call(entered, KVGrpc.getTxnMethod(), (TxnRequest) request, deadline);
+  }
+
+  /**
+   * etcd has only a stream for this. Its gRPC proxy drops the answer if our half is closed first.
+   */
+  private static CompletableFuture<LeaseKeepAliveResponse> keepAlive(
+      Channel channel, LeaseKeepAliveRequest request, Deadline deadline) {
+    CompletableFuture<LeaseKeepAliveResponse> answer = new CompletableFuture<>();
+    StreamObserver<LeaseKeepAliveRequest> stream =
+        LeaseGrpc.newStub(channel).withDeadline(deadline).leaseKeepAlive(new Answered<>(answer));
+    stream.onNext(request);
+    return answer.thenApply(
+        kept -> {
+          stream.onCompleted();
+          return kept;
+        });
   }
 
   private static <Q, A> CompletableFuture<A> call(
