@@ -28,10 +28,7 @@
       <groupId>io.election</groupId>
       <artifactId>election-client</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client-api</artifactId>
-    </dependency>
+    <!-- kubernetes-client-api is not named, so that it has the version of the application's kubernetes-client. -->
     <!-- The HTTP client of the JDK replaces Vert.x and Netty. -->
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -52,6 +49,8 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
+      <!-- Jackson 2 and 3 share this jar. Jackson 3 in fabric8 8 fails with an older one, and Jackson 2 accepts a newer one. -->
+      <version>2.22</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

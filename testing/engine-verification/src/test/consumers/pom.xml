@@ -16,6 +16,7 @@
     <module>etcd</module>
     <module>jdbc</module>
     <module>kubernetes</module>
+    <module>fabric8-8</module>
   </modules>
 
   <properties>

@@ -61,6 +61,15 @@ class ConsumerTest {
   }
 
   @Test
+  void besideFabric8OfTheNextMajorVersion() throws Exception {
+    try (LeaseApi kubernetes = new LeaseApi()) {
+      electsAndExits("fabric8-8", "OnKubernetes", kubernetes.address());
+    }
+    assertThat(versions(build.thirdParties("fabric8-8"), "io/fabric8/kubernetes-(client|model)"))
+        .containsExactly("8.0.0");
+  }
+
+  @Test
   void clientRunsWithoutJacksonAndWithoutTheEngine() throws Exception {
     try (ScriptedNode node = CannedNode.start()) {
       electsAndExits("client", "OnCluster", node.url());

@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.Leadership;
 import io.election.client.LeasedElections;
 import io.election.kubernetes.KubernetesElections;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,6 +21,8 @@ public final class OnKubernetes {
     try (KubernetesClient client = new KubernetesClientBuilder().withConfig(cluster).build();
         LeasedElections elections =
             KubernetesElections.on(client).ttl(Duration.ofSeconds(20)).open()) {
+      // The application's own use of fabric8 must keep working.
+      System.out.println(client.getKubernetesSerialization().asJson(new ConfigMap()));
       Leadership leadership =
           elections.election("billing").awaitLeadership(Duration.ofMinutes(1)).orElseThrow();
       System.out.println("won with token " + leadership.term());
