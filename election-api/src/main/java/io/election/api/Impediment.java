@@ -23,7 +23,7 @@ public record Impediment(Kind kind, String detail) {
     LEARNING("this node is being admitted and does not vote yet", "it votes"),
     /** It is in no list of members: it was removed, or waits until it is added (rule C8). */
     NO_MEMBER("this node is not a member", "it is a member"),
-    /** Its store has failed (rule T5). */
+    /** Its store has failed (rule T5), or another {@link Engine} cannot work with its server. */
     STORE(
         "the store failed, so this node neither votes nor leads until it recovers",
         "the store works again"),

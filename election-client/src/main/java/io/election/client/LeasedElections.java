@@ -233,6 +233,14 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     return keeper.trouble();
   }
 
+  /**
+   * Returns whether the current {@link #trouble} is {@linkplain LeaseException#permanent
+   * permanent}. A health check should then be down. Never blocks.
+   */
+  public boolean hasPermanentFault() {
+    return keeper.hasPermanentFault();
+  }
+
   @Override
   public void leave(String name) {
     participation.leave(name);

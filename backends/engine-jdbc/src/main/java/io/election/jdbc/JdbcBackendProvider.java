@@ -51,7 +51,8 @@ public final class JdbcBackendProvider implements LeaseBackendProvider {
                             .orElse(
                                 "election.engine=jdbc needs a DataSource, and the application has none")));
     return Optional.of(
-        (clock, ttl) -> new RecordBackend(new LeaseTable(database, ttl, options), clock));
+        (clock, ttl) ->
+            new RecordBackend(new LeaseTable(database, ttl, options).requireSupported(), clock));
   }
 
   static JdbcOptions options(Function<String, Optional<String>> keys) {

@@ -47,7 +47,8 @@ class JdbcLeaseBackendFactory implements LeaseBackendFactory {
         JdbcBackendProvider.options(key -> config.getOptionalValue(key, String.class));
     boolean hasFlyway = MigrationWait.hasFlyway();
     MigrationWait migrations = new MigrationWait(() -> hasFlyway && !hasStarted, clock);
-    return new RecordBackend(new LeaseTable(database(), ttl, options, migrations), clock);
+    return new RecordBackend(
+        new LeaseTable(database(), ttl, options, migrations).requireSupported(), clock);
   }
 
   private DataSource database() {

@@ -29,6 +29,7 @@ final class SqlFailures {
   private static final Set<Integer> MYSQL_LOCKED = Set.of(1205, 3572);
   private static final Set<Integer> MYSQL_READ_ONLY = Set.of(1290, 1836);
   private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
+  private static final Set<Integer> MYSQL_UNSUPPORTED = Set.of(1064, 1235, 1273);
   private static final int MYSQL_CHECK_VIOLATED = 3819;
 
   /** Causes may form a circle. */
@@ -94,7 +95,21 @@ final class SqlFailures {
     if (isOfConnection(failure)) {
       return new LeaseException(NO_ANSWER + words(failure) + BROKEN, failure);
     }
-    return new LeaseException("the database refuses: " + words(failure) + remedy(failure), failure);
+    return worded("the database refuses: " + words(failure) + remedy(failure), failure);
+  }
+
+  /** The result is permanent if the server lacks the syntax, a feature, a function or a column. */
+  static LeaseException worded(String message, SQLException failure) {
+    boolean isPermanent =
+        failure instanceof Dialect.Unsupported
+            || causes(failure)
+                .anyMatch(
+                    cause ->
+                        has(cause, "0A000", "42601", "42883", "42703", "42S22")
+                            || MYSQL_UNSUPPORTED.contains(cause.getErrorCode()));
+    return isPermanent
+        ? LeaseException.permanent(message, failure)
+        : new LeaseException(message, failure);
   }
 
   static boolean isReadOnly(SQLException failure) {

@@ -105,7 +105,7 @@ final class TableSetup {
           ? threads.callOnPool(this::findOrCreate)
           : threads.call(this::findOrCreate);
     } catch (Unusable | Dialect.Unsupported failure) {
-      throw new LeaseException(String.valueOf(failure.getMessage()), failure);
+      throw SqlFailures.worded(String.valueOf(failure.getMessage()), failure);
     } catch (SQLException failure) {
       throw SqlFailures.of(failure);
     }

@@ -2,7 +2,9 @@ package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Election;
 import io.election.api.lease.LeaseException;
+import io.election.client.LeasedElections;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -201,6 +203,51 @@ class DataSourceTroubleTest extends DatabaseTestBase {
 
     assertThat(failure(() -> table.read(BILLING)))
         .startsWith("the database is " + named + ", and engine-jdbc supports only PostgreSQL");
+  }
+
+  @Test
+  void unsupportedDatabaseIsAPermanentFault() throws Exception {
+    LeasedElections elections = closedLater(JdbcElections.on(database("Oracle", "23")).open());
+    elections.election("billing");
+
+    eventually(elections::hasPermanentFault);
+  }
+
+  @Test
+  void foreignTableIsAPermanentFaultUntilItIsGone() throws Exception {
+    Servers.execute(url, "CREATE TABLE election_lease (name VARCHAR(9) PRIMARY KEY)");
+    LeasedElections elections = closedLater(JdbcElections.on(pool(url)).ttl(HASTY).open());
+    Election billing = elections.election("billing");
+    eventually(elections::hasPermanentFault);
+
+    Servers.execute(url, "DROP TABLE election_lease");
+
+    eventually(() -> billing.isLeader() && !elections.hasPermanentFault());
+  }
+
+  @Test
+  void lostLeaseIsAWarningWithItsCause() throws Exception {
+    Spy spy = new Spy(pool(url));
+    LeasedElections elections = closedLater(JdbcElections.on(spy.source()).ttl(HASTY).open());
+    Election billing = elections.election("billing");
+
+    // On a busy machine, a lease may expire before any call has failed.
+    eventually(
+        () -> {
+          spy.listen(sql -> {});
+          eventually(billing::isLeader);
+          spy.listen(
+              sql -> {
+                throw new SQLException("disk full", "53100");
+              });
+          eventually(() -> !billing.isLeader() && elections.trouble().isPresent());
+          return logged().stream()
+              .anyMatch(
+                  line ->
+                      line.matches("WARNING .* no longer leads .*billing.*expired: .*disk full.*"));
+        });
+    assertThat(elections.hasPermanentFault()).isFalse();
+    spy.listen(sql -> {});
   }
 
   private DataSource database(String product, String version) throws SQLException {

@@ -35,8 +35,9 @@ public interface LeaseBackendProvider {
    * Makes all checks of {@link #open}, and opens nothing. A new engine need not implement it: the
    * frameworks apply its result at once.
    *
-   * @return a function that takes the clock and the ttl, refuses nothing, and returns a backend
-   *     that accepts a floor for tokens; empty, by default, if only {@link #open} can check
+   * @return a function that takes the clock and the ttl, refuses only a server that can never work,
+   *     and returns a backend that accepts a floor for tokens; empty, by default, if only {@link
+   *     #open} can check
    * @throws IllegalArgumentException as {@link #open} does
    */
   default Optional<BiFunction<LongSupplier, Duration, LeaseBackend>> prepare(

@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,7 @@ public final class EngineMonitor implements ElectionMonitor {
 
   private final Supplier<Engine> engine;
   private final Supplier<Optional<String>> trouble;
+  private final BooleanSupplier isPermanent;
   private final String clusterId;
   private final int nodeId;
   private final Election election;
@@ -55,6 +57,18 @@ public final class EngineMonitor implements ElectionMonitor {
       String clusterId,
       int nodeId,
       Election election) {
+    this(engine, trouble, () -> false, clusterId, nodeId, election);
+  }
+
+  /** Also takes whether the trouble is permanent, which turns health down. */
+  public EngineMonitor(
+      Supplier<Engine> engine,
+      Supplier<Optional<String>> trouble,
+      BooleanSupplier isPermanent,
+      String clusterId,
+      int nodeId,
+      Election election) {
+    this.isPermanent = isPermanent;
     this.engine = engine;
     this.trouble = trouble;
     this.clusterId = clusterId;
@@ -94,10 +108,19 @@ public final class EngineMonitor implements ElectionMonitor {
         !leads && leader.isPresent(),
         false,
         engine.get().name(),
-        trouble.get().map(cause -> new Impediment(Impediment.Kind.ENGINE, cause)).orElse(null),
+        trouble.get().map(this::impediment).orElse(null),
         Configuration.NONE,
         List.of(),
         Duration.ofNanos(System.nanoTime() - beganNanos));
+  }
+
+  /** Health checks show the detail of a failed store to everybody, so it quotes no driver. */
+  private Impediment impediment(String cause) {
+    return isPermanent.getAsBoolean()
+        ? new Impediment(
+            Impediment.Kind.STORE,
+            "the election engine cannot work with its server; the log says why")
+        : new Impediment(Impediment.Kind.ENGINE, cause);
   }
 
   @Override

@@ -72,7 +72,13 @@ record Participant(
           Election election = client.observedElection(name);
           return new Entered(
               election,
-              new EngineMonitor(described, client::trouble, name, id.getAsInt(), election));
+              new EngineMonitor(
+                  described,
+                  client::trouble,
+                  client::hasPermanentFault,
+                  name,
+                  id.getAsInt(),
+                  election));
         },
         () -> client,
         target -> transfer(client, name, target),

@@ -1,6 +1,7 @@
 package io.election.framework;
 
 import io.election.member.keys.StartRefusedException;
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -14,11 +15,14 @@ final class SharedDatabaseCheck {
   private SharedDatabaseCheck() {}
 
   /**
-   * Takes one connection.
+   * Takes one connection, unless the data source names another database.
    *
    * @throws StartRefusedException if no other process can reach this database
    */
   static void require(DataSource database) {
+    if (namesAnotherDatabase(database)) {
+      return;
+    }
     String url;
     try (Connection connection = database.getConnection()) {
       url = String.valueOf(connection.getMetaData().getURL());
@@ -30,5 +34,23 @@ final class SharedDatabaseCheck {
       throw new StartRefusedException(
           "the DataSource is an H2 database in this process's memory, so every replica would lead; connect to a database that the replicas share, or write election.engine=jdbc to run a single replica");
     }
+  }
+
+  /** A login to an unreachable server would hold up the start. */
+  private static boolean namesAnotherDatabase(DataSource database) {
+    for (Method getter : database.getClass().getMethods()) {
+      if (getter.getName().matches("get(JdbcUrl|Url|TargetDataSource)")
+          && getter.getParameterCount() == 0) {
+        try {
+          Object value = getter.invoke(database);
+          return value instanceof DataSource target
+              ? namesAnotherDatabase(target)
+              : value instanceof String url && url.matches("jdbc:(postgresql|mysql|mariadb):.*");
+        } catch (ReflectiveOperationException hidden) {
+          return false;
+        }
+      }
+    }
+    return false;
   }
 }

@@ -1,10 +1,12 @@
 package io.election.client.internal.elections;
 
 import io.election.api.Leader;
+import io.election.api.LossReason;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.named.Client;
+import io.election.api.named.ElectionName;
 import io.election.api.named.Numbered;
 import io.election.client.lease.LeaseSession;
 import io.election.client.lease.LeaseSession.Answer;
@@ -37,6 +39,7 @@ public final class BackendKeeper extends LeaseKeeper {
   private final LeaseSession session;
 
   private volatile @Nullable String trouble;
+  private volatile @Nullable String permanentCause;
   private @Nullable CompletableFuture<Void> releasedAll;
   private boolean hasAnswers;
   private @Nullable String reported;
@@ -107,6 +110,27 @@ public final class BackendKeeper extends LeaseKeeper {
   /** The current cause for which any name is not acquired, renewed or released. For any thread. */
   public Optional<String> trouble() {
     return Optional.ofNullable(trouble);
+  }
+
+  /** Whether the current trouble is one that waiting does not end. For any thread. */
+  public boolean hasPermanentFault() {
+    String cause = permanentCause;
+    return cause != null && cause.equals(trouble);
+  }
+
+  @Override
+  void logLoss(String name, LossReason reason) {
+    if (reason == LossReason.LOST_MAJORITY) {
+      say(
+          Level.WARNING,
+          "no longer leads "
+              + ElectionName.shown(name)
+              + " (its lease expired: "
+              + trouble().orElse("this process was paused, or the server dropped the lease")
+              + ")");
+    } else {
+      super.logLoss(name, reason);
+    }
   }
 
   /** Completes when nothing is left that has to be given back. On the keeper's thread. */
@@ -188,6 +212,9 @@ public final class BackendKeeper extends LeaseKeeper {
 
   private void failed(Call call, Throwable failure) {
     String cause = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    if (failure instanceof LeaseException refusal && refusal.isPermanent()) {
+      permanentCause = cause;
+    }
     synchronized (session) {
       call.failed(clock.getAsLong(), cause);
     }

@@ -1,6 +1,7 @@
 package io.election.client.internal.elections;
 
 import io.election.api.Leader;
+import io.election.api.LossReason;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
@@ -112,6 +113,10 @@ abstract class LeaseKeeper {
 
   /** The level at which the beginning and the end of a leadership are logged. */
   abstract Level levelOfLeaderships();
+
+  void logLoss(String name, LossReason reason) {
+    say(levelOfLeaderships(), "no longer leads " + ElectionName.shown(name) + " (" + reason + ")");
+  }
 
   /** Tells what keeps the client from taking part not only to the log. To be called once. */
   public void onTrouble(Consumer<? super String> listener) {
@@ -291,9 +296,7 @@ abstract class LeaseKeeper {
       nextRiskNanos = clock.getAsLong();
     } else if (effect instanceof ClientEffect.Ended<LeasedElection> ended) {
       String name = ended.election().name();
-      say(
-          levelOfLeaderships(),
-          "no longer leads " + ElectionName.shown(name) + " (" + ended.reason() + ")");
+      logLoss(name, ended.reason());
       ended
           .election()
           .lost(ended.token(), ended.reason())
