@@ -11,6 +11,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.sql.Connection;
 import java.sql.Driver;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
 import java.util.concurrent.FutureTask;
@@ -165,7 +166,8 @@ class PostgreSqlPoolTest extends PoolContract {
   /** An application server loads the driver in a module that the application does not see. */
   @Test
   void driverOfAnotherClassLoaderPreparesNoNamedStatement() throws Exception {
-    URL jar = org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation();
+    URL jar =
+        DriverManager.getDriver(url).getClass().getProtectionDomain().getCodeSource().getLocation();
     URLClassLoader module =
         closedLater(new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader()));
     Driver driver =
