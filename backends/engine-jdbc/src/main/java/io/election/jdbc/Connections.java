@@ -120,18 +120,6 @@ final class Connections {
       return null;
     }
 
-    private boolean answers(HeldConnection held) {
-      try {
-        // Not every driver obeys the limit of isValid.
-        held.setNetworkTimeout(deadlines.connection().toMillis());
-        boolean isValid = held.connection().isValid((int) deadlines.statement().toSeconds() + 1);
-        held.setNetworkTimeout(held.usualTimeoutMillis());
-        return isValid;
-      } catch (SQLException | RuntimeException broken) {
-        return false;
-      }
-    }
-
     @Override
     public void giveBack(HeldConnection held, @Nullable SQLException failure) {
       if (isBroken(held, failure)) {
@@ -153,7 +141,28 @@ final class Connections {
   private void keep(@Nullable HeldConnection next) {
     HeldConnection previous = swap(next);
     if (previous != null) {
-      previous.close();
+      retire(previous);
+    }
+  }
+
+  /** A kept connection may have died, and a pool trusts one that has just come back. */
+  private void retire(HeldConnection held) {
+    if (keepsOne && !answers(held)) {
+      held.discard();
+    } else {
+      held.close();
+    }
+  }
+
+  private boolean answers(HeldConnection held) {
+    try {
+      // Not every driver obeys the limit of isValid.
+      held.setNetworkTimeout(deadlines.connection().toMillis());
+      boolean isValid = held.connection().isValid((int) deadlines.statement().toSeconds() + 1);
+      held.setNetworkTimeout(held.usualTimeoutMillis());
+      return isValid;
+    } catch (SQLException | RuntimeException broken) {
+      return false;
     }
   }
 
@@ -215,7 +224,7 @@ final class Connections {
     HeldConnection last = swap(null);
     isClosed = true;
     if (last != null) {
-      timer.execute(last::close);
+      timer.execute(() -> retire(last));
     }
     timer.shutdown();
   }

@@ -105,7 +105,9 @@ record HeldConnection(
   void discard() {
     DriverInternals.removeFromPool(connection);
     abort();
-    // Most pools drop a connection on which they see a call fail.
+    // Most pools drop a connection on which they see a call fail as closed.
+    // Drivers differ in which call does that.
+    quietly(connection::clearWarnings);
     quietly(() -> connection.setNetworkTimeout(Runnable::run, Math.max(0, usualTimeoutMillis)));
     close();
   }

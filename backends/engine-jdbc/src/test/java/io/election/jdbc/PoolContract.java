@@ -194,6 +194,18 @@ abstract class PoolContract extends DatabaseTestBase {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void discardedConnectionIsNotLentAgain(Pool kind) throws Exception {
+    DataSource pool = inSales(kind, url, 1, true);
+    HeldConnection held = HeldConnection.of(pool.getConnection());
+    held.setNetworkTimeout(1000);
+
+    held.discard();
+
+    assertIntact(pool, 1, true);
+  }
+
   private boolean allCanWrite(DataSource pool) {
     try (Borrowed all = borrow(pool, SIZE)) {
       for (Connection connection : all.connections()) {

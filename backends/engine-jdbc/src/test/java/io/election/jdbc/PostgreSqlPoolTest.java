@@ -13,6 +13,8 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
@@ -104,6 +106,29 @@ class PostgreSqlPoolTest extends PoolContract {
     table.close();
     last.get().close();
     rest.close();
+    assertIntact(pool, SIZE, true);
+  }
+
+  @Test
+  void keptConnectionThatDiedIsNotLentAgain() throws Exception {
+    HikariDataSource pool = (HikariDataSource) inSales(Pool.HIKARI, url, SIZE, true);
+    borrow(pool, SIZE).close();
+    LeaseTable table = table(Wrapping.OPAQUE.around(pool), MODERATE);
+    eventually(() -> renew(table) && pool.getHikariPoolMXBean().getActiveConnections() == 1);
+    List<String> others = new ArrayList<>(List.of("pg_backend_pid()"));
+    try (Borrowed rest = borrow(pool, SIZE - 1)) {
+      for (Connection connection : rest.connections()) {
+        others.addAll(column(connection, "SELECT pg_backend_pid()"));
+      }
+      String kill =
+          "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND pid NOT IN ("
+              + String.join(", ", others)
+              + ")";
+      eventually(() -> column(url, kill).isEmpty());
+    }
+
+    table.close();
+
     assertIntact(pool, SIZE, true);
   }
 
