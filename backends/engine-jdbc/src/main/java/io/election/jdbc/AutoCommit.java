@@ -45,7 +45,7 @@ final class AutoCommit {
     }
   }
 
-  private static void repeatSetup(Connection connection, KnownPool pool) throws SQLException {
+  static void repeatSetup(Connection connection, KnownPool pool) throws SQLException {
     if (pool.schema().isPresent()) {
       connection.setSchema(pool.schema().get().toString());
     }

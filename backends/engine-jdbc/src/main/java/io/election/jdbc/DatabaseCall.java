@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,8 @@ final class DatabaseCall {
 
   /** For the running thread only. */
   private @Nullable HeldConnection held;
+
+  private volatile boolean wasAutoCommit;
 
   // The rest is guarded by this.
   private long deadlineNanos;
@@ -116,7 +119,7 @@ final class DatabaseCall {
   }
 
   private <T> T inAutoCommit(HeldConnection own, Work<T> work) throws SQLException {
-    boolean wasAutoCommit = own.connection().getAutoCommit();
+    wasAutoCommit = own.connection().getAutoCommit();
     try {
       own.setNetworkTimeout(deadlines.network().toMillis());
       if (!wasAutoCommit) {
@@ -152,6 +155,11 @@ final class DatabaseCall {
 
   Connection connection() {
     return Objects.requireNonNull(held).connection();
+  }
+
+  /** Returns the pool if it is known, and the connection came without auto-commit. */
+  Optional<KnownPool> poolWithoutAutoCommit() {
+    return wasAutoCommit ? Optional.empty() : KnownPool.behind(database);
   }
 
   /** Runs a statement within the usual time. */

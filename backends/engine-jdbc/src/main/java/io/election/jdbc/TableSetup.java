@@ -231,7 +231,7 @@ final class TableSetup {
   /** The bare name comes first, because replicas of version 0.1.0 use that. */
   private String schemaByDefault(DatabaseCall call, Dialect dialect, String name)
       throws SQLException {
-    Optional<String> found = dialect.schemaOf(call, name);
+    Optional<String> found = UncommittedSchema.schemaOf(call, dialect, name);
     if (found.isPresent()) {
       return found.get();
     }

@@ -55,6 +55,37 @@ class PostgreSqlPoolTest extends PoolContract {
     assertIntact(pool, 1, false);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"HIKARI", "AGROAL", "TOMCAT"})
+  void rollbackOfAnEarlierBorrowerDoesNotMoveTheTable(Pool kind) throws Exception {
+    DataSource pool = inSales(kind, url, 1, false);
+    try (Connection earlier = pool.getConnection()) {
+      earlier.rollback();
+    }
+
+    assertLeads(table(pool, PATIENT));
+
+    assertThat(column(url, "SELECT schemaname FROM pg_tables WHERE tablename = 'election_lease'"))
+        .containsExactly(sales);
+  }
+
+  @Test
+  void tableThatAnEarlierVersionMadeOutsideThePoolsSchemaStaysInUse() throws Exception {
+    assertLeads(table(url));
+    DataSource pool = inSales(Pool.HIKARI, url, 1, false);
+
+    assertThat(table(pool, PATIENT).read(BILLING)).containsKey("billing");
+
+    assertIntact(pool, 1, false);
+  }
+
+  @Test
+  void poolWithAutoCommitIgnoresATableOutsideItsSchema() throws Exception {
+    assertLeads(table(url));
+
+    assertThat(table(inSales(Pool.HIKARI, url, 1, true), PATIENT).read(BILLING)).isEmpty();
+  }
+
   @Test
   void callsThatAreGivenUpBehindALazyProxyLeakNothing() throws Exception {
     HikariDataSource pool = (HikariDataSource) inSales(Pool.HIKARI, url, 2, true);
