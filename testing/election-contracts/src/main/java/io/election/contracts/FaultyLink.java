@@ -39,6 +39,7 @@ public final class FaultyLink implements AutoCloseable {
   private final ExecutorService readers = Executors.newCachedThreadPool();
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
   private final long oneWayNanos;
+  private volatile int serverPort;
   private volatile State state = State.WORKING;
 
   private volatile Predicate<String> isSilenced = firstBytes -> false;
@@ -66,7 +67,8 @@ public final class FaultyLink implements AutoCloseable {
       tls.setSSLParameters(parameters);
     }
     this.oneWayNanos = roundTrip.toNanos() / 2;
-    readers.submit(() -> accept(port));
+    this.serverPort = port;
+    readers.submit(this::accept);
   }
 
   public int port() {
@@ -75,6 +77,11 @@ public final class FaultyLink implements AutoCloseable {
 
   public String address() {
     return "http://127.0.0.1:" + port();
+  }
+
+  /** Forwards new connections to this port. Open ones stay, as after a change in DNS. */
+  public void moveTo(int port) {
+    serverPort = port;
   }
 
   /** Changes the state. Open connections end unless the server falls silent. */
@@ -101,11 +108,11 @@ public final class FaultyLink implements AutoCloseable {
     return clients.size();
   }
 
-  private Void accept(int port) throws IOException {
+  private Void accept() throws IOException {
     while (true) {
       Socket client = entrance.accept();
       clients.add(client);
-      readers.submit(() -> serve(client, port));
+      readers.submit(() -> serve(client, serverPort));
     }
   }
 

@@ -34,6 +34,8 @@ final class BootBuild {
     AOT,
     /** A database and {@code schema.sql}. */
     PLAIN,
+    /** A web server, Actuator, the driver of SQLite too, and {@code Workload} as its job. */
+    WORKLOAD,
     FLYWAY,
     LIQUIBASE,
     /** No database: it is a member or a client. */
@@ -80,7 +82,12 @@ final class BootBuild {
 
   private void write(Variant variant, String ourVersion) throws IOException {
     Path project = projects.resolve(variant.name());
-    String job = variant.kind() == Kind.BASELINE ? "UnguardedJob.java" : "Job.java";
+    String job =
+        switch (variant.kind()) {
+          case BASELINE -> "UnguardedJob.java";
+          case WORKLOAD -> "Workload.java";
+          default -> "Job.java";
+        };
     copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
     if (variant.kind() == Kind.TESTS) {
       copyTestsOfStarter("org/acme", project);
@@ -132,6 +139,11 @@ final class BootBuild {
         switch (variant.kind()) {
           case BASELINE, WEB, AOT ->
               List.of(starter + (isBoot3 ? "-web" : "-webmvc"), starter + "-actuator");
+          case WORKLOAD ->
+              List.of(
+                  starter + (isBoot3 ? "-web" : "-webmvc"),
+                  starter + "-actuator",
+                  "org.xerial:sqlite-jdbc");
           case PLAIN, BARE -> List.of();
           case FLYWAY ->
               List.of(
