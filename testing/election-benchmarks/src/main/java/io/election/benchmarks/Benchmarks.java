@@ -14,6 +14,7 @@ public final class Benchmarks {
         names        many named elections, beside etcd's leases
         engines      fail-over of clients on each engine
         guest        many names on a distant server, and a locked row
+        database     statements and row versions on PostgreSQL, and outages of all replicas
       BENCHMARK --help lists its options with their defaults.
       """;
 
@@ -34,6 +35,7 @@ public final class Benchmarks {
         case "names" -> new NamedElectionsBenchmark(options).run();
         case "engines" -> new EnginesBenchmark(options).run();
         case "guest" -> new GuestBenchmark(options).run();
+        case "database" -> new DatabaseBenchmark(options).run();
         default -> throw new BenchmarkOptions.Unusable(USAGE.strip());
       }
     } catch (BenchmarkOptions.Unusable unusable) {
