@@ -1,5 +1,6 @@
 package io.election.api;
 
+import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
@@ -57,5 +58,23 @@ public interface Elections {
    */
   default Registration observePartitions(Consumer<? super Partitions> observer) {
     return () -> {};
+  }
+
+  /**
+   * Runs one firing of a job on the calling thread, unless any replica has claimed this due time or
+   * a later one, or still runs an earlier one. Each replica calls it from its own timer, with the
+   * same due time. The first to claim the firing runs it, so no election is entered.
+   *
+   * <p>If the replica of an earlier run has crashed, the call waits until the ttl of that run has
+   * passed. An exception of the task is recorded and passed on.
+   *
+   * @param id names the job among all applications that share the store
+   * @return whether the task ran; false, with a warning, if the store does not answer
+   * @throws IllegalArgumentException if the id is blank, or the year is not from 1970 to 9999
+   * @throws IllegalStateException if there is no job store
+   */
+  default boolean runOnce(String id, Instant due, Runnable task) {
+    throw new IllegalStateException(
+        "runOnce needs a job store; use the engine jdbc, etcd or kubernetes, or set election.schedule.store=jdbc");
   }
 }

@@ -3,7 +3,9 @@ package io.election.client;
 import io.election.api.Election;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.BackendElections;
+import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
@@ -17,9 +19,13 @@ import io.election.client.internal.elections.LeasedElection;
 import io.election.client.lease.LeaseSession;
 import io.election.engine.loop.Container;
 import io.election.tasks.SuspensionAwareClock;
+import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.SingleFiring;
+import io.election.tasks.schedule.JobRunner;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +34,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes part in named elections that a server decides which runs anyway, such as a database. There
@@ -45,7 +52,7 @@ import java.util.function.LongSupplier;
  * time, {@link Election#isLeader} is false before anybody else leads, and its tasks are interrupted
  * before that. Its threads keep no process alive. Safe for use by any thread.
  */
-public final class LeasedElections implements BackendElections, AutoCloseable {
+public final class LeasedElections implements BackendElections, JobDriver.Source, AutoCloseable {
 
   /** In less, a leader that only pauses would be replaced all the time. */
   public static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
@@ -56,9 +63,12 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   private final BackendKeeper keeper;
   private final ExecutorService asking = ClientElections.requestThreads();
   private final ClientElections participation;
+  private final Duration drainTimeout;
+  private final Optional<JobDriver> jobs;
 
   LeasedElections(
       LeaseBackend backend,
+      Optional<JobStore> jobStore,
       Client client,
       Duration ttl,
       double maxClockDrift,
@@ -66,7 +76,13 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       LongSupplier clock,
       Container container) {
     this.backend = backend;
-    Owner owner = new Owner(client.name(), client.address(), UUID.randomUUID().toString());
+    this.drainTimeout = drainTimeout;
+    LeaderMarks marks = backend instanceof LeaderMarks marking ? marking : LeaderMarks.NONE;
+    JobRunner runner =
+        new JobRunner(client.name(), ttl, maxClockDrift, () -> UUID.randomUUID().toString());
+    this.jobs = jobStore.map(store -> new JobDriver(store, marks, runner, clock));
+    String mark = jobs.isPresent() ? LeaderMarks.INSTANCE_PREFIX : "";
+    Owner owner = new Owner(client.name(), client.address(), mark + UUID.randomUUID());
     this.keeper =
         new BackendKeeper(
             new LeaseSession(owner, ttl, maxClockDrift, backend.callPolicy()),
@@ -103,6 +119,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
 
     private final BiFunction<LongSupplier, Duration, LeaseBackend> backend;
     private final ClientOptions options = new ClientOptions();
+    private Function<LeaseBackend, Optional<JobStore>> jobStore = LeaseBackend::jobStore;
     private double maxClockDrift = 0.05;
     private long tokenFloor = TokenFloor.NONE;
 
@@ -175,6 +192,14 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
       return this;
     }
 
+    /**
+     * Keeps the records of jobs in this store, or in none if it is null, instead of the backend's.
+     */
+    public Builder jobStore(@Nullable JobStore store) {
+      this.jobStore = opened -> Optional.ofNullable(store);
+      return this;
+    }
+
     /** What runs listeners and tasks; needed only where an application has such a one. */
     public Builder container(Container container) {
       options.container = container;
@@ -197,6 +222,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
           () -> "client " + client.name() + ": who leads is decided by " + opened.description());
       return new LeasedElections(
           opened,
+          jobStore.apply(opened),
           client,
           options.ttl,
           maxClockDrift,
@@ -242,6 +268,18 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   }
 
   @Override
+  public boolean runOnce(String id, Instant due, Runnable task) {
+    return jobs.isPresent()
+        ? SingleFiring.run(jobs.get(), id, due, task)
+        : BackendElections.super.runOnce(id, due, task);
+  }
+
+  @Override
+  public Optional<JobDriver> jobDriver() {
+    return jobs;
+  }
+
+  @Override
   public void leave(String name) {
     participation.leave(name);
   }
@@ -277,6 +315,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
    */
   @Override
   public void close() {
+    jobs.ifPresent(JobDriver::beginStop);
     participation.close(this::released, this::disconnect);
   }
 
@@ -287,6 +326,7 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   }
 
   private void disconnect() {
+    jobs.ifPresent(driver -> driver.close(drainTimeout));
     asking.shutdown();
     backend.close();
   }

@@ -1,10 +1,13 @@
 package io.election.tasks;
 
 import io.election.api.Election;
+import io.election.api.LeaderCall;
 import io.election.api.Leadership;
 import io.election.api.log.QueuedLogger;
+import io.election.tasks.internal.ClaimedRun;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * knows its election, its token and its thread. A drain waits for it (rule R2), and a stop
  * interrupts it if it outlasts the drain (rule R3). Safe for use by any thread.
  */
-public final class GuardedCall extends DrainHold {
+public final class GuardedCall extends DrainHold implements LeaderCall {
   private static final System.Logger LOG = QueuedLogger.create();
 
   /** The innermost call of each thread that is in {@link #proceed}. */
@@ -31,20 +34,30 @@ public final class GuardedCall extends DrainHold {
   private final @Nullable Leadership leadership;
   private final boolean leads;
 
+  /** The run of a job that this call carries out or is a part of. Its lease counts (rule J13). */
+  private final @Nullable ClaimedRun run;
+
+  private final @Nullable Instant due;
+  private volatile @Nullable Throwable failure;
+
   private volatile @Nullable GuardedCall outer;
 
   /** Guarded by this, so that no interrupt reaches a thread that has left the call. */
   private @Nullable Thread thread;
 
-  private GuardedCall(Election election, String description) {
+  private GuardedCall(
+      Election election, String description, @Nullable ClaimedRun run, @Nullable Instant due) {
     super(description);
+    this.run = run;
+    this.due = due;
     this.election = election;
     this.awaitedBy = LeaderCalls.of(election);
     if (awaitedBy != null) {
       // Before the lease is read, so that no hand-over slips in between.
       awaitedBy.add(this);
       this.leadership = election.leadership().orElse(null);
-      this.leads = leadership != null;
+      // J5: a claimed firing runs even if a drain has begun.
+      this.leads = run != null ? run.mayWork() : leadership != null;
     } else {
       // An application's test may stub isLeader() alone.
       this.leads = election.isLeader();
@@ -58,7 +71,24 @@ public final class GuardedCall extends DrainHold {
    * @param description names the call in the log
    */
   public static GuardedCall begin(Election election, String description) {
-    return new GuardedCall(election, description);
+    if (LeaderCall.find().orElse(null) instanceof GuardedCall around
+        && around.election.equals(election)) {
+      return new GuardedCall(election, description, around.run, around.due);
+    }
+    return new GuardedCall(election, description, null, null);
+  }
+
+  /** Begins the call of a firing that has no record. */
+  public static GuardedCall ofFiring(Election election, String description, Instant due) {
+    return new GuardedCall(election, description, null, due);
+  }
+
+  /** Begins the call that carries out a run. The run ends with it. */
+  public static GuardedCall ofRun(Election election, String description, ClaimedRun run) {
+    GuardedCall call = new GuardedCall(election, description, run, run.due().orElseThrow());
+    run.onAbandonment(call::interrupt);
+    call.onEnd(() -> run.end(call.failure));
+    return call;
   }
 
   /** Returns the calls that the calling thread is in, the innermost first. */
@@ -84,11 +114,17 @@ public final class GuardedCall extends DrainHold {
           // No drain has waited for the calls of an election that the application implements.
           .filter(call -> call.awaitedBy != null && elections.contains(call.election))
           .reduce((inner, outer) -> outer)
-          .ifPresent(GuardedCall::interrupt);
+          .ifPresent(GuardedCall::interruptForStop);
     }
   }
 
   private synchronized void interrupt() {
+    if (thread != null) {
+      thread.interrupt();
+    }
+  }
+
+  private synchronized void interruptForStop() {
     if (thread != null) {
       LOG.log(
           Level.INFO,
@@ -115,6 +151,46 @@ public final class GuardedCall extends DrainHold {
     return Optional.ofNullable(leadership);
   }
 
+  /** Returns whether it belongs to a run, which must not take a skipped call for done work. */
+  public boolean isOfRun() {
+    return run != null;
+  }
+
+  @Override
+  public boolean mayWork() {
+    if (run != null) {
+      return run.mayWork();
+    }
+    return leadership != null ? !leadership.remaining().isZero() : leads && election.isLeader();
+  }
+
+  @Override
+  public long token() {
+    return run != null
+        ? run.token()
+        : leadership().or(election::leadership).map(Leadership::term).orElse(0L);
+  }
+
+  @Override
+  public Optional<String> job() {
+    return run != null ? run.job() : Optional.empty();
+  }
+
+  @Override
+  public Optional<Instant> due() {
+    return Optional.ofNullable(due);
+  }
+
+  @Override
+  public Optional<Instant> previousDue() {
+    return run != null ? run.previousDue() : Optional.empty();
+  }
+
+  @Override
+  public int attempt() {
+    return run != null ? run.attempt() : 1;
+  }
+
   /** Runs the part of the call that belongs to the calling thread. The call may go on elsewhere. */
   public <T extends @Nullable Object> T proceed(Callable<T> part) throws Exception {
     Thread current = Thread.currentThread();
@@ -123,7 +199,7 @@ public final class GuardedCall extends DrainHold {
     setThread(current);
     INNERMOST.put(current, this);
     try {
-      return part.call();
+      return include(part);
     } finally {
       setThread(null);
       if (around == null) {
@@ -147,6 +223,19 @@ public final class GuardedCall extends DrainHold {
         holdAgain();
       }
     }
+  }
+
+  /** Notes the failure that the job's record shows when the call ends. Null changes nothing. */
+  public void fail(@Nullable Throwable thrown) {
+    if (thrown != null) {
+      failure = thrown;
+    }
+  }
+
+  /** Runs an action when the call has ended. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The actions do not fail.
+  public void onEnd(Runnable action) {
+    end.thenRun(action);
   }
 
   /** Ends the call. It may be repeated. */

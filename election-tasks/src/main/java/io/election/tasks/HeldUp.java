@@ -1,5 +1,6 @@
 package io.election.tasks;
 
+import io.election.api.LeaderCall;
 import io.election.api.Registration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +44,7 @@ public final class HeldUp<T> extends CompletableFuture<T> {
 
   /** Whether the calling thread has begun work and not ended it. */
   static boolean isAtWork() {
-    return !WORK.get().isEmpty() || !GuardedCall.ofThisThread().isEmpty();
+    return !WORK.get().isEmpty() || LeaderCall.find().isPresent();
   }
 
   private Registration waiting() {

@@ -115,6 +115,14 @@ public interface LeaseBackend extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Returns the store for the records of scheduled jobs, which is closed with this backend. Without
+   * one, a firing during a change of leader is missed. Never blocks.
+   */
+  default Optional<JobStore> jobStore() {
+    return Optional.empty();
+  }
+
   /** What this engine is, and what it cannot promise, in one line for people. */
   String description();
 

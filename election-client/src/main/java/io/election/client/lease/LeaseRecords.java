@@ -1,6 +1,7 @@
 package io.election.client.lease;
 
 import io.election.api.lease.CallPolicy;
+import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -122,6 +123,11 @@ public interface LeaseRecords extends AutoCloseable {
    * the version, is no reason for a hint.
    */
   default void onChange(Runnable hint) {}
+
+  /** See {@link io.election.api.lease.LeaseBackend#jobStore}. */
+  default Optional<JobStore> jobStore() {
+    return Optional.empty();
+  }
 
   /** See {@link io.election.api.lease.LeaseBackend#description}. */
   String description();

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import io.election.api.Leader;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
+import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
@@ -327,6 +328,11 @@ public final class RecordBackend implements LeaseBackend {
   @Override
   public void onChange(Runnable hint) {
     records.onChange(hint);
+  }
+
+  @Override
+  public Optional<JobStore> jobStore() {
+    return records.jobStore();
   }
 
   @Override

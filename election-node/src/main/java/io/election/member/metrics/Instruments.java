@@ -48,7 +48,7 @@ public interface Instruments extends AutoCloseable {
 
   /** Begins to measure a node. */
   @FunctionalInterface
-  interface Factory {
+  interface Factory extends JobMetrics {
 
     /** Where there are no metrics. */
     Factory NONE = (nodeId, peers) -> new Instruments() {};
@@ -70,6 +70,7 @@ public interface Instruments extends AutoCloseable {
      *
      * @param job the value of the tag {@code method}
      */
+    @Override
     default void showMissedFirings(String job, LongSupplier missed) {}
 
     /** Shows a group of partitions, in place of an earlier one of the same name. */

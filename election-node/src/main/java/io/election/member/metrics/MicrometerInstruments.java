@@ -9,11 +9,13 @@ import io.election.engine.driver.ElectionMeter;
 import io.election.engine.driver.NamedTally;
 import io.election.member.peer.ObservedTransport;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,10 +66,18 @@ public class MicrometerInstruments implements Instruments {
       }
 
       @Override
+      public void showOverdue(String job, BooleanSupplier isOverdue) {
+        Gauge.builder("election.schedule.overdue", () -> isOverdue.getAsBoolean() ? 1 : 0)
+            .description("1 while a job is overdue or cannot run")
+            .tag("method", job)
+            .register(registry);
+      }
+
+      @Override
       public void showMissedFirings(String job, LongSupplier missed) {
         // The registry holds the first argument weakly, and the function strongly.
         FunctionCounter.builder("election.schedule.missed", missed, unused -> missed.getAsLong())
-            .description("Cron firings that this replica skipped while it knew no other leader")
+            .description("Cron firings that did not run and are not caught up")
             .tag("method", job)
             .register(registry);
       }

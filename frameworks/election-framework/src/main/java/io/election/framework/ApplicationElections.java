@@ -7,13 +7,20 @@ import io.election.api.internal.ReenterableElections;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.JobRecords;
+import io.election.member.keys.Settings;
+import io.election.member.metrics.JobMetrics;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.LeaderCalls;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +33,7 @@ public final class ApplicationElections {
 
   private final Supplier<ElectionRuntime.Builder> description;
   private final Map<String, Election> declared = new ConcurrentHashMap<>();
+  private final List<JobGuards> jobs = new CopyOnWriteArrayList<>();
   private final Set<Election> guarding = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
@@ -98,6 +106,31 @@ public final class ApplicationElections {
       Method method, OnFollower onFollower, String name, Election election, LeaderOnlyRules rules) {
     guarding.add(election);
     return new LeaderOnlyMethod(method, onFollower, name, election, rules);
+  }
+
+  /**
+   * Makes the guards of scheduled methods.
+   *
+   * @param metrics is asked when a job is declared
+   */
+  public JobGuards jobs(Settings settings, Supplier<JobMetrics> metrics) {
+    JobGuards guards = new JobGuards(settings, metrics, this::jobRecords);
+    jobs.add(guards);
+    return guards;
+  }
+
+  /**
+   * An election that the application brings or fakes has no records, nor has one before its start.
+   */
+  private Optional<JobRecords> jobRecords(Election election) {
+    return election instanceof RestartableElection && LeaderCalls.of(election) != null
+        ? existing().map(ElectionRuntime::jobRecords)
+        : Optional.empty();
+  }
+
+  /** Returns the scheduled methods that are overdue or cannot run (rule J12). */
+  public List<String> overdueJobs() {
+    return jobs.stream().flatMap(guards -> guards.overdue().stream()).toList();
   }
 
   /** Interrupts the guarded calls that have outlasted the last drain (rule R3). */

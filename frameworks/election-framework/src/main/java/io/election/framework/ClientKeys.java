@@ -8,6 +8,7 @@ import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
 import io.election.client.NodeAccess;
 import io.election.engine.loop.Container;
+import io.election.framework.jobs.JobStoreChoice;
 import io.election.member.keys.KeyFormat;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
@@ -109,6 +110,9 @@ public final class ClientKeys {
             .tokenFloor(tokenFloor)
             .container(container);
     name.ifPresent(builder::name);
+    if (JobStoreChoice.of(settings) == JobStoreChoice.NONE) {
+      builder.jobStore(null);
+    }
     return refusing("", builder::open);
   }
 

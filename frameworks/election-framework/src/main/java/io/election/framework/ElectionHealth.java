@@ -7,6 +7,7 @@ import io.election.api.Leader;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,15 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
       details.put("leader", leader.id());
     }
     return of(status.impediment(), OWN_FAULTS, details);
+  }
+
+  /** Adds the overdue jobs. They turn no replica down, since a restart of all would not help. */
+  public ElectionHealth withOverdueJobs(List<String> methods) {
+    Map<String, Object> all = new LinkedHashMap<>(details);
+    if (!methods.isEmpty()) {
+      all.put("overdueJobs", String.join(", ", methods));
+    }
+    return new ElectionHealth(isUp, Collections.unmodifiableMap(all));
   }
 
   /** The stricter rule of Quarkus: a member is also down while its peers are away. */

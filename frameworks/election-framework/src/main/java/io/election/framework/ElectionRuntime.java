@@ -10,6 +10,7 @@ import io.election.api.named.ElectionName;
 import io.election.engine.loop.Container;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.NodeHost;
+import io.election.framework.jobs.JobRecords;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
@@ -35,6 +36,7 @@ public final class ElectionRuntime {
   private final Supplier<Participant> opening;
   private final Supplier<Instruments.Factory> metrics;
   private final Runnable afterDrain;
+  private final String defaultName;
   private final RestartableElection election;
   private final RestartableElections elections;
   private final ElectionMonitor monitor;
@@ -47,6 +49,7 @@ public final class ElectionRuntime {
 
   private ElectionRuntime(Builder builder, Mode mode, Supplier<Participant> opening) {
     this.opening = opening;
+    this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
     this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
     this.entersDefault = builder.host == null;
@@ -86,6 +89,11 @@ public final class ElectionRuntime {
     return elections;
   }
 
+  /** Returns where the latest start keeps the records of jobs. */
+  JobRecords jobRecords() {
+    return new JobRecords(defaultName, elections.jobs);
+  }
+
   /** Returns the monitor of the default election. */
   public ElectionMonitor monitor() {
     return monitor;
@@ -118,6 +126,8 @@ public final class ElectionRuntime {
     }
     Participant opened = opening.get();
     participant = opened;
+    // Before any election can lead, or a job would run without its record.
+    elections.jobs = opened.jobs();
     if (entersDefault) {
       attach(opened.enter().get());
     }

@@ -1,15 +1,19 @@
 package io.election.framework;
 
+import io.election.api.internal.MemoryJobStore;
+import io.election.api.lease.JobStore;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Lease records that no other replica sees, for the tests of an application. */
 final class InProcessRecords implements LeaseRecords {
 
   private final Map<String, Stored> records = new HashMap<>();
+  private final JobStore jobs = new MemoryJobStore();
   private long writes;
 
   @Override
@@ -37,6 +41,11 @@ final class InProcessRecords implements LeaseRecords {
     }
     records.put(record.name(), new Stored(record, String.valueOf(++writes)));
     return true;
+  }
+
+  @Override
+  public Optional<JobStore> jobStore() {
+    return Optional.of(jobs);
   }
 
   @Override

@@ -13,6 +13,8 @@ import io.election.member.ElectionNode;
 import io.election.member.runtime.EngineMonitor;
 import io.election.member.runtime.MemberElections;
 import io.election.member.runtime.MemberRuntime;
+import io.election.tasks.internal.JobDriver;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -23,12 +25,14 @@ import java.util.function.Supplier;
  * @param enter enters the default election; it is called once at most
  * @param transfer hands the default election over; see {@link ElectionRuntime#transfer}
  * @param close drains, releases and frees all resources
+ * @param jobs is empty without a job store
  */
 record Participant(
     Supplier<Entered> enter,
     Supplier<Elections> elections,
     Consumer<String> transfer,
-    Runnable close) {
+    Runnable close,
+    Optional<JobDriver> jobs) {
 
   /** The default election and its monitor. */
   record Entered(Election election, ElectionMonitor monitor) {}
@@ -38,7 +42,8 @@ record Participant(
         () -> new Entered(node.election(), node.monitor()),
         node::elections,
         target -> transfer(node.control(), target),
-        node::close);
+        node::close,
+        Optional.empty());
   }
 
   /** Leaves the node running after the drain: the next leader may need its vote. */
@@ -47,7 +52,8 @@ record Participant(
         () -> new Entered(node.election(), node.monitor()),
         named::get,
         target -> transfer(node.control(), target),
-        named::drain);
+        named::drain,
+        Optional.empty());
   }
 
   static Participant of(ElectionClient client, String name) {
@@ -62,7 +68,8 @@ record Participant(
           throw new IllegalArgumentException(
               "a client of a cluster cannot choose the next leader; use the command `election elections`");
         },
-        client::close);
+        client::close,
+        Optional.empty());
   }
 
   static Participant of(LeasedElections client, String engine, String name, IntSupplier id) {
@@ -82,7 +89,8 @@ record Participant(
         },
         () -> client,
         target -> transfer(client, name, target),
-        client::close);
+        client::close,
+        client.jobDriver());
   }
 
   private static void transfer(ElectionControl control, String target) {

@@ -8,18 +8,25 @@ import io.election.api.internal.ReenterableElections;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.engine.loop.Container;
+import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.SingleFiring;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The named elections that beans hold. Each start enters all of them again. */
 class RestartableElections implements Elections, ReenterableElections {
+
+  /** The driver of the latest start. */
+  volatile Optional<JobDriver> jobs = Optional.empty();
 
   private final Container container;
 
@@ -96,6 +103,17 @@ class RestartableElections implements Elections, ReenterableElections {
         real.get().leave(name);
       }
     }
+  }
+
+  @Override
+  public boolean runOnce(String id, Instant due, Runnable task) {
+    synchronized (this) {
+      if (real == null && !hasStopped) {
+        throw new IllegalStateException("runOnce works only after the application has started");
+      }
+    }
+    return jobs.map(driver -> SingleFiring.run(driver, id, due, task))
+        .orElseGet(() -> Elections.super.runOnce(id, due, task));
   }
 
   @Override

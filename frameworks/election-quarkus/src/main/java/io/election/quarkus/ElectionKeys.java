@@ -201,6 +201,14 @@ public interface ElectionKeys {
      */
     @WithDefault("5s")
     ConfigValue maxClockSkew();
+
+    /**
+     * Where scheduled jobs keep their records: {@code auto} (in the engine, if it can), {@code
+     * jdbc} (in the application's database, on any engine) or {@code none}. Without records, a
+     * firing during a change of leader is missed.
+     */
+    @WithDefault("auto")
+    ConfigValue store();
   }
 
   /** The keys {@code election.named.*}. */

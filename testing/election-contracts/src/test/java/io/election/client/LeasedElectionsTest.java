@@ -13,9 +13,11 @@ import io.election.client.lease.RecordBackend;
 import io.election.contracts.ElectionContract;
 import io.election.contracts.lease.RecordsInMemory;
 import io.election.engine.loop.Container;
+import io.election.simulator.invariant.Invariant.Subject;
 import io.election.tasks.Draining;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,7 @@ class LeasedElectionsTest extends ElectionContract {
   private final LeasedElections elections =
       new LeasedElections(
           new RecordBackend(server, System::nanoTime),
+          Optional.empty(),
           new Client("me", ""),
           TTL,
           0.05,
@@ -96,6 +99,7 @@ class LeasedElectionsTest extends ElectionContract {
     try (LeasedElections others =
         new LeasedElections(
             new RecordBackend(server, System::nanoTime),
+            Optional.empty(),
             new Client("other", ""),
             TTL,
             0.05,

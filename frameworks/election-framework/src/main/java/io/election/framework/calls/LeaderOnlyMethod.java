@@ -50,27 +50,43 @@ public final class LeaderOnlyMethod {
    * @throws NotLeaderException on a follower, if the method is not skipped and returns no stage
    */
   public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
-    GuardedCall call = begin();
+    return call(begin(), body);
+  }
+
+  /** The same within a call that has begun, which it ends. */
+  public @Nullable Object call(GuardedCall call, Callable<@Nullable Object> body) throws Exception {
     Object result = null;
     try {
-      result = call.leads() ? call.proceed(body) : onFollower();
+      result = call.leads() ? call.proceed(body) : onFollower(isSkipped && !call.isOfRun());
       return result;
+    } catch (Exception | Error failure) {
+      call.fail(failure);
+      throw failure;
     } finally {
       if (result instanceof CompletionStage<?> stage) {
-        stage.whenComplete((value, failure) -> call.end());
+        stage.whenComplete(
+            (value, failure) -> {
+              call.fail(failure);
+              call.end();
+            });
       } else {
         call.end();
       }
     }
   }
 
-  private @Nullable Object onFollower() {
+  /** Returns the result of a firing that does not run: null, or a completed future. */
+  public @Nullable Object skipped() {
+    return returnsStage ? CompletableFuture.completedFuture(null) : null;
+  }
+
+  private @Nullable Object onFollower(boolean skips) {
     if (returnsStage) {
-      return isSkipped
+      return skips
           ? CompletableFuture.completedFuture(null)
           : CompletableFuture.failedFuture(notLeader());
     }
-    if (isSkipped && returned == void.class) {
+    if (skips && returned == void.class) {
       return null;
     }
     throw notLeader();
@@ -87,6 +103,16 @@ public final class LeaderOnlyMethod {
   /** Returns the failure that a follower reports; empty if it skips the call. */
   public Optional<NotLeaderException> refusal() {
     return isSkipped ? Optional.empty() : Optional.of(notLeader());
+  }
+
+  /** The same for a call that does not lead. A part of a run is never skipped (rule J13). */
+  public Optional<NotLeaderException> refusal(GuardedCall call) {
+    return call.isOfRun() ? Optional.of(notLeader()) : refusal();
+  }
+
+  /** Names the method in the log. */
+  public String description() {
+    return description;
   }
 
   private NotLeaderException notLeader() {

@@ -44,6 +44,11 @@ public final class NameTemplate {
     }
   }
 
+  /** The same for a text that need not be a name. */
+  public static String expandText(String written, Function<String, Optional<String>> keys) {
+    return isIn(written) ? new NameTemplate(written, keys).textUpTo("", true) : written;
+  }
+
   /**
    * Reads up to one of these characters, or to the end.
    *

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class CronGuard {
 
   private final String method;
   private final CronJob job;
+  private final AtomicLong missed;
   private final Supplier<Election> election;
   private final Supplier<@Nullable Instant> nextFiring;
   private final ScheduledExecutorService timer;
@@ -37,7 +39,9 @@ public final class CronGuard {
       Duration maxClockSkew,
       Supplier<Election> election,
       Supplier<@Nullable Instant> nextFiring,
-      ScheduledExecutorService timer) {
+      ScheduledExecutorService timer,
+      AtomicLong missed) {
+    this.missed = missed;
     this.method = method;
     this.job = new CronJob(TimeUnit.NANOSECONDS.convert(maxClockSkew), System.nanoTime());
     this.election = election;
@@ -61,6 +65,9 @@ public final class CronGuard {
     boolean isHeld = false;
     try {
       Decision decision = decide(deciding, due);
+      if (decision instanceof Decision.Miss) {
+        missed.incrementAndGet();
+      }
       if (decision instanceof Decision.Run run) {
         isHeld = endLater(hold, run.holdNanos());
       } else if (decision instanceof Decision.Miss miss && miss.warns()) {
@@ -90,11 +97,6 @@ public final class CronGuard {
     } catch (RejectedExecutionException stopped) {
       return false;
     }
-  }
-
-  /** Returns how many firings were missed so far (rule J3). */
-  long missed() {
-    return job.missed();
   }
 
   private synchronized Decision decide(Election deciding, Instant due) {

@@ -4,6 +4,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Member;
 import io.election.api.Partitions;
 import io.election.member.metrics.Instruments;
+import io.election.member.metrics.JobMetrics;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -12,7 +13,7 @@ public interface Measures extends Instruments {
 
   /** An {@link Instruments.Factory} as a bean. */
   @FunctionalInterface
-  interface Factory {
+  interface Factory extends JobMetrics {
 
     /** Where there are no metrics. */
     Factory NONE = (nodeId, peers) -> new Measures() {};
@@ -24,6 +25,7 @@ public interface Measures extends Instruments {
     default void showReplica(ElectionMonitor monitor) {}
 
     /** See {@link Instruments.Factory#showMissedFirings}. */
+    @Override
     default void showMissedFirings(String job, LongSupplier missed) {}
 
     /** See {@link Instruments.Factory#showPartitions}. */

@@ -12,6 +12,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Measures into the application's registry, if it has one. */
@@ -41,6 +42,13 @@ class MicrometerMeasures implements Measures.Factory {
     return registries.isResolvable()
         ? new NodeMetrics(registries.get(), nodeId, peers)
         : NONE.measure(nodeId, peers);
+  }
+
+  @Override
+  public void showOverdue(String job, BooleanSupplier isOverdue) {
+    if (registries.isResolvable()) {
+      MicrometerInstruments.factory(registries.get()).showOverdue(job, isOverdue);
+    }
   }
 
   @Override

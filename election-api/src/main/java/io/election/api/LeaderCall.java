@@ -1,0 +1,79 @@
+package io.election.api;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running call of a {@link LeaderOnly} method, or a run of a job, as its own code sees it. No
+ * method blocks, and any thread may use it.
+ */
+public interface LeaderCall {
+
+  /**
+   * Returns the innermost call of this thread. A method that returns a future or a publisher asks
+   * before it returns, and keeps the result.
+   *
+   * @throws IllegalStateException if the thread is in no such call
+   */
+  static LeaderCall current() {
+    return find()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "this thread is in no @LeaderOnly call and in no run of a job"));
+  }
+
+  /** Returns the innermost call of this thread, if it is in one. */
+  static Optional<LeaderCall> find() {
+    return Optional.ofNullable(CurrentCall.OF_THREAD.get());
+  }
+
+  /**
+   * Returns whether a lease covers this call at this instant. A job with a record has a lease of
+   * its own, which outlasts a change of leader, and which it can resume until the run is abandoned.
+   */
+  boolean mayWork();
+
+  /** Returns the fencing token under which the call began. */
+  long token();
+
+  /** Returns the id of the job's record; empty for a direct call, and without a job store. */
+  default Optional<String> job() {
+    return Optional.empty();
+  }
+
+  /** Returns when this firing was due; empty for a direct call. */
+  default Optional<Instant> due() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the due time of the run before this one. All firings in between are merged into this
+   * run. It is empty for the first run, for a direct call, and without a job store.
+   */
+  default Optional<Instant> previousDue() {
+    return Optional.empty();
+  }
+
+  /** Returns 1, or more if an abandoned run is {@linkplain JobOptions#retries repeated}. */
+  default int attempt() {
+    return 1;
+  }
+
+  /** Runs work on the calling thread as a part of this call, so that {@link #current} finds it. */
+  default <T extends @Nullable Object> T include(Callable<T> work) throws Exception {
+    LeaderCall outer = CurrentCall.OF_THREAD.get();
+    CurrentCall.OF_THREAD.set(this);
+    try {
+      return work.call();
+    } finally {
+      if (outer == null) {
+        CurrentCall.OF_THREAD.remove();
+      } else {
+        CurrentCall.OF_THREAD.set(outer);
+      }
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.election.api.internal;
+
+import io.election.api.lease.LeaseException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Tells leaders that keep job records from those that do not, such as replicas of 0.2.0 (rule J14).
+ * A backend implements it if its leases can carry that mark. Safe for use by any thread.
+ */
+public interface LeaderMarks {
+
+  /** Marks the {@linkplain Owner#instance instance} of a replica that keeps job records. */
+  String INSTANCE_PREFIX = "jobs-";
+
+  /** For an engine whose leaders all count as marked. */
+  LeaderMarks NONE =
+      new LeaderMarks() {
+        @Override
+        public Optional<Duration> sinceUnmarkedLeader(String name) {
+          return Optional.empty();
+        }
+
+        @Override
+        public boolean reserve(String name, Duration time) {
+          return false;
+        }
+      };
+
+  /**
+   * Returns how long ago an unmarked leader may last have held this name: zero if one holds it now,
+   * and empty if none is known. A time that nobody observed counts as marked, unless the lease
+   * shows otherwise. It is called with each read of the name's job records, also at the beginning
+   * of each leadership, and may block like that read.
+   */
+  Optional<Duration> sinceUnmarkedLeader(String name) throws LeaseException;
+
+  /**
+   * Keeps unmarked replicas from leading this name for a time from now, even if this replica
+   * releases it sooner. Marked replicas do not wait. It never blocks, and never shortens an earlier
+   * reservation.
+   *
+   * @return false if the engine cannot do that, so that the caller has to keep the lease
+   */
+  boolean reserve(String name, Duration time);
+}

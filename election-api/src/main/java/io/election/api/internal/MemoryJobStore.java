@@ -1,0 +1,34 @@
+package io.election.api.internal;
+
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Job records that no other process sees, for tests. */
+public final class MemoryJobStore implements JobStore {
+
+  private final Map<String, JobStore.Found> records = new HashMap<>();
+  private long writes;
+
+  @Override
+  public synchronized Map<String, JobStore.Entry> read(Collection<String> ids) {
+    Map<String, JobStore.Entry> found = new HashMap<>(records);
+    found.keySet().retainAll(Set.copyOf(ids));
+    return found;
+  }
+
+  @Override
+  public synchronized Optional<String> write(JobRecord record, String version) {
+    JobStore.Found stored = records.get(record.id());
+    if (!version.equals(stored == null ? NO_VERSION : stored.version())) {
+      return Optional.empty();
+    }
+    String next = String.valueOf(++writes);
+    records.put(record.id(), new JobStore.Found(record, next));
+    return Optional.of(next);
+  }
+}

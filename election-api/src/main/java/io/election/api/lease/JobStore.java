@@ -1,0 +1,54 @@
+package io.election.api.lease;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Stores one record for each scheduled job. Its clock decides nothing. It sends and creates nothing
+ * before the first call, so an application without jobs pays nothing for it.
+ *
+ * <p>Each call may block, and ends within about half of the ttl, by an exception if need be. A
+ * failed write may still take effect, also later. A {@linkplain LeaseException#permanent permanent}
+ * failure means that the server has answered that the store does not exist and may not be created;
+ * its message names the remedy, and the next call looks again. Safe for use by several threads.
+ */
+public interface JobStore {
+
+  /** The version of a record that does not exist. */
+  String NO_VERSION = "";
+
+  /** The stored data of one job. */
+  sealed interface Entry {}
+
+  /**
+   * A record that could be read.
+   *
+   * @param version changes with each write, even of an equal record, and is not used again after
+   *     the record was deleted
+   */
+  record Found(JobRecord record, String version) implements Entry {}
+
+  /**
+   * Data that is no valid record.
+   *
+   * @param cause one line that says where the data is and what is wrong with it
+   */
+  record Damaged(String cause) implements Entry {}
+
+  /**
+   * Reads the latest records, with one request for 500 ids where the server allows it.
+   *
+   * @return by id; a job without a record is missing
+   */
+  Map<String, Entry> read(Collection<String> ids) throws LeaseException;
+
+  /**
+   * Writes a record if the stored one still has this version. Of two writes with the same version,
+   * at most one succeeds.
+   *
+   * @param version {@link #NO_VERSION} creates the record
+   * @return the new version; empty if the stored version is another one
+   */
+  Optional<String> write(JobRecord record, String version) throws LeaseException;
+}

@@ -1,0 +1,87 @@
+package io.election.tasks.schedule;
+
+import io.election.api.lease.JobRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the reason why a job does not run (rule J12). A part of {@link RecordedJob}. */
+final class OverdueCheck {
+
+  /** A fail-over takes a little more than one ttl. */
+  private static final int PATIENCE_IN_TTLS = 3;
+
+  private final JobSpec spec;
+  private final JobView view;
+  private final FiringPlan plan;
+  private final Duration patience;
+
+  /** Stands in for the next due time while no leader has created the record. */
+  private final @Nullable Instant firstDue;
+
+  private @Nullable Instant awaited;
+  private long awaitedSinceNanos;
+
+  OverdueCheck(JobSpec spec, JobRunner runner, JobView view, FiringPlan plan, JobTime now) {
+    this.spec = spec;
+    this.view = view;
+    this.plan = plan;
+    this.patience = runner.ttl().multipliedBy(PATIENCE_IN_TTLS).plus(plan.warmUp());
+    this.firstDue = plan.create(now).nextDue();
+  }
+
+  /** Returns the problem as the end of a sentence about the job, or null. */
+  @Nullable String problem(JobTime now) {
+    JobRecord record = view.record;
+    if (view.damage != null) {
+      return "does not run, since its record is damaged: "
+          + view.damage
+          + "; correct or delete the record";
+    } else if (record != null && isClaimedAhead(record, now)) {
+      return "does not run before "
+          + FiringPlan.lastDue(record)
+          + ", since that time is claimed already; correct the clocks, and delete the record to reset it";
+    }
+    Instant due = record == null ? firstDue : record.nextDue();
+    boolean isOwed =
+        due != null
+            && due.isBefore(now.wall())
+            && (record == null || !record.paused())
+            && plan.unmarkedUntil(now).isBefore(now.wall().minus(patience));
+    if (!isOwed || !Objects.equals(due, awaited)) {
+      // On the monotonic clock, so that a start or a jump of the wall clock raises no alarm.
+      awaited = isOwed ? due : null;
+      awaitedSinceNanos = now.nanos();
+    }
+    return now.hasPassed(patience.plus(usualLength(record)), awaitedSinceNanos)
+        ? "is overdue since " + due + ": " + cause(record)
+        : null;
+  }
+
+  private boolean isClaimedAhead(JobRecord record, JobTime now) {
+    return (spec.schedule() instanceof JobSchedule.Cron
+            || spec.schedule() instanceof JobSchedule.Stated)
+        && FiringPlan.lastDue(record).isAfter(now.wall().plus(JobRunner.LONGEST_TTL));
+  }
+
+  /** A job that always outlasts its interval is reported only if it takes twice as long. */
+  private static Duration usualLength(@Nullable JobRecord record) {
+    return record == null || record.run() == null || record.result() == null
+        ? Duration.ZERO
+        : record.result().duration().multipliedBy(2);
+  }
+
+  private String cause(@Nullable JobRecord record) {
+    if (view.isFailing) {
+      return "the job store fails";
+    } else if (record != null && record.run() != null && record.claim() != null) {
+      return "its run on "
+          + record.claim().replica()
+          + " began at "
+          + record.claim().started()
+          + " and has not ended";
+    }
+    return "no replica leads, or the leader lacks the job or a free scheduler thread";
+  }
+}

@@ -1,0 +1,26 @@
+package io.election.framework.jobs;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The framework's timer of one schedule. No method may block. */
+public interface JobTimer {
+
+  /** Returns when it fires next; null if it does not, or does not say. */
+  @Nullable Instant nextFiring();
+
+  /** Has one of the job's usual threads call {@link ScheduledJob#fireOnDemand} soon. */
+  void demandFiring();
+
+  /**
+   * Returns false if {@link #demandFiring} has no effect. A missed firing is then only reported.
+   */
+  default boolean firesOnDemand() {
+    return true;
+  }
+
+  /** Returns whether it fires during an earlier run. That counts only without a store (rule J1). */
+  default boolean overlaps() {
+    return false;
+  }
+}
