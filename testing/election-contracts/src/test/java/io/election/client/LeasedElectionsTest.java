@@ -13,7 +13,6 @@ import io.election.client.lease.RecordBackend;
 import io.election.contracts.ElectionContract;
 import io.election.contracts.lease.RecordsInMemory;
 import io.election.engine.loop.Container;
-import io.election.simulator.invariant.Invariant.Subject;
 import io.election.tasks.Draining;
 import java.time.Duration;
 import java.util.List;
