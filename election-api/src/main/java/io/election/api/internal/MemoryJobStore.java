@@ -7,11 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Job records that no other process sees, for tests. */
 public final class MemoryJobStore implements JobStore {
 
-  private final Map<String, JobStore.Found> records = new HashMap<>();
+  private final Map<String, JobStore.Entry> records = new HashMap<>();
   private long writes;
 
   @Override
@@ -23,12 +24,18 @@ public final class MemoryJobStore implements JobStore {
 
   @Override
   public synchronized Optional<String> write(JobRecord record, String version) {
-    JobStore.Found stored = records.get(record.id());
-    if (!version.equals(stored == null ? NO_VERSION : stored.version())) {
+    JobStore.Entry stored = records.get(record.id());
+    if (stored instanceof JobStore.Damaged
+        || !version.equals(stored instanceof JobStore.Found found ? found.version() : NO_VERSION)) {
       return Optional.empty();
     }
     String next = String.valueOf(++writes);
     records.put(record.id(), new JobStore.Found(record, next));
     return Optional.of(next);
+  }
+
+  /** Lets a test read or change the stored data as an operator does. */
+  public synchronized <T> T edit(Function<Map<String, JobStore.Entry>, T> change) {
+    return change.apply(records);
   }
 }
