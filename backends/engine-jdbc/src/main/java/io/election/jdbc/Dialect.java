@@ -5,12 +5,16 @@ import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.internal.ClearedHolder;
+import io.election.jdbc.DatabaseCall.Step;
 import io.election.jdbc.TableSetup.Table;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -71,19 +75,35 @@ abstract class Dialect {
   /** The name of the database system. In lower case it is also the name of its script. */
   abstract String product();
 
-  /** The statement that creates the table; the same as in the shipped script. */
-  abstract String definition(String table);
+  /** The statement that creates a table with the key {@code name} and these further columns. */
+  abstract String definition(String table, String columns);
 
-  static String definition(String table, String nameType, String options) {
-    return "CREATE TABLE IF NOT EXISTS "
-        + table
-        + " ( name "
-        + nameType
-        + " NOT NULL PRIMARY KEY, holder VARCHAR(255), address VARCHAR(255),"
-        + " instance VARCHAR(255), token BIGINT NOT NULL, ttl_millis BIGINT NOT NULL,"
-        + " beat BIGINT NOT NULL, wanted VARCHAR(255) NOT NULL )"
-        + options;
+  static String definition(String table, String nameType, String columns) {
+    String key = "name " + nameType + " NOT NULL PRIMARY KEY";
+    return "CREATE TABLE IF NOT EXISTS " + table + " ( " + key + ", " + columns + " )";
   }
+
+  /** The type of a column for an instant. No time zone may change its value. */
+  String timeType() {
+    return "TIMESTAMP(3) WITH TIME ZONE";
+  }
+
+  Object timeParameter(Instant time) {
+    return time.atOffset(ZoneOffset.UTC);
+  }
+
+  /** The expression that selects a column for {@link #readTime}. */
+  String selectTime(String column) {
+    return column;
+  }
+
+  @Nullable Instant readTime(ResultSet row, String column) throws SQLException {
+    OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
+    return time == null ? null : time.toInstant();
+  }
+
+  /** A query that has a row if the server is read-only. */
+  abstract String standbyQuery();
 
   /** Says how to make an existing table compare names as bytes. */
   abstract String collationRemedy(String table);
@@ -118,10 +138,7 @@ abstract class Dialect {
 
   /** Runs a query of the table. */
   <T> T query(
-      DatabaseCall call,
-      String sql,
-      List<?> parameters,
-      DatabaseCall.Step<PreparedStatement, T> execution)
+      DatabaseCall call, String sql, List<?> parameters, Step<PreparedStatement, T> execution)
       throws SQLException {
     return call.execute(sql, parameters, execution);
   }
@@ -131,14 +148,21 @@ abstract class Dialect {
       throws SQLException {
     String all = "SELECT " + COLUMNS + " FROM " + table;
     Set<String> wanted = Set.copyOf(names);
+    return read(call, all, names, query -> records(query, wanted::contains));
+  }
+
+  /** Runs a query of a whole table for these names. The reader may get other rows too. */
+  final <T> T read(
+      DatabaseCall call, String all, Collection<String> names, Step<PreparedStatement, T> reader)
+      throws SQLException {
     try {
-      return select(call, all, names, wanted);
+      return select(call, all, names, reader);
     } catch (SQLException failure) {
       if (!SqlFailures.isOfValue(failure)) {
         throw failure;
       }
       // The database cannot encode one of the names. That must not hide the others.
-      return query(call, all, List.of(), query -> records(query, wanted));
+      return query(call, all, List.of(), reader);
     }
   }
 
@@ -153,16 +177,11 @@ abstract class Dialect {
   }
 
   /** Adds the condition for these names to a query, and runs it. */
-  Map<String, Stored> select(
-      DatabaseCall call, String all, Collection<String> names, Set<String> wanted)
+  <T> T select(
+      DatabaseCall call, String all, Collection<String> names, Step<PreparedStatement, T> reader)
       throws SQLException {
     String sql = all + " WHERE name IN (" + repeated("?", names.size(), ", ") + ")";
-    return query(call, sql, List.copyOf(names), query -> records(query, wanted));
-  }
-
-  final Map<String, Stored> records(PreparedStatement query, Set<String> wanted)
-      throws SQLException {
-    return records(query, wanted::contains);
+    return query(call, sql, List.copyOf(names), reader);
   }
 
   private Map<String, Stored> records(PreparedStatement query, Predicate<String> isWanted)
@@ -219,6 +238,13 @@ abstract class Dialect {
    */
   abstract Set<String> insert(DatabaseCall call, String table, List<Stored> writes)
       throws SQLException;
+
+  /** Replaces a row durably, unless it has another version or a lock, or the table has no key. */
+  abstract boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
+      throws SQLException;
+
+  /** Inserts a row durably. If the row exists or is locked, it fails or returns false. */
+  abstract boolean insertRow(DatabaseCall call, String table, VersionedRow row) throws SQLException;
 
   /** The value that a column holds for an empty text. */
   String emptyText() {

@@ -71,8 +71,13 @@ final class H2Dialect extends CountingDialect {
   }
 
   @Override
-  String definition(String table) {
-    return definition(table, "VARCHAR_CASESENSITIVE(255)", "");
+  String definition(String table, String columns) {
+    return definition(table, "VARCHAR_CASESENSITIVE(255)", columns);
+  }
+
+  @Override
+  String standbyQuery() {
+    return "SELECT 1 WHERE READONLY()";
   }
 
   @Override
@@ -127,7 +132,11 @@ final class H2Dialect extends CountingDialect {
 
   @Override
   List<String> unlocked(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
-    List<String> names = names(writes);
+    return unlockedNames(call, table, names(writes));
+  }
+
+  private List<String> unlockedNames(DatabaseCall call, String table, List<String> names)
+      throws SQLException {
     if (!canSkipLocked) {
       return names;
     }
@@ -186,16 +195,42 @@ final class H2Dialect extends CountingDialect {
 
   @Override
   Set<String> insert(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+    insertWithShortWait(
+        call, "INSERT INTO " + table + " (" + COLUMNS + ") SELECT * FROM " + ROWS, columns(writes));
+    return Set.copyOf(names(writes));
+  }
+
+  @Override
+  boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
+      throws SQLException {
+    if (unlockedNames(call, table.sql(), List.of(row.name())).isEmpty()) {
+      return false;
+    }
+    String conditions = " AND name = ? AND NOT EXISTS (" + KEYLESS + ")";
+    int count =
+        call.update(
+            "UPDATE " + table.sql() + row.setIfVersion() + conditions,
+            row.valuesAnd(version, row.name(), table.schema(), table.name()));
+    sync(call);
+    return count > 0;
+  }
+
+  @Override
+  boolean insertRow(DatabaseCall call, String table, VersionedRow row) throws SQLException {
+    insertWithShortWait(call, row.insertInto(table), row.valuesAnd(row.name()));
+    return true;
+  }
+
+  private void insertWithShortWait(DatabaseCall call, String sql, List<?> parameters)
+      throws SQLException {
     int usualMillis = Integer.parseInt(call.texts("SELECT LOCK_TIMEOUT()", List.of()).get(0));
     try {
       call.update("SET LOCK_TIMEOUT " + INSERT_WAIT_MILLIS, List.of());
-      call.update(
-          "INSERT INTO " + table + " (" + COLUMNS + ") SELECT * FROM " + ROWS, columns(writes));
+      call.update(sql, parameters);
     } finally {
       call.restore("SET LOCK_TIMEOUT " + usualMillis);
     }
     sync(call);
-    return Set.copyOf(names(writes));
   }
 
   /**

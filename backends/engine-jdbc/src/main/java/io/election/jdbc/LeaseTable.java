@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.api.lease.CallPolicy;
+import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -43,6 +45,7 @@ public final class LeaseTable implements LeaseRecords {
   private final DatabaseThreads threads;
   private final TableSetup setup;
   private final BatchWriter writer;
+  private final JobTable jobs;
   private final Future<?> firstLook;
 
   /**
@@ -68,7 +71,8 @@ public final class LeaseTable implements LeaseRecords {
   LeaseTable(DataSource database, Duration ttl, JdbcOptions options, MigrationWait migrations) {
     JdbcTimeouts deadlines = JdbcTimeouts.of(ttl);
     threads = new DatabaseThreads(database, deadlines);
-    setup = new TableSetup(threads, options, migrations, ttl);
+    setup = new TableSetup(TableKind.LEASES, threads, options, migrations, ttl);
+    jobs = new JobTable(threads, setup.sibling(JobTable.KIND), deadlines);
     writer = new BatchWriter(new Statements(), System::nanoTime, deadlines.statement().toNanos());
     firstLook = setup.begin();
   }
@@ -189,6 +193,11 @@ public final class LeaseTable implements LeaseRecords {
     public Map<String, Stored> read(List<String> names) throws LeaseException {
       return LeaseTable.this.read(names);
     }
+  }
+
+  @Override
+  public Optional<JobStore> jobStore() {
+    return Optional.of(jobs);
   }
 
   @Override

@@ -2,7 +2,9 @@ package io.election.jdbc;
 
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.jdbc.TableSetup.Table;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -66,9 +68,37 @@ final class MySqlDialect extends CountingDialect {
   }
 
   @Override
-  String definition(String table) {
-    return definition(
-        table, "VARCHAR(255)", " ENGINE = InnoDB CHARACTER SET utf8mb4 COLLATE " + collation);
+  String definition(String table, String columns) {
+    return definition(table, "VARCHAR(255)", columns)
+        + " ENGINE = InnoDB CHARACTER SET utf8mb4 COLLATE "
+        + collation;
+  }
+
+  /** It holds UTC, and travels as text because the drivers convert between zones. */
+  @Override
+  String timeType() {
+    return "DATETIME(3)";
+  }
+
+  @Override
+  Object timeParameter(Instant time) {
+    return time.toString().replace("Z", "");
+  }
+
+  @Override
+  String selectTime(String column) {
+    return "CAST(" + column + " AS CHAR) AS " + column;
+  }
+
+  @Override
+  @Nullable Instant readTime(ResultSet row, String column) throws SQLException {
+    String text = row.getString(column);
+    return text == null ? null : Instant.parse(text.replace(' ', 'T') + "Z");
+  }
+
+  @Override
+  String standbyQuery() {
+    return "SELECT 1 FROM DUAL WHERE CONCAT(@@read_only) NOT IN ('0', 'OFF')";
   }
 
   @Override
@@ -185,6 +215,33 @@ final class MySqlDialect extends CountingDialect {
                 + " WHERE u.beat = s.beat",
             parameters(held));
     return count == held.size() ? Set.copyOf(names(held)) : Set.of();
+  }
+
+  /** Skips a locked row as {@link #touch} does. */
+  @Override
+  boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
+      throws SQLException {
+    String keyed = table.sql() + " t FORCE INDEX (PRIMARY)";
+    String unlocked =
+        "(SELECT name FROM " + keyed + " WHERE name = ? LIMIT 1 FOR UPDATE SKIP LOCKED) s";
+    String rest = unlocked + " STRAIGHT_JOIN " + keyed + " ON t.name = s.name" + row.setIfVersion();
+    List<@Nullable Object> parameters = row.valuesAnd(version);
+    parameters.add(0, row.name());
+    try {
+      return updateJoined(call, rest, parameters) > 0;
+    } catch (SQLException failure) {
+      if (failure.getErrorCode() == NO_SUCH_KEY) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  @Override
+  boolean insertRow(DatabaseCall call, String table, VersionedRow row) throws SQLException {
+    call.texts(
+        "SELECT name FROM " + table + " WHERE name = ? FOR UPDATE NOWAIT", List.of(row.name()));
+    return call.update(row.insertInto(table), row.valuesAnd(row.name())) > 0;
   }
 
   @Override

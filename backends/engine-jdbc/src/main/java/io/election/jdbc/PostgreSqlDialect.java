@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.jdbc.DatabaseCall.Step;
 import io.election.jdbc.TableSetup.Table;
 import java.sql.Array;
 import java.sql.PreparedStatement;
@@ -9,7 +10,6 @@ import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,6 +26,14 @@ final class PostgreSqlDialect extends Dialect {
   private static final String DURABLY =
       "(SELECT CASE current_setting('synchronous_commit') WHEN 'off'"
           + " THEN set_config('synchronous_commit', 'local', true) ELSE '' END) IS NOT NULL";
+
+  /** Ends an insert. G12: with the column named, it fails if the key was dropped a moment ago. */
+  private static final String UNLESS_PRESENT =
+      " WHERE (SELECT set_config('lock_timeout', '"
+          + INSERT_WAIT_MILLIS
+          + "', true)) IS NOT NULL AND "
+          + DURABLY
+          + " ON CONFLICT (name) DO NOTHING RETURNING name";
 
   /** Unlike the information schema, this also shows tables on which the user has no rights. */
   private static final String TABLES =
@@ -52,8 +60,13 @@ final class PostgreSqlDialect extends Dialect {
   }
 
   @Override
-  String definition(String table) {
-    return definition(table, "VARCHAR(255) COLLATE \"C\"", "");
+  String definition(String table, String columns) {
+    return definition(table, "VARCHAR(255) COLLATE \"C\"", columns);
+  }
+
+  @Override
+  String standbyQuery() {
+    return "SELECT 1 WHERE current_setting('transaction_read_only') = 'on'";
   }
 
   @Override
@@ -95,21 +108,17 @@ final class PostgreSqlDialect extends Dialect {
 
   @Override
   <T> T query(
-      DatabaseCall call,
-      String sql,
-      List<?> parameters,
-      DatabaseCall.Step<PreparedStatement, T> execution)
+      DatabaseCall call, String sql, List<?> parameters, Step<PreparedStatement, T> execution)
       throws SQLException {
     return call.execute(sql.startsWith("SELECT") ? ON_PRIMARY + sql : sql, parameters, execution);
   }
 
   @Override
-  Map<String, Stored> select(
-      DatabaseCall call, String all, Collection<String> names, Set<String> wanted)
+  <T> T select(
+      DatabaseCall call, String all, Collection<String> names, Step<PreparedStatement, T> reader)
       throws SQLException {
     Array array = call.connection().createArrayOf("text", names.toArray(String[]::new));
-    return query(
-        call, all + " WHERE name = ANY (?::text[])", List.of(array), rows -> records(rows, wanted));
+    return query(call, all + " WHERE name = ANY (?::text[])", List.of(array), reader);
   }
 
   @Override
@@ -156,19 +165,26 @@ final class PostgreSqlDialect extends Dialect {
   Set<String> insert(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
     return write(
         call,
-        "INSERT INTO "
-            + table
-            + " ("
-            + COLUMNS
-            + ") SELECT w.* FROM "
-            + ROWS
-            + " WHERE (SELECT set_config('lock_timeout', '"
-            + INSERT_WAIT_MILLIS
-            + "', true)) IS NOT NULL AND "
-            + DURABLY
-            // G12: with the column named, this fails if the key was dropped a moment ago.
-            + " ON CONFLICT (name) DO NOTHING RETURNING name",
+        "INSERT INTO " + table + " (" + COLUMNS + ") SELECT w.* FROM " + ROWS + UNLESS_PRESENT,
         writes);
+  }
+
+  @Override
+  boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
+      throws SQLException {
+    String unlocked =
+        "SELECT name FROM " + table.sql() + " WHERE name = ? FOR NO KEY UPDATE SKIP LOCKED";
+    String conditions =
+        " AND name = (" + unlocked + " LIMIT 1) AND NOT EXISTS (" + KEYLESS + ") AND " + DURABLY;
+    String sql = "UPDATE " + table.sql() + row.setIfVersion() + conditions + " RETURNING name";
+    return !written(call, sql, row.valuesAnd(version, row.name(), table.schema(), table.name()))
+        .isEmpty();
+  }
+
+  @Override
+  boolean insertRow(DatabaseCall call, String table, VersionedRow row) throws SQLException {
+    return !written(call, row.insertInto(table) + UNLESS_PRESENT, row.valuesAnd(row.name()))
+        .isEmpty();
   }
 
   private Set<String> write(DatabaseCall call, String sql, List<Stored> writes, String... further)
@@ -179,6 +195,11 @@ final class PostgreSqlDialect extends Dialect {
       parameters.add(call.connection().createArrayOf(type, column));
     }
     parameters.addAll(List.of(further));
+    return written(call, sql, parameters);
+  }
+
+  private Set<String> written(DatabaseCall call, String sql, List<?> parameters)
+      throws SQLException {
     return query(
         call,
         sql,

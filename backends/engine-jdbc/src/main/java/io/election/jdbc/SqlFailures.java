@@ -31,6 +31,7 @@ final class SqlFailures {
   private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
   private static final Set<Integer> MYSQL_UNSUPPORTED = Set.of(1064, 1235, 1273);
   private static final int MYSQL_CHECK_VIOLATED = 3819;
+  private static final int MYSQL_ROW_CHANGED = 1020;
 
   /** Causes may form a circle. */
   private static final int MOST_CAUSES = 32;
@@ -67,6 +68,14 @@ final class SqlFailures {
     return has(failure, "23505") || failure.getErrorCode() == 1062;
   }
 
+  /** Whether a write was rolled back because another transaction wrote or locked its row. */
+  static boolean isOfRace(SQLException failure) {
+    return isLocked(failure)
+        || isDuplicate(failure)
+        || has(failure, "40001", "40P01")
+        || failure.getErrorCode() == MYSQL_ROW_CHANGED;
+  }
+
   /** Whether a single row may be the cause: by its lock, a constraint, a conflict or a trigger. */
   static boolean mayBeOfOneRow(SQLException failure) {
     return isOfValue(failure)
@@ -92,10 +101,14 @@ final class SqlFailures {
   }
 
   static LeaseException of(SQLException failure) {
+    return of(failure, TableKind.LEASES.contents());
+  }
+
+  static LeaseException of(SQLException failure, String contents) {
     if (isOfConnection(failure)) {
       return new LeaseException(NO_ANSWER + words(failure) + BROKEN, failure);
     }
-    return worded("the database refuses: " + words(failure) + remedy(failure), failure);
+    return worded("the database refuses: " + words(failure) + remedy(failure, contents), failure);
   }
 
   /** The result is permanent if the server lacks the syntax, a feature, a function or a column. */
@@ -129,19 +142,26 @@ final class SqlFailures {
     return isDenied(failure) || isMissingTable(failure);
   }
 
-  private static boolean isDenied(SQLException failure) {
+  /**
+   * Whether the user may not create a table. In PostgreSQL an event trigger can forbid that too.
+   */
+  static boolean forbidsCreation(SQLException failure) {
+    return isDenied(failure) || has(failure, "P0001");
+  }
+
+  static boolean isDenied(SQLException failure) {
     return has(failure, "42501", "90096") || MYSQL_DENIED.contains(failure.getErrorCode());
   }
 
-  private static String remedy(SQLException failure) {
+  private static String remedy(SQLException failure, String contents) {
     if (isReadOnly(failure)) {
       return "; give the election a data source that writes to the primary";
     }
     if (isDenied(failure)) {
-      return "; grant SELECT, INSERT and UPDATE on the table of leases";
+      return "; grant SELECT, INSERT and UPDATE on the table of " + contents;
     }
     if (has(failure, "42703", "42S22")) {
-      return "; the table is not one of leases: name another one in election.jdbc.table";
+      return "; the table is not one of " + contents + ": name another one in election.jdbc.table";
     }
     return "";
   }

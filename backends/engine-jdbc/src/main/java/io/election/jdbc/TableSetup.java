@@ -4,6 +4,7 @@ import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,8 +19,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the table, and creates it if it is missing. Once found, it is always named with its schema:
- * a pooled connection may have another current schema each time, and two tables mean two leaders.
+ * Finds a table, and creates it if it is missing. Once found, it is always named with its schema: a
+ * pooled connection may have another current schema each time, and two tables mean two leaders.
  */
 final class TableSetup {
 
@@ -28,6 +29,14 @@ final class TableSetup {
 
   /** Names that differ only in case, an accent, a trailing blank or a character of four bytes. */
   private static final List<String> LOOKALIKES = List.of("a", "A", "á", "a ", "😀", "😁");
+
+  /** In bytes. PostgreSQL cuts a longer name, which could then be that of the lease table. */
+  private static final int LONGEST_NAME = 63;
+
+  private final TableKind kind;
+
+  /** The table whose schema this one shares; null if it looks for its own. */
+  private final @Nullable TableSetup anchor;
 
   private final DatabaseThreads threads;
   private final JdbcOptions options;
@@ -75,16 +84,46 @@ final class TableSetup {
   private static final class Unusable extends SQLException {
     private static final long serialVersionUID = 1L;
 
+    /** Whether the table is missing and may not be created. */
+    private final boolean isRefusal;
+
     private Unusable(String message, @Nullable Throwable cause) {
+      this(message, cause, false);
+    }
+
+    private Unusable(String message, @Nullable Throwable cause, boolean isRefusal) {
       super(message, cause);
+      this.isRefusal = isRefusal;
     }
   }
 
-  TableSetup(DatabaseThreads threads, JdbcOptions options, MigrationWait migrations, Duration ttl) {
+  TableSetup(
+      TableKind kind,
+      DatabaseThreads threads,
+      JdbcOptions options,
+      MigrationWait migrations,
+      Duration ttl) {
+    this(kind, null, threads, options, migrations, ttl);
+  }
+
+  private TableSetup(
+      TableKind kind,
+      @Nullable TableSetup anchor,
+      DatabaseThreads threads,
+      JdbcOptions options,
+      MigrationWait migrations,
+      Duration ttl) {
+    this.kind = kind;
+    this.anchor = anchor;
     this.restoreWait = ttl;
     this.threads = threads;
     this.options = options;
     this.migrations = migrations;
+  }
+
+  /** Returns the setup of another table in the schema of this one. */
+  TableSetup sibling(TableKind other) {
+    return new TableSetup(other, this, threads, options, migrations, restoreWait);
   }
 
   /**
@@ -100,15 +139,44 @@ final class TableSetup {
     if (table != null && exists) {
       return table;
     }
+    if (anchor != null && anchor.pinned.get() == null) {
+      try {
+        anchor.table();
+      } catch (LeaseException failure) {
+        // It says nothing final about this table.
+        throw new LeaseException(String.valueOf(failure.getMessage()), failure);
+      }
+    }
     try {
-      return table == null
+      return table == null && anchor == null
           ? threads.callOnPool(this::findOrCreate)
           : threads.call(this::findOrCreate);
-    } catch (Unusable | Dialect.Unsupported failure) {
-      throw SqlFailures.worded(String.valueOf(failure.getMessage()), failure);
     } catch (SQLException failure) {
-      throw SqlFailures.of(failure);
+      throw worded(failure);
     }
+  }
+
+  /**
+   * Except for the leases, only a definite refusal is permanent: the caller may go on without the
+   * table.
+   */
+  private LeaseException worded(SQLException failure) {
+    LeaseException worded =
+        failure instanceof Unusable || failure instanceof Dialect.Unsupported
+            ? SqlFailures.worded(String.valueOf(failure.getMessage()), failure)
+            : SqlFailures.of(failure, kind.contents());
+    if (kind.isLeases()) {
+      return worded;
+    }
+    // A table that was dropped may be in a restore.
+    boolean isRefusal =
+        failure instanceof Unusable unusable
+            ? unusable.isRefusal && pinned.get() == null
+            : SqlFailures.isDenied(failure);
+    String message = String.valueOf(worded.getMessage());
+    return isRefusal
+        ? LeaseException.permanent(message, failure)
+        : new LeaseException(message, failure);
   }
 
   /** G12: a restore adds the key last, and cannot add it if a name has two rows by then. */
@@ -126,19 +194,19 @@ final class TableSetup {
 
   /** Words the failure of a statement. If the table is gone, the next call looks for it again. */
   LeaseException failure(Table table, SQLException failure) {
-    if (failure instanceof Unusable) {
-      return new LeaseException(String.valueOf(failure.getMessage()), failure);
-    }
     if (!SqlFailures.isMissingTable(failure)) {
-      return SqlFailures.of(failure);
+      return worded(failure);
     }
     droppedAtNanos = System.nanoTime();
     exists = false;
     return new LeaseException(
         table.shown()
-            + " was dropped, and with it the last tokens: "
+            + " was dropped, and with it "
+            + kind.loss()
+            + ": "
             + SqlFailures.words(failure)
-            + "; set election.token-floor above them",
+            + "; "
+            + kind.afterLoss(),
         failure);
   }
 
@@ -158,22 +226,38 @@ final class TableSetup {
       // Another call may have found it in the meantime.
       return Objects.requireNonNull(pinned.get());
     }
+    if (!kind.isLeases()) {
+      requirePrimary(call, table);
+    }
     requireMayCreate(call, table);
     try {
-      call.executeSlow(table.dialect().definition(table.sql()));
+      call.executeSlow(kind.definition(table.dialect(), table.sql()));
     } catch (SQLException refused) {
       // Another replica may have created it at the same moment.
       if (!isThere(call, table)) {
         String remedy =
             SqlFailures.isReadOnly(refused)
                 ? "give the election a data source that writes to the primary"
-                : "let the user create tables in that schema, or " + script(table);
+                : "let the user create tables in that schema, or "
+                    + script(table)
+                    + " and grant SELECT, INSERT and UPDATE on it";
         throw new Unusable(
             table.shown() + " cannot be made: " + SqlFailures.words(refused) + "; " + remedy,
-            refused);
+            refused,
+            SqlFailures.forbidsCreation(refused));
       }
     }
     return pin(call, table);
+  }
+
+  /** A standby may lack a table that the primary has. */
+  private static void requirePrimary(DatabaseCall call, Table table) throws SQLException {
+    Dialect dialect = table.dialect();
+    if (!dialect
+        .query(call, dialect.standbyQuery(), List.of(), DatabaseCall::firstColumn)
+        .isEmpty()) {
+      throw new SQLException("it is read-only, and lacks " + table.shown(), "25006");
+    }
   }
 
   private void requireMayCreate(DatabaseCall call, Table table) throws SQLException {
@@ -183,7 +267,8 @@ final class TableSetup {
           table.shown()
               + " does not exist, and election.jdbc.create-table is false; "
               + script(table),
-          null);
+          null,
+          !kind.isLeases() && !awaitsMigration(call, table));
     }
     if (pinned.get() != null && System.nanoTime() - droppedAtNanos < restoreWait.toNanos()) {
       throw new Unusable(
@@ -191,9 +276,7 @@ final class TableSetup {
               + " was dropped; unless a restore brings it back within the ttl, it is created again",
           null);
     }
-    if (creates.isEmpty()
-        && migrations.goesOn()
-        && !table.dialect().hasTables(call, table.schema())) {
+    if (creates.isEmpty() && awaitsMigration(call, table)) {
       throw new Unusable(
           table.shown()
               + " is not created yet: the schema is empty, and Flyway has up to "
@@ -203,10 +286,12 @@ final class TableSetup {
     }
   }
 
-  private static String script(Table table) {
-    return "run io/election/jdbc/schema/"
-        + table.dialect().product().toLowerCase(Locale.ROOT)
-        + ".sql from the jar of engine-jdbc";
+  private boolean awaitsMigration(DatabaseCall call, Table table) throws SQLException {
+    return migrations.goesOn() && !table.dialect().hasTables(call, table.schema());
+  }
+
+  private String script(Table table) {
+    return "run io/election/jdbc/" + kind.script(table.dialect()) + " from the jar of engine-jdbc";
   }
 
   /** Returns where the table is or belongs, and pins it if it exists. */
@@ -219,13 +304,32 @@ final class TableSetup {
   }
 
   private Table locate(DatabaseCall call) throws SQLException {
-    Dialect dialect = Dialect.of(call);
     DatabaseMetaData database = call.connection().getMetaData();
-    String name = stored(options.tableName(), database);
+    String name = name(database);
+    Table beside = anchor == null ? null : anchor.pinned.get();
+    if (beside != null) {
+      return new Table(beside.dialect(), beside.database(), beside.schema(), name);
+    }
+    Dialect dialect = Dialect.of(call);
     Optional<String> given = options.schemaName();
     String schema =
         given.isPresent() ? stored(given.get(), database) : schemaByDefault(call, dialect, name);
     return new Table(dialect, String.valueOf(call.connection().getCatalog()), schema, name);
+  }
+
+  /** Applications with different lease tables also get different tables of the other kinds. */
+  private String name(DatabaseMetaData database) throws SQLException {
+    String leases = stored(options.tableName(), database);
+    if (kind.isLeases()) {
+      return leases;
+    } else if (leases.equals(stored(JdbcOptions.defaults().tableName(), database))) {
+      return stored("election_" + kind.suffix(), database);
+    }
+    String name = leases + stored("_" + kind.suffix(), database);
+    return name.getBytes(StandardCharsets.UTF_8).length <= LONGEST_NAME
+        ? name
+        : stored(
+            "election_" + Integer.toHexString(leases.hashCode()) + "_" + kind.suffix(), database);
   }
 
   /** The bare name comes first, because replicas of version 0.1.0 use that. */
@@ -269,7 +373,7 @@ final class TableSetup {
     if (pinned.get() == null) {
       List<String> warnings = warnings(call, found);
       if (pinned.compareAndSet(null, found)) {
-        LOG.log(Level.INFO, () -> "the leases are in " + found.description());
+        LOG.log(Level.INFO, () -> "the " + kind.contents() + " are in " + found.description());
         warnings.forEach(warning -> LOG.log(Level.WARNING, () -> warning));
       }
     }
@@ -283,21 +387,26 @@ final class TableSetup {
     List<String> warnings = new ArrayList<>();
     List<String> others = new ArrayList<>(dialect.schemasWith(call, table.name()));
     others.remove(table.schema());
-    if (options.schemaName().isEmpty() && !others.isEmpty()) {
+    if (anchor == null && options.schemaName().isEmpty() && !others.isEmpty()) {
       warnings.add(
           "this replica uses "
               + table.shown()
               + ", but there is also one in "
               + String.join(", ", others.stream().sorted().limit(5).toList())
-              + "; replicas with different tables lead at the same time: set election.jdbc.schema");
+              + "; replicas with different tables "
+              + (kind.isLeases() ? "lead at the same time" : "repeat work")
+              + ": set election.jdbc.schema");
     }
     if (!comparesBytes(call, table)) {
       warnings.add(
           table.shown()
-              + " does not compare all names as bytes, so some names get no leader; "
+              + " does not compare all names as bytes, so some names get no "
+              + (kind.isLeases() ? "leader; " : "row; ")
               + dialect.collationRemedy(table.sql()));
     }
-    dialect.durabilityWarning().ifPresent(warnings::add);
+    if (anchor == null) {
+      dialect.durabilityWarning().ifPresent(warnings::add);
+    }
     return warnings;
   }
 

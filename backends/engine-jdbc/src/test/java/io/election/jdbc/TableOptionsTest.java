@@ -82,7 +82,9 @@ class TableOptionsTest extends DatabaseTestBase {
             new H2Dialect(false, false, false, false));
     for (Map.Entry<String, Dialect> dialect : dialects.entrySet()) {
       assertThat(script("schema/" + dialect.getKey() + ".sql"))
-          .isEqualTo(dialect.getValue().definition("election_lease"));
+          .isEqualTo(TableKind.LEASES.definition(dialect.getValue(), "election_lease"));
+      assertThat(DatabaseTestBase.script(JobTable.KIND.script(dialect.getValue())))
+          .isEqualTo(JobTable.KIND.definition(dialect.getValue(), "election_job"));
     }
   }
 

@@ -1,0 +1,142 @@
+package io.election.jdbc;
+
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.jdbc.TableSetup.Table;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table {@code election_job}, with a row for each job. No statement waits for a locked row,
+ * since the leases may need its connection.
+ */
+final class JobTable implements JobStore {
+
+  static final TableKind KIND =
+      new TableKind(
+          "job",
+          "job records",
+          dialect -> new JobColumns(dialect).definition(),
+          "the job records",
+          "firings until it is back are not caught up, unless a restore brings it back");
+
+  private static final long RETRY_NANOS = 20_000_000;
+
+  private final DatabaseThreads threads;
+  private final TableSetup setup;
+
+  /** Long enough for a racing replica to commit, and short because other jobs wait meanwhile. */
+  private final Duration lockWait;
+
+  JobTable(DatabaseThreads threads, TableSetup setup, JdbcTimeouts deadlines) {
+    this.threads = threads;
+    this.setup = setup;
+    this.lockWait = deadlines.statement().dividedBy(8);
+  }
+
+  @Override
+  public Map<String, JobStore.Entry> read(Collection<String> ids) throws LeaseException {
+    Table table = setup.table();
+    String all = "SELECT " + new JobColumns(table.dialect()).selection() + " FROM " + table.sql();
+    Map<String, JobStore.Entry> found = new HashMap<>();
+    try {
+      for (List<String> part : BatchWriter.inParts(List.copyOf(ids))) {
+        found.putAll(
+            threads.call(
+                call -> table.dialect().read(call, all, part, rows -> entries(rows, table))));
+      }
+    } catch (SQLException failure) {
+      throw setup.failure(table, failure);
+    }
+    found.keySet().retainAll(Set.copyOf(ids));
+    return found;
+  }
+
+  private static Map<String, JobStore.Entry> entries(PreparedStatement query, Table table)
+      throws SQLException {
+    Map<String, JobStore.Entry> entries = new HashMap<>();
+    JobColumns columns = new JobColumns(table.dialect());
+    try (ResultSet row = query.executeQuery()) {
+      while (row.next()) {
+        String id = row.getString("name");
+        try {
+          entries.put(
+              id, new JobStore.Found(columns.read(row), Long.toString(row.getLong("version"))));
+        } catch (IllegalArgumentException | DateTimeException invalid) {
+          String cause = "its row in " + table.shown() + " is invalid: " + invalid.getMessage();
+          entries.put(id, new JobStore.Damaged(cause));
+        }
+      }
+    }
+    return entries;
+  }
+
+  @Override
+  public Optional<String> write(JobRecord record, String version) throws LeaseException {
+    Table table = setup.table();
+    // A counter would repeat a version after a deletion or a restore. An operator can still add 1.
+    long next = UUID.randomUUID().getLeastSignificantBits() & (Long.MAX_VALUE >> 1);
+    Map<String, @Nullable Object> values = new JobColumns(table.dialect()).values(record);
+    values.put("version", next);
+    VersionedRow row = new VersionedRow(record.id(), values);
+    long end = System.nanoTime() + lockWait.toNanos();
+    try {
+      while (!threads.call(call -> write(call, table, row, version))) {
+        if (!hasVersion(record.id(), version)) {
+          return Optional.empty();
+        } else if (System.nanoTime() - end > 0) {
+          throw SqlFailures.locked(record.id() + " in " + table.shown(), null);
+        }
+        LockSupport.parkNanos(RETRY_NANOS);
+      }
+    } catch (SQLException failure) {
+      throw setup.failure(table, failure);
+    }
+    return Optional.of(Long.toString(next));
+  }
+
+  /** Returns false if the row has another version or is locked. */
+  private static boolean write(DatabaseCall call, Table table, VersionedRow row, String version)
+      throws SQLException {
+    boolean isNew = version.equals(NO_VERSION);
+    try {
+      if (!isNew && table.dialect().updateRow(call, table, row, Long.parseLong(version))) {
+        return true;
+      }
+      TableSetup.requireKey(call, table);
+      return isNew && table.dialect().insertRow(call, table.sql(), row);
+    } catch (SQLException failure) {
+      if (SqlFailures.isOfRace(failure)) {
+        return false;
+      } else if (SqlFailures.isOfValue(failure)
+          && row.values().get("error") instanceof String error) {
+        // The end of a run must be stored even if the database cannot encode its exception.
+        String ascii = error.replaceAll("\\P{ASCII}", "?");
+        if (!ascii.equals(row.values().put("error", ascii))) {
+          return write(call, table, row, version);
+        }
+      }
+      throw failure;
+    }
+  }
+
+  private boolean hasVersion(String id, String version) throws LeaseException {
+    JobStore.Entry stored = read(List.of(id)).get(id);
+    return stored == null
+        ? version.equals(NO_VERSION)
+        : stored instanceof JobStore.Found found && found.version().equals(version);
+  }
+}

@@ -1,0 +1,261 @@
+package io.election.jdbc;
+
+import static io.election.api.lease.JobStore.NO_VERSION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.client.LeasedElections;
+import io.election.contracts.lease.JobStoreContract;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TimeZone;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** The table of jobs in every database. */
+abstract class JobTableContract extends DatabaseTestBase {
+
+  /** Clocks in Berlin skip this time of day. */
+  static final Instant DUE = Instant.parse("2020-03-29T02:30:00.120Z");
+
+  static final JobRecord RUNNING =
+      JobRecord.of("billing", "daily")
+          .withRun(
+              new JobRecord.Claim(DUE, null, 1, "ada", 7, DUE),
+              new JobRecord.Run("run", Duration.ofSeconds(5)));
+
+  static final JdbcOptions NO_DDL = JdbcOptions.defaults().createTable(false);
+
+  String url;
+
+  abstract String newDatabase() throws Exception;
+
+  abstract String product();
+
+  /** Creates a user who can log in and nothing else, and returns the URL. */
+  abstract String newUser(String name) throws Exception;
+
+  /** Statements that give a session another time zone, or another unusual mode. */
+  abstract List<String> unusualSessions();
+
+  String dropKey() {
+    return "ALTER TABLE election_job DROP PRIMARY KEY";
+  }
+
+  int statementsOfUpdate() {
+    return 1;
+  }
+
+  @BeforeEach
+  void createDatabase() throws Exception {
+    url = newDatabase();
+  }
+
+  static JobStore jobs(LeaseTable table) {
+    return table.jobStore().orElseThrow();
+  }
+
+  static JobStore.Found stored(JobStore store) throws LeaseException {
+    return (JobStore.Found) store.read(BILLING).get("billing");
+  }
+
+  static String create(JobStore store) throws LeaseException {
+    return store.write(RUNNING, NO_VERSION).orElseThrow();
+  }
+
+  static void assertFails(Attempt<?> attempt, boolean isPermanent, String words) {
+    assertThatThrownBy(attempt::make)
+        .hasMessageContaining(words)
+        .isInstanceOfSatisfying(
+            LeaseException.class,
+            failure -> assertThat(failure.isPermanent()).isEqualTo(isPermanent));
+  }
+
+  void runScript(String suffix) throws Exception {
+    Servers.execute(url, script("schema/" + product() + suffix + ".sql"));
+  }
+
+  @Nested
+  class AsStore extends JobStoreContract {
+
+    @Override
+    protected JobStore newStore() throws Exception {
+      LeaseTable table = table(url);
+      table.read(BILLING);
+      return jobs(table);
+    }
+
+    @Override
+    protected void delete(String id) throws SQLException {
+      Servers.execute(url, "DELETE FROM election_job WHERE name = '" + id + "'");
+    }
+
+    @Override
+    protected void damage(String id) throws SQLException {
+      Servers.execute(url, "UPDATE election_job SET outcome = 'FINE' WHERE name = '" + id + "'");
+    }
+
+    @Override
+    protected boolean hasJobData() {
+      try {
+        column(url, "SELECT name FROM election_job");
+        return true;
+      } catch (SQLException failure) {
+        assertThat(SqlFailures.isMissingTable(failure)).isTrue();
+        return false;
+      }
+    }
+  }
+
+  @Test
+  void twoReplicasRunEachFiringOnce() throws Exception {
+    LeasedElections ada = closedLater(JdbcElections.on(pool(url)).name("ada").ttl(PATIENT).open());
+    LeasedElections bob = closedLater(JdbcElections.on(pool(url)).name("bob").ttl(PATIENT).open());
+    List<String> runs = new ArrayList<>();
+    assertThat(ada.runOnce("billing", DUE, () -> runs.add("first"))).isTrue();
+    assertThat(bob.runOnce("billing", DUE, () -> runs.add("repeated"))).isFalse();
+    assertThat(bob.runOnce("billing", DUE.plusMillis(1), () -> runs.add("second"))).isTrue();
+    assertThat(runs).containsExactly("first", "second");
+    String ended =
+        "SELECT replica FROM election_job WHERE run_id IS NULL AND outcome = 'SUCCEEDED'";
+    eventually(() -> column(url, ended).equals(List.of("bob")));
+  }
+
+  @Test
+  void zonesAndModesChangeNothing() throws Exception {
+    JobStore usual = jobs(table(url));
+    String version = create(usual);
+    TimeZone before = TimeZone.getDefault();
+    try {
+      TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+      for (String setting : unusualSessions()) {
+        Pool.Opened pool = Pool.HIKARI.open(url, 1, true, setting);
+        closedLater(pool.closing()::run);
+        JobStore unusual = jobs(table(pool.source(), PATIENT));
+        assertThat(stored(unusual).record()).isEqualTo(RUNNING);
+        version = unusual.write(RUNNING, version).orElseThrow();
+        assertThat(unusual.write(JobRecord.of(setting, ""), NO_VERSION)).isPresent();
+      }
+    } finally {
+      TimeZone.setDefault(before);
+    }
+    assertThat(stored(usual)).isEqualTo(new JobStore.Found(RUNNING, version));
+  }
+
+  @Test
+  void operatorsUpdateIsValidAndIsNotOverwritten() throws Exception {
+    JobStore store = jobs(table(url));
+    String version = create(store);
+    Servers.execute(
+        url,
+        "UPDATE election_job SET run_id = NULL, paused = TRUE, run_requested = TRUE, version = version + 1");
+    assertThat(store.write(RUNNING, version)).isEmpty();
+    assertThat(stored(store).record())
+        .isEqualTo(RUNNING.withRun(RUNNING.claim(), null).withFlags(true, true));
+    assertThat(store.write(RUNNING, stored(store).version())).isPresent();
+  }
+
+  @Test
+  void readsAndUpdatesNeedNoFurtherStatements() throws Exception {
+    Spy spy = new Spy(pool(url));
+    JobStore store = jobs(table(spy.source(), PATIENT));
+    String version = create(store);
+    List<String> statements = new CopyOnWriteArrayList<>();
+    spy.listen(statements::add);
+    store.read(shards(500));
+    assertThat(store.write(RUNNING, version)).isPresent();
+    // The first look for the lease table may still be under way.
+    assertThat(statements)
+        .filteredOn(sql -> sql.matches("(?i).*election_job.*"))
+        .hasSize(1 + statementsOfUpdate());
+  }
+
+  @Test
+  void lockedRowHoldsNoConnectionAndFailsAlone() throws Exception {
+    LeaseTable table = table(pool(Pool.HIKARI, url, 1, true), Duration.ofSeconds(32));
+    JobStore store = jobs(table);
+    String version = create(store);
+    JobRecord other = JobRecord.of("other", "");
+    String otherVersion = store.write(other, NO_VERSION).orElseThrow();
+    Connection operator =
+        uncommitted(url, "UPDATE election_job SET paused = TRUE WHERE name = 'billing'");
+    // A statement that waited would be cancelled, with other words.
+    assertFails(() -> store.write(RUNNING, version), false, "is locked by another transaction");
+    assertLeads(table);
+    assertThat(store.write(other, otherVersion)).isPresent();
+    operator.rollback();
+    assertThat(store.write(RUNNING, version)).isPresent();
+  }
+
+  @Test
+  void fullPoolStopsNeitherTheFirstClaimNorTheNext() throws Exception {
+    DataSource database = pool(Pool.HIKARI, url, 1, true);
+    LeaseTable table = table(database, Duration.ofSeconds(4));
+    eventually(() -> renew(table));
+    closedLater(database.getConnection());
+    JobStore store = jobs(table);
+    eventually(() -> stored(store) != null || store.write(RUNNING, NO_VERSION).isPresent());
+    eventually(() -> store.write(RUNNING, stored(store).version()).isPresent());
+  }
+
+  @Test
+  void nothingIsWrittenDuringARestore() throws Exception {
+    String version = create(jobs(table(url)));
+    JobStore store = jobs(table(url, NO_DDL));
+    Servers.execute(url, dropKey());
+    assertFails(() -> store.write(RUNNING, version), false, "has no primary key");
+    assertFails(() -> create(store), false, "has no primary key");
+    assertThat(column(url, "SELECT version FROM election_job")).containsExactly(version);
+    Servers.execute(url, "DROP TABLE election_job");
+    assertFails(() -> stored(store), false, "was dropped");
+    assertFails(() -> stored(store), false, "does not exist");
+  }
+
+  @Test
+  void missingTableIsARefusalOnlyOnceTheLeaseTableExists() throws Exception {
+    JobStore store = jobs(table(url, NO_DDL));
+    assertFails(() -> stored(store), false, product() + ".sql");
+    runScript("");
+    assertFails(() -> stored(store), true, product() + "-job.sql");
+    runScript("-job");
+    assertThat(create(store)).isNotEmpty();
+  }
+
+  @Test
+  void userWithoutRightsIsRefusedAndStillLeads() throws Exception {
+    String user = Servers.newName();
+    String login = newUser(user);
+    runScript("");
+    Servers.execute(url, "GRANT SELECT, INSERT, UPDATE ON election_lease TO " + user);
+    LeaseTable table = table(login);
+    JobStore store = jobs(table);
+    assertFails(() -> stored(store), true, "-job.sql");
+    assertLeads(table);
+    runScript("-job");
+    assertFails(() -> stored(store), true, "grant SELECT, INSERT and UPDATE");
+    Servers.execute(url, "GRANT SELECT ON election_job TO " + user);
+    assertFails(() -> create(store), true, "on the table of job records");
+    Servers.execute(url, "GRANT INSERT, UPDATE ON election_job TO " + user);
+    assertThat(store.write(RUNNING, create(store))).isPresent();
+  }
+
+  @Test
+  void nameAndSchemaFollowTheLeaseTable() throws Exception {
+    String schema = Servers.newName();
+    Servers.execute(url, "CREATE SCHEMA " + schema);
+    for (String name : List.of("locks", "x".repeat(63), "x".repeat(62))) {
+      create(jobs(table(url, JdbcOptions.defaults().schema(schema).table(name))));
+    }
+    assertThat(column(url, "SELECT name FROM " + schema + ".locks_job")).isEqualTo(BILLING);
+  }
+}
