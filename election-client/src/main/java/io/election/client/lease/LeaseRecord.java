@@ -3,6 +3,7 @@ package io.election.client.lease;
 import io.election.api.lease.Grant;
 import io.election.api.lease.Owner;
 import io.election.api.named.ElectionName;
+import io.election.client.lease.internal.Reservations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,8 @@ public record LeaseRecord(
   }
 
   boolean isWantedBy(@Nullable Owner owner) {
-    return wanted.isEmpty() || owner != null && wanted.equals(owner.name());
+    String target = Reservations.target(wanted);
+    return target.isEmpty() || owner != null && target.equals(owner.name());
   }
 
   LeaseRecord released() {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.election.api.Leader;
+import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
 import io.election.api.lease.JobStore;
@@ -16,6 +17,7 @@ import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.LeaseRecords.WriteResults;
 import io.election.client.lease.Sighting.Moment;
 import io.election.client.lease.internal.Outages;
+import io.election.client.lease.internal.Reservations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ import java.util.function.UnaryOperator;
  * the holder's ttl by its own clock (rule G3): then the holder's lease is over, since that counts
  * from before the write. Nobody compares times of day, and the server needs no clock.
  */
-public final class RecordBackend implements LeaseBackend {
+public final class RecordBackend implements LeaseBackend, LeaderMarks {
 
   /** The token of the record with this name is the floor for all others (rule F1). */
   private static final String FLOOR = "election-token-floor";
@@ -52,6 +54,7 @@ public final class RecordBackend implements LeaseBackend {
   private final Sightings sightings = new Sightings();
   private final Outages outages;
   private final SessionRenewals sessions;
+  private final Reservations reservations;
 
   /** The records as a process sees and writes them that is not their holder. */
   private final LeaseRecords view;
@@ -64,6 +67,7 @@ public final class RecordBackend implements LeaseBackend {
     this.clock = clock;
     this.outages = new Outages(clock);
     this.sessions = new SessionRenewals(records, clock);
+    this.reservations = new Reservations(clock);
     this.view = new SessionView(records, instance -> false);
   }
 
@@ -101,6 +105,8 @@ public final class RecordBackend implements LeaseBackend {
           if (sighting.record() == null && sighting.token() > floor) {
             sightings.warnOfLoss(name, sighting.token(), now);
           }
+          // J14: the grant erases the reservation, and may end before any job has renewed it.
+          RecordMarks.reservation(sighting).ifPresent(time -> reservations.extend(name, time));
           long highest = Math.max(sighting.token(), sightings.forgottenToken());
           long token = Math.max(floor, highest) + 1;
           writes.add(new Stored(new LeaseRecord(name, owner, token, ttl, ""), sighting.version()));
@@ -168,6 +174,9 @@ public final class RecordBackend implements LeaseBackend {
   }
 
   private boolean isFree(Sighting sighting, Owner owner, long nowNanos) {
+    if (RecordMarks.isReservedAgainst(owner, sighting, nowNanos)) {
+      return false;
+    }
     LeaseRecord record = sighting.record();
     boolean isOffered =
         record != null
@@ -238,7 +247,8 @@ public final class RecordBackend implements LeaseBackend {
 
   @Override
   public void release(Collection<Grant> grants) throws LeaseException {
-    RecordUpdate update = changeHeld(grants, (record, grant) -> record.released());
+    RecordUpdate update =
+        changeHeld(grants, (record, grant) -> RecordMarks.released(record, reservations));
     update.written.keySet().forEach(sightings::released);
     update.requireSuccess();
   }
@@ -306,8 +316,8 @@ public final class RecordBackend implements LeaseBackend {
     Duration time = sighting.ttl().multipliedBy(2);
     return Optional.ofNullable(sighting.record())
         .filter(record -> record.holder() != null && hasExpired(sighting, time, now))
-        .map(
-            record -> new Stored(record.released().raisedTo(sighting.token()), sighting.version()));
+        .map(record -> RecordMarks.released(record, reservations))
+        .map(record -> new Stored(record.raisedTo(sighting.token()), sighting.version()));
   }
 
   /** Q1: a holder whose record has not changed for its ttl counts as absent. */
@@ -318,6 +328,19 @@ public final class RecordBackend implements LeaseBackend {
     }
     Owner holder = Objects.requireNonNull(record.holder());
     return Optional.of(new Leader(holder.name(), holder.address(), record.token(), Instant.now()));
+  }
+
+  @Override
+  public Optional<Duration> sinceUnmarkedLeader(String name) {
+    // Only names with jobs are asked for, and a follower may have to clear an abandoned one.
+    reservations.extend(name, Duration.ZERO);
+    return sightings.sinceUnmarkedLeader(name, clock.getAsLong());
+  }
+
+  @Override
+  public boolean reserve(String name, Duration time) {
+    reservations.extend(name, time);
+    return true;
   }
 
   /** The number of names in memory (rule G14). */

@@ -62,6 +62,11 @@ final class SessionView implements LeaseRecords {
     this.isWriter = isWriter;
   }
 
+  /** Returns the session to which the record with this version is attached. */
+  static Optional<SessionId> sessionOf(String version) {
+    return Optional.ofNullable(Version.parse(version)).map(Version::session);
+  }
+
   @Override
   public Map<String, Stored> read(Collection<String> names) throws LeaseException {
     return resolve(records.read(names));

@@ -2,6 +2,7 @@ package io.election.client.lease;
 
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.internal.ClearedHolder;
+import io.election.client.lease.internal.Reservations;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +88,8 @@ record Sighting(
     // A release detaches a record from its session, and so restores its ttl.
     boolean isRelease =
         next.record.holder() == null
-            && !next.record.ttl().equals(SessionId.storedTtl(record.ttl()));
+            && (Reservations.isIn(next.record.wanted())
+                || !next.record.ttl().equals(SessionId.storedTtl(record.ttl())));
     return version.equals(next.version) || (next.record.token() == record.token() && !isRelease);
   }
 

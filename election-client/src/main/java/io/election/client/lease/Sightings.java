@@ -9,6 +9,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ final class Sightings {
   private long answers;
   private long warnFromNanos = Long.MIN_VALUE;
 
-  private record Entry(Sighting sighting, long readNanos) {}
+  private record Entry(Sighting sighting, long readNanos, @Nullable Long unmarkedUntilNanos) {}
 
   /** A client asks for each name that it wants at least once in its ttl. */
   synchronized void useTtl(Duration ttl) {
@@ -86,9 +87,24 @@ final class Sightings {
   }
 
   private Sighting keep(String name, Sighting sighting, Moment now) {
-    entries.remove(name);
-    entries.put(name, new Entry(sighting, now.nanos()));
+    Entry before = entries.remove(name);
+    Long unmarkedUntilNanos = before == null ? null : before.unmarkedUntilNanos();
+    if (RecordMarks.wasUnmarkedUntil(before == null ? null : before.sighting(), sighting)) {
+      unmarkedUntilNanos = now.nanos();
+    }
+    entries.put(name, new Entry(sighting, now.nanos(), unmarkedUntilNanos));
     return sighting;
+  }
+
+  /** J14: an unmarked holder counts until the client has seen its release or its successor. */
+  synchronized Optional<Duration> sinceUnmarkedLeader(String name, long nowNanos) {
+    Entry entry = entries.get(name);
+    if (entry != null && RecordMarks.hasUnmarkedHolder(entry.sighting())) {
+      return Optional.of(Duration.ZERO);
+    }
+    return Optional.ofNullable(entry)
+        .map(Entry::unmarkedUntilNanos)
+        .map(until -> Duration.ofNanos(Math.max(0, nowNanos - until)));
   }
 
   synchronized void released(String name) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Lets a simulated worker renew through a session, as on a database. For one thread only. */
-record RecordsWithSessions(LeaseRecords records) implements LeaseRecords {
+public record RecordsWithSessions(LeaseRecords records) implements LeaseRecords {
   @Override
   public Map<String, Stored> read(Collection<String> names) throws LeaseException {
     return records.read(names);

@@ -37,6 +37,7 @@ public final class RecordsTrial {
     STRAY_NAME,
     TRANSFER_BEHIND_A_STANDBY,
     STALLED_STANDBY,
+    MARKS,
     RANDOM_FAULTS
   }
 
@@ -87,6 +88,7 @@ public final class RecordsTrial {
       case STRAY_NAME -> strayName();
       case TRANSFER_BEHIND_A_STANDBY -> transferBehindAStandby();
       case STALLED_STANDBY -> stalledStandby();
+      case MARKS -> MarksTrial.run(random);
       case RANDOM_FAULTS -> randomFaults();
     }
   }
