@@ -75,7 +75,11 @@ final class FiringPlan {
   /** J7: nothing is owed for the time before the record. */
   JobRecord create(JobTime now) {
     JobRecord record = JobRecord.of(spec.id(), text);
-    return record.withPlan(text, first(record, now.wallAt(leadsSinceNanos), now));
+    Instant from = now.wallAt(leadsSinceNanos);
+    if (schedule instanceof Cron cron && cron.owedFrom().isBefore(from)) {
+      from = cron.owedFrom();
+    }
+    return record.withPlan(text, first(record, from, now));
   }
 
   private @Nullable Instant first(JobRecord record, Instant from, JobTime now) {

@@ -18,8 +18,16 @@ public sealed interface JobSchedule {
    * Times of day, computed by the framework's own classes.
    *
    * @param next returns the first firing after an instant; it must not block
+   * @param owedFrom the first firing of a job that is declared only when it fires; a new record
+   *     owes it
    */
-  record Cron(String text, Function<Instant, Optional<Instant>> next) implements JobSchedule {
+  record Cron(String text, Function<Instant, Optional<Instant>> next, Instant owedFrom)
+      implements JobSchedule {
+
+    /** Makes the schedule of a job that is declared before it fires. */
+    public Cron(String text, Function<Instant, Optional<Instant>> next) {
+      this(text, next, Instant.MAX);
+    }
 
     @Nullable Instant after(Instant time) {
       return next.apply(time).map(due -> due.truncatedTo(ChronoUnit.MILLIS)).orElse(null);

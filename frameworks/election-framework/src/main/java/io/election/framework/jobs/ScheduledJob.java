@@ -36,6 +36,7 @@ public final class ScheduledJob implements AutoCloseable {
 
   private final AtomicBoolean isDemandedEarly = new AtomicBoolean();
   private volatile boolean isClosed;
+  private volatile @Nullable Instant unobservedDue;
   private volatile @Nullable Bound bound;
 
   private record Bound(JobDriver driver, DrivenJob job) {}
@@ -87,6 +88,14 @@ public final class ScheduledJob implements AutoCloseable {
         : Optional.empty();
   }
 
+  /**
+   * The same for the firing that has revealed the job. Nobody has noted who led when it was due.
+   */
+  public Optional<Firing> fireFirst(Instant due) {
+    unobservedDue = due;
+    return fire(due, null);
+  }
+
   /** Follows {@link JobTimer#demandFiring}, on the job's thread. It is empty if nothing is owed. */
   public Optional<Firing> fireOnDemand() {
     DrivenJob recorded = recorded();
@@ -132,6 +141,9 @@ public final class ScheduledJob implements AutoCloseable {
   }
 
   private boolean runsByOwnTimer(Instant due) {
+    if (cron != null && due.equals(unobservedDue)) {
+      return election.get().isLeader();
+    }
     return cron != null
         ? cron.runs(due)
         : Objects.requireNonNull(interval).fire(election.get().isLeader());
