@@ -395,7 +395,7 @@ class LifecycleTest {
   @Test
   void stopRightAfterACronRunKeepsTheLease() throws Exception {
     ConfigurableApplicationContext context =
-        replica(Cron.class, "election.schedule.max-clock-skew=3s");
+        replica(Cron.class, "election.schedule.max-clock-skew=3s", "election.schedule.store=none");
     long ranNanos = context.getBean(Cron.class).awaitRun();
 
     context.close();

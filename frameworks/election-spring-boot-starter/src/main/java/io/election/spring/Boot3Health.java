@@ -22,9 +22,9 @@ class Boot3Health {
   @Bean
   @Conditional(HealthEnabled.class)
   @ConditionalOnMissingBean(name = "electionHealthIndicator")
-  HealthIndicator electionHealthIndicator(ElectionMonitor monitor) {
+  HealthIndicator electionHealthIndicator(ElectionMonitor monitor, ScheduledJobs jobs) {
     return () -> {
-      ElectionHealth health = ElectionHealth.of(monitor);
+      ElectionHealth health = jobs.health(monitor);
       return (health.isUp() ? Health.up() : Health.down()).withDetails(health.details()).build();
     };
   }

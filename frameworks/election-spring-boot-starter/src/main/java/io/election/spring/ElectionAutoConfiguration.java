@@ -101,12 +101,10 @@ public class ElectionAutoConfiguration {
 
   @Bean
   ScheduledJobs electionScheduledJobs(
-      ScheduledMethods methods,
-      LeaderOnlyAdvisor advisor,
+      ConfigurableListableBeanFactory beans,
       RuntimeHolder holder,
       ConfigurableEnvironment environment) {
-    return new ScheduledJobs(
-        methods, advisor, holder, Settings.unchecked(new EnvironmentKeys(environment)));
+    return new ScheduledJobs(beans, holder, Settings.unchecked(new EnvironmentKeys(environment)));
   }
 
   @Bean
@@ -117,8 +115,8 @@ public class ElectionAutoConfiguration {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static ScheduledMethods electionScheduledMethods(GuardedMethods methods) {
-    return new ScheduledMethods(methods);
+  static JobBeans electionJobBeans(GuardedMethods methods, ConfigurableListableBeanFactory beans) {
+    return new JobBeans(methods, beans);
   }
 
   @Bean
@@ -131,8 +129,8 @@ public class ElectionAutoConfiguration {
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static LeaderOnlyCheck leaderOnlyCheck(
-      GuardedMethods methods, ScheduledMethods scheduled, ConfigurableListableBeanFactory beans) {
-    return new LeaderOnlyCheck(methods, scheduled, beans);
+      GuardedMethods methods, ConfigurableListableBeanFactory beans) {
+    return new LeaderOnlyCheck(methods, beans);
   }
 
   /** Boot registers a proxy creator, too, but not under {@code spring.aop.auto=false}. */
@@ -151,8 +149,9 @@ public class ElectionAutoConfiguration {
 
     @Bean
     @ConditionalOnAvailableEndpoint
-    ElectionEndpoint electionEndpoint(ElectionMonitor monitor, RuntimeHolder holder) {
-      return new ElectionEndpoint(monitor, holder);
+    ElectionEndpoint electionEndpoint(
+        ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs) {
+      return new ElectionEndpoint(monitor, holder, jobs);
     }
   }
 

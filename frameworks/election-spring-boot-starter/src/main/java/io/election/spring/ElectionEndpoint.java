@@ -3,7 +3,6 @@ package io.election.spring;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
-import io.election.framework.ElectionHealth;
 import io.election.framework.ElectionRuntime;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,10 +20,12 @@ class ElectionEndpoint {
 
   private final ElectionMonitor monitor;
   private final RuntimeHolder holder;
+  private final ScheduledJobs jobs;
 
-  ElectionEndpoint(ElectionMonitor monitor, RuntimeHolder holder) {
+  ElectionEndpoint(ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs) {
     this.monitor = monitor;
     this.holder = holder;
+    this.jobs = jobs;
   }
 
   @ReadOperation
@@ -32,7 +33,7 @@ class ElectionEndpoint {
     ElectionStatus status = monitor.status();
     Map<String, Object> shown = new LinkedHashMap<>();
     shown.put("election", status.clusterId());
-    shown.putAll(ElectionHealth.of(monitor).details());
+    shown.putAll(jobs.health(monitor).details());
     Impediment impediment = status.impediment();
     if (impediment != null) {
       shown.put("detail", impediment.detail());

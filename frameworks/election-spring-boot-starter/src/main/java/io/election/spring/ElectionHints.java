@@ -1,10 +1,14 @@
 package io.election.spring;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.util.ReflectionUtils;
 
-/** Lists the resources that a native image needs. It finds the services by itself. */
+/** Lists the resources and fields that a native image needs. It finds the services by itself. */
 final class ElectionHints implements RuntimeHintsRegistrar {
 
   @Override
@@ -13,5 +17,9 @@ final class ElectionHints implements RuntimeHintsRegistrar {
         .resources()
         .registerPattern("io/election/api/version.properties")
         .registerPattern("io/election/jdbc/schema/*.sql");
+    // TaskInspection reads them.
+    for (Class<?> type : List.of(CronTrigger.class, new Task(() -> {}).getRunnable().getClass())) {
+      ReflectionUtils.doWithLocalFields(type, hints.reflection()::registerField);
+    }
   }
 }

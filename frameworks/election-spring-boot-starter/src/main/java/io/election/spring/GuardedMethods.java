@@ -1,12 +1,15 @@
 package io.election.spring;
 
+import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.named.ElectionName;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.SelfCalls;
+import io.election.framework.jobs.JobDeclaration;
 import io.election.member.keys.StartRefusedException;
+import io.election.tasks.schedule.JobSchedule;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
@@ -53,6 +56,10 @@ final class GuardedMethods {
 
     String description() {
       return LeaderOnlyRules.describe(bean, method);
+    }
+
+    String jobName() {
+      return bean.getName() + "#" + method.getName();
     }
   }
 
@@ -102,6 +109,16 @@ final class GuardedMethods {
     return use == null ? uses.get(method) : use;
   }
 
+  JobDeclaration declaration(Use use, String qualifier, JobSchedule schedule) {
+    JobOptions options = AnnotatedElementUtils.findMergedAnnotation(use.method(), JobOptions.class);
+    return JobDeclaration.of(
+        use.jobName(), use.election(), qualifier, schedule, options, this::key);
+  }
+
+  private Optional<String> key(String name) {
+    return Optional.ofNullable(environment.getProperty(name));
+  }
+
   private Map<Method, Use> scan(Class<?> bean) {
     LeaderOnly ofClass = AnnotatedElementUtils.findMergedAnnotation(bean, LeaderOnly.class);
     Map<Method, LeaderOnly> annotated =
@@ -113,6 +130,8 @@ final class GuardedMethods {
     annotated.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(Comparator.comparing(Method::toString)))
         .forEach(found -> uses.put(found.getKey(), use(bean, found.getKey(), found.getValue())));
+    // A wrong option fails the start even if its bean is lazy or its schedule is switched off.
+    uses.values().forEach(use -> declaration(use, "", new JobSchedule.Local(true)));
     Map<Method, String> elections = new LinkedHashMap<>();
     uses.forEach((method, use) -> elections.put(method, use.election()));
     Optional<String> selfCall = SelfCalls.problem(bean, elections, List.of());
@@ -125,6 +144,12 @@ final class GuardedMethods {
   private static @Nullable LeaderOnly annotation(
       Class<?> bean, Method method, @Nullable LeaderOnly ofClass) {
     LeaderOnly own = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
+    if (AnnotatedElementUtils.hasAnnotation(method, JobOptions.class)
+        && ((own == null && ofClass == null) || !isScheduled(method))) {
+      throw new StartRefusedException(
+          "@JobOptions on %s#%s cannot be used: the method needs both @Scheduled and @LeaderOnly",
+          bean.getName(), method.getName());
+    }
     if (own != null || ofClass == null) {
       return own;
     }
@@ -143,8 +168,7 @@ final class GuardedMethods {
     }
     String written = annotation.value();
     try {
-      String name =
-          NameTemplate.expand(written, key -> Optional.ofNullable(environment.getProperty(key)));
+      String name = NameTemplate.expand(written, this::key);
       return new Use(
           bean, method, annotation.onFollower(), name.isEmpty() ? "" : ElectionName.check(name));
     } catch (IllegalArgumentException unusable) {

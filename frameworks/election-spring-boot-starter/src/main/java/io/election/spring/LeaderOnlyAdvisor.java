@@ -16,6 +16,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
@@ -88,9 +89,13 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return beans.getBean(RuntimeHolder.class).application();
   }
 
+  Use use(MethodInvocation call) {
+    Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(call.getThis()));
+    return Objects.requireNonNull(methods.find(call.getMethod(), type), call::toString);
+  }
+
   private @Nullable Object intercept(MethodInvocation call) throws Exception {
-    Class<?> type = Objects.requireNonNull(call.getThis()).getClass();
-    Use use = Objects.requireNonNull(methods.find(call.getMethod(), type), call::toString);
+    Use use = use(call);
     LeaderOnlyMethod guard = guard(use);
     // Each subscription passes the rest of the chain anew.
     return switch (use.method().getReturnType().getName()) {
@@ -101,7 +106,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
   }
 
   /** Not {@code computeIfAbsent}: making the election's bean may call another guarded method. */
-  private LeaderOnlyMethod guard(Use use) {
+  LeaderOnlyMethod guard(Use use) {
     LeaderOnlyMethod guard = guards.get(use);
     if (guard == null) {
       guard =
@@ -117,7 +122,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return guard;
   }
 
-  private Duration drainTimeout() {
+  Duration drainTimeout() {
     return beans.getBean(RuntimeHolder.class).drainTimeout();
   }
 
@@ -125,7 +130,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return ((ProxyMethodInvocation) call).invocableClone();
   }
 
-  private static @Nullable Object proceed(MethodInvocation call) throws Exception {
+  static @Nullable Object proceed(MethodInvocation call) throws Exception {
     try {
       return call.proceed();
     } catch (Exception | Error failure) {

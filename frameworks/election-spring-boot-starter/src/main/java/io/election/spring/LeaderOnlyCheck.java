@@ -32,13 +32,10 @@ import org.springframework.scheduling.config.TaskManagementConfigUtils;
 final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingleton, Ordered {
 
   private final GuardedMethods methods;
-  private final ScheduledMethods scheduled;
   private final ConfigurableListableBeanFactory beans;
 
-  LeaderOnlyCheck(
-      GuardedMethods methods, ScheduledMethods scheduled, ConfigurableListableBeanFactory beans) {
+  LeaderOnlyCheck(GuardedMethods methods, ConfigurableListableBeanFactory beans) {
     this.methods = methods;
-    this.scheduled = scheduled;
     this.beans = beans;
   }
 
@@ -52,7 +49,6 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
   public Object postProcessAfterInitialization(Object bean, String name) {
     if (!(bean instanceof AopInfrastructureBean)) {
       refuseCallsPastProxy(name, bean);
-      scheduled.add(bean);
     }
     return bean;
   }

@@ -5,11 +5,14 @@ import io.election.tasks.GuardedCall;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.SignalType;
+import reactor.util.context.ContextView;
 
 /**
  * Checks the lease at each subscription, since Spring calls a reactive {@code @Scheduled} method
@@ -25,24 +28,67 @@ final class ReactorCalls {
 
   static Object mono(
       LeaderOnlyMethod guard, Duration drainTimeout, Callable<@Nullable Object> body) {
-    return Mono.defer(
-        () -> {
-          GuardedCall call = guard.begin();
-          // A subscriber may cancel after the value, when the work has ended.
-          return Mono.from(begun(guard, call, body))
-              .doOnNext(value -> call.end())
-              .doFinally(signal -> end(call, signal, drainTimeout));
-        });
+    return Mono.fromDirect(guarded(true, guard, drainTimeout, body));
   }
 
   static Object flux(
       LeaderOnlyMethod guard, Duration drainTimeout, Callable<@Nullable Object> body) {
-    return Flux.defer(
-        () -> {
-          GuardedCall call = guard.begin();
-          return Flux.from(begun(guard, call, body))
-              .doFinally(signal -> end(call, signal, drainTimeout));
+    return guarded(false, guard, drainTimeout, body);
+  }
+
+  private static Flux<?> guarded(
+      boolean isMono,
+      LeaderOnlyMethod guard,
+      Duration drainTimeout,
+      Callable<@Nullable Object> body) {
+    return Flux.deferContextual(
+        context -> {
+          GuardedCall call = begin(guard, context);
+          return follow(begun(guard, call, body), isMono, call, drainTimeout);
         });
+  }
+
+  /** Makes the scheduler's subscriptions runs. Only the scheduler's own thread gets a claimer. */
+  static @Nullable Object firings(
+      @Nullable Object result,
+      LeaderOnlyMethod guard,
+      Duration drainTimeout,
+      Supplier<FiringAdvice.@Nullable Claimer> offered) {
+    if (!(result instanceof Publisher<?> work)) {
+      return result;
+    }
+    Flux<?> runs =
+        Flux.defer(
+            () -> {
+              FiringAdvice.Claimer claimer = offered.get();
+              GuardedCall run = claimer == null ? null : claimer.claim(guard).orElse(null);
+              if (run == null) {
+                return claimer == null ? Flux.<Object>from(work) : Flux.empty();
+              }
+              return follow(work, work instanceof Mono, run, drainTimeout)
+                  .contextWrite(context -> context.put(GuardedCall.class, run));
+            });
+    return work instanceof Mono ? Mono.fromDirect(runs) : runs;
+  }
+
+  /** J13: a guarded publisher inside a run is a part of it, on whatever thread it is subscribed. */
+  private static GuardedCall begin(LeaderOnlyMethod guard, ContextView context) {
+    try {
+      return context.hasKey(GuardedCall.class)
+          ? context.get(GuardedCall.class).include(guard::begin)
+          : guard.begin();
+    } catch (Exception failure) {
+      throw Exceptions.propagate(failure);
+    }
+  }
+
+  private static Flux<Object> follow(
+      Publisher<?> work, boolean isMono, GuardedCall call, Duration drainTimeout) {
+    // A subscriber may cancel after a Mono's value, when the work has ended.
+    Flux<Object> signals = Flux.from(work);
+    return (isMono ? signals.doOnNext(value -> call.end()) : signals)
+        .doOnError(call::fail)
+        .doFinally(signal -> end(call, signal, drainTimeout));
   }
 
   private static void end(GuardedCall call, SignalType signal, Duration drainTimeout) {
@@ -56,7 +102,7 @@ final class ReactorCalls {
   private static Publisher<?> begun(
       LeaderOnlyMethod guard, GuardedCall call, Callable<@Nullable Object> body) {
     if (!call.leads()) {
-      return guard.refusal().map(Mono::error).orElseGet(Mono::empty);
+      return guard.refusal(call).map(Mono::error).orElseGet(Mono::empty);
     }
     try {
       return (Publisher<?>) Objects.requireNonNull(call.proceed(body), "the method returned null");

@@ -1,38 +1,56 @@
 package io.election.spring;
 
 import io.election.api.Election;
-import io.election.framework.jobs.CronGuard;
-import io.election.framework.jobs.IntervalGuard;
+import io.election.api.ElectionMonitor;
+import io.election.framework.ApplicationElections;
+import io.election.framework.ElectionHealth;
+import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.JobTimer;
+import io.election.framework.jobs.ScheduledJob;
 import io.election.member.keys.Settings;
+import io.election.spring.FiringAdvice.JobMethod;
 import io.election.spring.GuardedMethods.Use;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.function.Supplier;
+import io.election.tasks.schedule.JobSchedule;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
- * Puts a {@link GuardingScheduler} in front of the application's scheduler, and makes its guards.
+ * Puts a {@link GuardingScheduler} in front of the application's scheduler, and declares its jobs.
  * Spring asks it after the application's own configurers, which may choose another scheduler.
  */
 final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
 
-  private final ScheduledMethods methods;
+  private final GuardedMethods methods;
+  private final JobBeans jobBeans;
   private final LeaderOnlyAdvisor advisor;
+  private final ApplicationElections application;
   private final JobGuards guards;
 
-  ScheduledJobs(
-      ScheduledMethods methods,
-      LeaderOnlyAdvisor advisor,
-      RuntimeHolder holder,
-      Settings settings) {
-    this.methods = methods;
-    this.advisor = advisor;
-    this.guards =
-        new JobGuards(settings, (job, missed) -> holder.metrics().showMissedFirings(job, missed));
+  /** The method and the qualifier of each job. */
+  private final Map<List<String>, GuardedTask> declared;
+
+  ScheduledJobs(ConfigurableListableBeanFactory beans, RuntimeHolder holder, Settings settings) {
+    this.methods = beans.getBean(GuardedMethods.class);
+    this.jobBeans = beans.getBean(JobBeans.class);
+    this.advisor = beans.getBean(LeaderOnlyAdvisor.class);
+    // A child context uses its parent's election, and so its job store.
+    BeanFactory above = beans.getParentBeanFactory();
+    ScheduledJobs parent =
+        above == null ? null : above.getBeanProvider(ScheduledJobs.class).getIfUnique();
+    this.application = parent == null ? holder.application() : parent.application;
+    this.declared = parent == null ? new ConcurrentHashMap<>() : parent.declared;
+    this.guards = application.jobs(settings, holder::metrics);
   }
 
   @Override
@@ -44,19 +62,50 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     }
   }
 
-  Optional<Use> methodOf(Runnable task) {
-    return methods.behind(task);
+  /** Returns null for a method that runs on every replica. */
+  @Nullable GuardedTask guard(Runnable task, TaskScheduler scheduler) {
+    ScheduledMethodRunnable found = TaskInspection.method(task).orElse(null);
+    if (found == null || found.getTarget() instanceof AopInfrastructureBean) {
+      return new GuardedTask(task, null, scheduler, this);
+    }
+    Object bean = found.getTarget();
+    Use use = methods.find(found.getMethod(), AopProxyUtils.ultimateTargetClass(bean));
+    if (use == null) {
+      return null;
+    }
+    GuardedTask guarded = new GuardedTask(task, FiringAdvice.describe(bean, use), scheduler, this);
+    jobBeans.add(guarded, bean);
+    return guarded;
   }
 
-  IntervalGuard interval(Use use, Runnable catchUp) {
-    Election election = advisor.election(use);
-    return guards.interval(false, () -> election, catchUp);
+  LeaderOnlyMethod guard(JobMethod method) {
+    return advisor.guard(method.use());
   }
 
-  CronGuard cron(Use use, Supplier<@Nullable Instant> nextFiring) {
+  /**
+   * Further schedules of a method, and further objects of a prototype, get the next free number.
+   */
+  ScheduledJob declare(
+      GuardedTask task, JobMethod method, String detail, JobSchedule schedule, JobTimer timer) {
+    Use use = method.use();
+    String first = (jobBeans.qualifier(method) + " " + detail).strip();
+    String qualifier = first;
+    for (int number = 2;
+        declared.putIfAbsent(List.of(use.jobName(), qualifier), task) != null;
+        number++) {
+      qualifier = (first + " " + number).strip();
+    }
     Election election = advisor.election(use);
-    String method = use.bean().getName() + "#" + use.method().getName();
-    return guards.cron(method, () -> election, nextFiring);
+    return guards.job(methods.declaration(use, qualifier, schedule), () -> election, timer);
+  }
+
+  void forget(GuardedTask task) {
+    declared.values().remove(task);
+    jobBeans.remove(task);
+  }
+
+  ElectionHealth health(ElectionMonitor monitor) {
+    return ElectionHealth.of(monitor).withOverdueJobs(application.overdueJobs());
   }
 
   @Override

@@ -1,0 +1,134 @@
+package io.election.spring;
+
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.spring.GuardedMethods.Use;
+import io.election.tasks.GuardedCall;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
+
+/**
+ * Makes a scheduler's call of one bean the run of a job (rule J5). It stands outside all other
+ * advice, so that the attempts of a retry aspect are one run. The {@link LeaderOnlyAdvisor} further
+ * inside finds that run on its thread.
+ */
+final class FiringAdvice implements MethodInterceptor {
+
+  /**
+   * A guarded method of one bean.
+   *
+   * @param bean its name; empty if it has none that all replicas share
+   */
+  record JobMethod(Use use, String bean, boolean isAsync) {}
+
+  /** Claims a firing on the thread that runs it. The caller has to end the result. */
+  interface Claimer {
+    Optional<GuardedCall> claim(LeaderOnlyMethod guard);
+  }
+
+  private static final ThreadLocal<Function<JobMethod, @Nullable Claimer>> OFFER =
+      new ThreadLocal<>();
+  private static final String ATTRIBUTE = Claimer.class.getName();
+
+  private final LeaderOnlyAdvisor advisor;
+  private final String bean;
+  private final @Nullable PointcutAdvisor async;
+
+  private FiringAdvice(LeaderOnlyAdvisor advisor, String bean, @Nullable PointcutAdvisor async) {
+    this.advisor = advisor;
+    this.bean = bean;
+    this.async = async;
+  }
+
+  static void addTo(Advised proxy, String bean, LeaderOnlyAdvisor advisor) {
+    PointcutAdvisor async = null;
+    for (Advisor other : proxy.getAdvisors()) {
+      if (other instanceof AsyncAnnotationAdvisor found) {
+        async = found;
+      }
+    }
+    FiringAdvice advice = new FiringAdvice(advisor, bean, async);
+    if (async != null) {
+      MethodInterceptor onExecutor =
+          call ->
+              advice.run(
+                  call, (Claimer) ((ProxyMethodInvocation) call).getUserAttribute(ATTRIBUTE));
+      proxy.addAdvisor(proxy.indexOf(async) + 1, new DefaultPointcutAdvisor(advisor, onExecutor));
+    }
+    proxy.addAdvisor(0, new DefaultPointcutAdvisor(advisor, advice));
+  }
+
+  static JobMethod describe(Object bean, Use use) {
+    for (Advisor other : bean instanceof Advised proxy ? proxy.getAdvisors() : new Advisor[0]) {
+      if (other.getAdvice() instanceof FiringAdvice advice) {
+        return advice.describe(use);
+      }
+    }
+    return new JobMethod(use, "", false);
+  }
+
+  private JobMethod describe(Use use) {
+    return new JobMethod(
+        use,
+        bean,
+        async != null && async.getPointcut().getMethodMatcher().matches(use.method(), use.bean()));
+  }
+
+  /** Runs a task, and returns whether one of its guarded calls got a claimer from the function. */
+  static boolean offer(Runnable task, Function<JobMethod, @Nullable Claimer> firing) {
+    OFFER.set(firing);
+    try {
+      task.run();
+      return OFFER.get() == null;
+    } finally {
+      OFFER.remove();
+    }
+  }
+
+  private @Nullable Claimer take(Use use) {
+    Claimer claimer = OFFER.get() == null ? null : OFFER.get().apply(describe(use));
+    if (claimer != null) {
+      OFFER.remove();
+    }
+    return claimer;
+  }
+
+  @Override
+  public @Nullable Object invoke(MethodInvocation call) throws Exception {
+    Use use = advisor.use(call);
+    if (List.of(SpringRules.MONO, SpringRules.FLUX)
+        .contains(use.method().getReturnType().getName())) {
+      return ReactorCalls.firings(
+          LeaderOnlyAdvisor.proceed(call),
+          advisor.guard(use),
+          advisor.drainTimeout(),
+          () -> take(use));
+    }
+    Claimer claimer = take(use);
+    if (claimer != null && describe(use).isAsync()) {
+      ((ProxyMethodInvocation) call).setUserAttribute(ATTRIBUTE, claimer);
+      return LeaderOnlyAdvisor.proceed(call);
+    }
+    return run(call, claimer);
+  }
+
+  private @Nullable Object run(MethodInvocation call, @Nullable Claimer claimer) throws Exception {
+    if (claimer == null) {
+      return LeaderOnlyAdvisor.proceed(call);
+    }
+    LeaderOnlyMethod guard = advisor.guard(advisor.use(call));
+    Optional<GuardedCall> run = claimer.claim(guard);
+    return run.isPresent()
+        ? guard.call(run.get(), () -> LeaderOnlyAdvisor.proceed(call))
+        : guard.skipped();
+  }
+}

@@ -1,0 +1,99 @@
+package io.election.spring;
+
+import io.election.spring.FiringAdvice.JobMethod;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Adds the {@link FiringAdvice} to guarded beans, and follows their life cycle. It has no order, so
+ * Spring calls it after it has added {@code @Async} and before it schedules the bean.
+ */
+final class JobBeans implements DestructionAwareBeanPostProcessor {
+  private final GuardedMethods methods;
+  private final ConfigurableListableBeanFactory beans;
+  private final Map<Class<?>, Set<String>> names = new ConcurrentHashMap<>();
+
+  /** The bare object that each task calls. */
+  private final Map<GuardedTask, Object> targets = new ConcurrentHashMap<>();
+
+  /** The tasks of destroyed beans, with the name of the bean. */
+  private final Map<GuardedTask, String> outdated = new ConcurrentHashMap<>();
+
+  JobBeans(GuardedMethods methods, ConfigurableListableBeanFactory beans) {
+    this.methods = methods;
+    this.beans = beans;
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+    if (bean instanceof Advised proxy
+        && !(bean instanceof AopInfrastructureBean)
+        && !proxy.isFrozen()
+        && !methods.of(type).isEmpty()) {
+      String shared = beans.containsBean(name) ? plain(name) : "";
+      names.computeIfAbsent(type, this::declaredNames).add(shared);
+      FiringAdvice.addTo(proxy, shared, beans.getBean(LeaderOnlyAdvisor.class));
+      outdated.keySet().stream()
+          .filter(task -> name.equals(outdated.get(task)))
+          .forEach(task -> task.cancel(false));
+    }
+    return bean;
+  }
+
+  /** Lazy beans count too, so that the order in which they are made changes no id. */
+  private Set<String> declaredNames(Class<?> type) {
+    return Arrays.stream(beans.getBeanNamesForType(type, true, false))
+        .filter(name -> type.equals(beans.getType(name, false)))
+        .map(JobBeans::plain)
+        .collect(Collectors.toCollection(ConcurrentHashMap::newKeySet));
+  }
+
+  private static String plain(String name) {
+    return ScopedProxyUtils.isScopedTarget(name)
+        ? ScopedProxyUtils.getOriginalBeanName(name)
+        : name;
+  }
+
+  /** Returns the bean's name if its class has several beans, and else an empty text. */
+  String qualifier(JobMethod method) {
+    return names.getOrDefault(method.use().bean(), Set.of()).size() > 1 ? method.bean() : "";
+  }
+
+  void add(GuardedTask task, Object bean) {
+    for (Object inner = bean; inner != null; inner = AopProxyUtils.getSingletonTarget(inner)) {
+      targets.put(task, inner);
+    }
+  }
+
+  void remove(GuardedTask task) {
+    targets.remove(task);
+    outdated.remove(task);
+  }
+
+  @Override
+  public boolean requiresDestruction(Object bean) {
+    return methods.of(bean.getClass()).keySet().stream().anyMatch(GuardedMethods::isScheduled);
+  }
+
+  /**
+   * Spring 6 does not cancel the tasks of a destroyed bean that has a proxy. They go on until the
+   * bean is made again, since a refresh scope does that only when the bean is next used.
+   */
+  @Override
+  public void postProcessBeforeDestruction(Object bean, String name) {
+    targets.keySet().stream()
+        .filter(task -> targets.get(task) == bean)
+        .forEach(task -> outdated.put(task, name));
+  }
+}
