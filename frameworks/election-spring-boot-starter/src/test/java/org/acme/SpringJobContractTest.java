@@ -1,0 +1,87 @@
+package org.acme;
+
+import io.election.api.JobOptions;
+import io.election.api.LeaderOnly;
+import io.election.layers.DemandedJobContract;
+import io.election.layers.JobBackend;
+import io.election.layers.JobWork;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** The job contract of all frameworks, on the scheduler that Boot uses with virtual threads. */
+class SpringJobContractTest extends DemandedJobContract {
+  private static ConfigurableApplicationContext application;
+
+  @EnableScheduling
+  static class Work extends JobWork {
+    @Scheduled(cron = "* * * * * *")
+    @LeaderOnly(SECOND)
+    @JobOptions(id = ID)
+    void second() {
+      onRun(SECOND);
+    }
+
+    @Scheduled(cron = "@yearly", zone = "UTC")
+    @LeaderOnly(YEARLY)
+    @JobOptions(id = ID, catchUp = "always")
+    void yearly() {
+      onRun(YEARLY);
+    }
+
+    @Scheduled(fixedRateString = "24h")
+    @LeaderOnly(DAILY)
+    @JobOptions(id = ID, retries = 1)
+    void daily() {
+      onRun(DAILY);
+    }
+  }
+
+  @BeforeAll
+  static void start() {
+    application =
+        new Contexts()
+            .start(
+                List.of(
+                    Contexts.Real.class,
+                    SchedulingTest.ThreadForEachRun.class,
+                    SimpleMeterRegistry.class,
+                    JobBackend.class,
+                    Work.class),
+                KEYS.entrySet().stream()
+                    .map(key -> key.getKey() + "=" + key.getValue())
+                    .toArray(String[]::new));
+  }
+
+  @AfterAll
+  static void stop() {
+    application.close();
+  }
+
+  @Override
+  protected <T> T bean(Class<T> type) {
+    return application.getBean(type);
+  }
+
+  @Override
+  protected String overdueJobs() {
+    return (String)
+        bean(HealthIndicator.class).health().getDetails().getOrDefault("overdueJobs", "");
+  }
+
+  @Override
+  protected long missedFirings(String method) {
+    return (long)
+        bean(MeterRegistry.class)
+            .get("election.schedule.missed")
+            .tag("method", Work.class.getName() + "#" + method)
+            .functionCounter()
+            .count();
+  }
+}

@@ -1,0 +1,211 @@
+package io.election.layers;
+
+import static io.election.fixtures.servers.LocalHost.await;
+import static io.election.layers.JobWork.SECOND;
+import static io.election.layers.JobWork.YEARLY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Elections;
+import io.election.api.LeaderCall;
+import io.election.api.lease.JobRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.Year;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Scheduled jobs with records, in any framework. All tests of a class share one application, which
+ * has the {@link #KEYS} and one bean each of {@link JobBackend} and {@link JobWork}. A test plays
+ * the other replicas by editing the records while the application does not lead.
+ */
+@Timeout(120)
+public abstract class JobContract {
+  /** The application's configuration. */
+  public static final Map<String, String> KEYS =
+      Map.of(
+          "election.engine",
+          "own-jobs",
+          "election.client.ttl",
+          "2s",
+          "election.schedule.max-clock-skew",
+          "1ms");
+
+  /** Returns the bean of this type, as the application would inject it. */
+  protected abstract <T> T bean(Class<T> type);
+
+  /** Returns the detail {@code overdueJobs} of the health check; empty if it has none. */
+  protected abstract String overdueJobs();
+
+  /** Reads the metric of missed firings for the method of {@link JobWork} with this name. */
+  protected abstract long missedFirings(String method);
+
+  /** Whether the framework can begin a run at any time. */
+  protected boolean firesOnDemand() {
+    return false;
+  }
+
+  protected final List<LeaderCall> runs(String job) {
+    return bean(JobWork.class).runs(job);
+  }
+
+  protected final JobRecord record(String job) {
+    return bean(JobBackend.class).record(job + "/" + JobWork.ID);
+  }
+
+  /** Lets the application take over from a leader that has changed the record. */
+  protected final void takeOver(String job, UnaryOperator<JobRecord> change) {
+    record(job);
+    bean(Elections.class).leave(job);
+    await(() -> record(job).run() == null);
+    edit(job, change);
+    runs(job).clear();
+    await(bean(Elections.class).election(job)::isLeader);
+  }
+
+  private void edit(String job, UnaryOperator<JobRecord> change) {
+    bean(JobBackend.class).edit(job + "/" + JobWork.ID, change);
+  }
+
+  protected final LeaderCall awaitRun(String job) {
+    await(() -> !runs(job).isEmpty());
+    return runs(job).get(0);
+  }
+
+  protected static JobRecord.Claim claimOfOther(Instant due) {
+    return new JobRecord.Claim(due, null, 1, "other", 1, due);
+  }
+
+  private static Instant thisSecond() {
+    return Instant.now().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private static Instant newYear(int yearsAgo) {
+    return Year.now(ZoneOffset.UTC)
+        .minusYears(yearsAgo)
+        .atDay(1)
+        .atStartOfDay(ZoneOffset.UTC)
+        .toInstant();
+  }
+
+  /** Rule J6. */
+  @Test
+  public void firingsThatNobodyClaimedRunOnceOrAreCounted() {
+    takeOver(
+        YEARLY,
+        record ->
+            record.withRun(claimOfOther(newYear(2)), null).withPlan(record.schedule(), newYear(1)));
+
+    if (firesOnDemand()) {
+      assertThat(awaitRun(YEARLY).due()).hasValue(newYear(0));
+      assertThat(awaitRun(YEARLY).previousDue()).hasValue(newYear(2));
+      bean(JobBackend.class).awaitCalls();
+      assertThat(runs(YEARLY)).hasSize(1);
+      assertThat(record(YEARLY).nextDue()).isEqualTo(newYear(-1));
+      assertThat(missedFirings(YEARLY)).isZero();
+    } else {
+      await(() -> missedFirings(YEARLY) > 0);
+      assertThat(runs(YEARLY)).isEmpty();
+    }
+  }
+
+  /** Rule J4. The predecessor's clock was ahead, or this timer fires late. */
+  @Test
+  public void claimedFiringIsNotRepeated() {
+    Instant claimed = thisSecond().plusSeconds(2);
+
+    takeOver(SECOND, record -> record.withRun(claimOfOther(claimed), null));
+
+    assertThat(awaitRun(SECOND).due().orElseThrow()).isAfter(claimed);
+    assertThat(awaitRun(SECOND).previousDue()).hasValue(claimed);
+  }
+
+  /** Rule J9. */
+  @Test
+  public void newLeaderWaitsForTheRunOfItsPredecessor() {
+    JobRecord.Run running = new JobRecord.Run("of the other", Duration.ofMinutes(1));
+    takeOver(SECOND, record -> record.withRun(claimOfOther(thisSecond()), running));
+
+    Instant fired = thisSecond().plusMillis(1500);
+    await(() -> Instant.now().isAfter(fired));
+    assertThat(runs(SECOND)).isEmpty();
+
+    edit(SECOND, record -> record.withRun(record.claim(), null));
+    awaitRun(SECOND);
+  }
+
+  /** Rules J9 and J11 to J13. */
+  @Test
+  public void hangingRunOutlastsAnOutageIsReportedAndHasNoRunBesideIt() throws Exception {
+    JobBackend backend = bean(JobBackend.class);
+    CompletableFuture<LeaderCall> begun = new CompletableFuture<>();
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    bean(JobWork.class)
+        .inNextRun(
+            () -> {
+              begun.complete(LeaderCall.current());
+              end.join();
+            });
+    try {
+      LeaderCall run = begun.get();
+      runs(SECOND).clear();
+
+      backend.cut(true);
+      await(() -> !run.mayWork());
+      backend.cut(false);
+      await(run::mayWork);
+      await(() -> overdueJobs().contains("#" + SECOND));
+
+      assertThat(runs(SECOND)).isEmpty();
+    } finally {
+      backend.cut(false);
+      end.complete(null);
+    }
+    awaitRun(SECOND);
+    await(() -> !overdueJobs().contains("#" + SECOND));
+  }
+
+  /** Rules J10 and J13. */
+  @Test
+  public void innerCallBelongsToTheRunAndAFailureIsRecorded() throws Exception {
+    JobWork work = bean(JobWork.class);
+    List<LeaderCall> calls = new CopyOnWriteArrayList<>();
+    CompletableFuture<JobRecord> seenByNextRun = new CompletableFuture<>();
+    work.inNextRun(
+        () -> {
+          work.inNextRun(() -> seenByNextRun.complete(record(SECOND)));
+          calls.add(LeaderCall.current());
+          work.inner(calls);
+          throw new IllegalStateException("its own");
+        });
+
+    JobRecord.Result result = Objects.requireNonNull(seenByNextRun.get().result());
+
+    assertThat(result.outcome()).isEqualTo(JobRecord.Outcome.FAILED);
+    assertThat(result.error()).contains("IllegalStateException");
+    assertThat(calls.get(1).job()).hasValue(SECOND + "/" + JobWork.ID);
+    assertThat(calls.get(1).due()).isPresent().isEqualTo(calls.get(0).due());
+  }
+
+  @Test
+  public void runOnceReplaysNoFiring() {
+    Elections elections = bean(Elections.class);
+    Instant due = thisSecond();
+    List<String> log = new ArrayList<>();
+
+    assertThat(elections.runOnce("once", due, () -> log.add("first"))).isTrue();
+    assertThat(elections.runOnce("once", due, () -> log.add("same"))).isFalse();
+    assertThat(elections.runOnce("once", due.minusSeconds(1), () -> log.add("older"))).isFalse();
+
+    assertThat(log).containsExactly("first");
+  }
+}

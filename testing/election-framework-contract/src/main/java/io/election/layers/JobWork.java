@@ -1,0 +1,56 @@
+package io.election.layers;
+
+import io.election.api.LeaderCall;
+import io.election.api.LeaderOnly;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The jobs of {@link JobContract}. A framework's subclass is a bean with one scheduled method for
+ * each constant. That method has the constant as its name and its election, has
+ * {@code @JobOptions(id = ID)}, and calls {@link #onRun}.
+ */
+public abstract class JobWork {
+  /** The id of each job within its election. */
+  public static final String ID = "job";
+
+  /** A cron job of each second, on a scheduler that would let its runs overlap. */
+  public static final String SECOND = "second";
+
+  /**
+   * A cron job for midnight of 1 January in UTC, with {@code catchUp = "always"} if it can fire on
+   * demand.
+   */
+  public static final String YEARLY = "yearly";
+
+  /** An interval job of 24 hours with {@code retries = 1}; only for {@link DemandedJobContract}. */
+  public static final String DAILY = "daily";
+
+  private final Map<String, List<LeaderCall>> runs = new ConcurrentHashMap<>();
+  private final AtomicReference<Runnable> next = new AtomicReference<>(() -> {});
+
+  protected void onRun(String job) {
+    runs(job).add(LeaderCall.current());
+    if (job.equals(SECOND)) {
+      next.getAndSet(() -> {}).run();
+    }
+  }
+
+  /** Returns the runs of a job that have begun. */
+  public List<LeaderCall> runs(String job) {
+    return runs.computeIfAbsent(job, unused -> new CopyOnWriteArrayList<>());
+  }
+
+  /** Gives the next run of {@link #SECOND} something to do. */
+  public void inNextRun(Runnable work) {
+    next.set(work);
+  }
+
+  @LeaderOnly(SECOND)
+  public void inner(List<LeaderCall> calls) {
+    calls.add(LeaderCall.current());
+  }
+}
