@@ -1,5 +1,6 @@
 package io.election.etcd;
 
+import com.google.protobuf.ByteString;
 import io.election.api.lease.LeaseException;
 import io.election.api.named.ElectionName;
 import io.etcd.jetcd.api.KeyValue;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,20 @@ final class EtcdBatches {
                         key(answer.operations().get(1)),
                         answer.header().getRaftTerm(),
                         answer.header().getRevision())));
+    return new Results<>(found, answers.failure());
+  }
+
+  /** Reads one key for each name. A key that does not exist has no result. */
+  Results<KeyValue> read(Collection<String> names, Function<String, ByteString> keys)
+      throws LeaseException {
+    Map<String, List<RequestOp>> reads = new LinkedHashMap<>();
+    names.forEach(name -> reads.put(name, List.of(EtcdKeys.range(keys.apply(name)))));
+    Results<Answer> answers = run(reads, false);
+    Map<String, KeyValue> found = new LinkedHashMap<>();
+    for (Map.Entry<String, Answer> answer : answers.byName().entrySet()) {
+      Optional.ofNullable(key(answer.getValue().operations().get(0)))
+          .ifPresent(key -> found.put(answer.getKey(), key));
+    }
     return new Results<>(found, answers.failure());
   }
 

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** The failure of one request, and what follows from it. */
 record EtcdFailure(Status status, Throwable thrown) {
@@ -17,6 +18,11 @@ record EtcdFailure(Status status, Throwable thrown) {
             ? Status.DEADLINE_EXCEEDED
             : Status.fromThrowable(thrown),
         thrown);
+  }
+
+  /** Whether etcd has answered a request with this code. */
+  static boolean has(@Nullable LeaseException failure, Status.Code code) {
+    return failure != null && Status.fromThrowable(failure).getCode() == code;
   }
 
   /** Whether the member was not reached, or cannot serve at present. */
@@ -37,6 +43,7 @@ record EtcdFailure(Status status, Throwable thrown) {
   boolean isFinal() {
     return isRefusal()
         || status.getCode() == Status.Code.NOT_FOUND
+        || status.getCode() == Status.Code.OUT_OF_RANGE
         || status.getCode() == Status.Code.RESOURCE_EXHAUSTED;
   }
 

@@ -6,6 +6,7 @@ import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Renewal;
 import io.election.api.log.QueuedLogger;
+import io.election.client.lease.internal.Reservations;
 import io.election.etcd.EtcdBatches.Seen;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
@@ -48,6 +49,7 @@ final class EtcdHoldings {
 
   private final Etcd etcd;
   private final EtcdBatches batches;
+  private final Reservations reservations;
   private final Map<Grant, Placement> placements = new ConcurrentHashMap<>();
 
   /** Names whose keys are about to be deleted, and are no reason to move all others. */
@@ -84,9 +86,10 @@ final class EtcdHoldings {
     @Nullable LeaseException failure;
   }
 
-  EtcdHoldings(Etcd etcd, EtcdBatches batches) {
+  EtcdHoldings(Etcd etcd, EtcdBatches batches, Reservations reservations) {
     this.etcd = etcd;
     this.batches = batches;
+    this.reservations = reservations;
   }
 
   /** Makes a lease. etcd counts in whole seconds, and has a minimum of its own. */
@@ -117,16 +120,50 @@ final class EtcdHoldings {
       grants.forEach(placements::remove);
       EtcdBatches.Results<Seen> found = batches.look(names);
       Map<String, RequestOp> steps = new LinkedHashMap<>();
+      Duration longest =
+          names.stream().map(this::reserved).max(Duration::compareTo).orElse(Duration.ZERO);
+      long lease = longest.isZero() ? EtcdKeys.NO_LEASE : newLease(longest);
       for (Grant grant : grants) {
-        KeyValue key = keyOf(grant, found.byName().get(grant.name()));
-        if (key != null) {
-          steps.put(grant.name(), EtcdKeys.of(grant.name()).free(key.getCreateRevision()));
+        Seen seen = found.byName().get(grant.name());
+        KeyValue key = keyOf(grant, seen);
+        if (seen != null && key != null) {
+          EtcdKeys keys = EtcdKeys.of(grant.name());
+          steps.put(
+              grant.name(),
+              longest.isZero() || reserved(grant.name()).isZero()
+                  ? keys.free(key.getCreateRevision())
+                  : keys.freeAndReserve(key.getCreateRevision(), seen.wanted(), lease));
         }
       }
       batches.change(steps).all();
       found.all();
     } finally {
       names.forEach(releasing::remove);
+    }
+  }
+
+  private Duration reserved(String name) {
+    return reservations.remaining(name).orElse(Duration.ZERO);
+  }
+
+  /** J14: a grant erases a reservation, and may end before any job has renewed it. */
+  void inheritReservations(Map<String, Seen> free) throws LeaseException {
+    List<String> names = new ArrayList<>();
+    List<Message> requests = new ArrayList<>();
+    free.forEach(
+        (name, seen) -> {
+          KeyValue wanted = seen.wanted();
+          if (wanted != null && Reservations.isIn(wanted.getValue().toStringUtf8())) {
+            names.add(name);
+            requests.add(LeaseTimeToLiveRequest.newBuilder().setID(wanted.getLease()).build());
+          }
+        });
+    List<Etcd.Reply> replies = etcd.ask(requests);
+    for (int index = 0; index < replies.size(); index++) {
+      if (replies.get(index).answer() instanceof LeaseTimeToLiveResponse lease) {
+        // etcd rounds down, and answers -1 for an expired lease.
+        reservations.extend(names.get(index), Duration.ofSeconds(lease.getTTL() + 1));
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.election.api.Leader;
 import io.election.api.lease.Owner;
 import io.election.api.lease.TokenFloor;
+import io.election.client.lease.internal.Reservations;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Compare.CompareResult;
 import io.etcd.jetcd.api.Compare.CompareTarget;
@@ -68,9 +69,20 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
     return key.getValue().equals(value(owner, floor(key)));
   }
 
-  /** Whether this key of a preference names the owner. */
+  /** Whether this key of a preference names the owner, or is a reservation that admits it. */
   static boolean names(KeyValue wanted, Owner owner) {
-    return wanted.getValue().toStringUtf8().equals(owner.name());
+    String value = wanted.getValue().toStringUtf8();
+    String target = Reservations.target(value);
+    return Reservations.isIn(value)
+        ? Reservations.isMarked(owner.instance())
+            && (target.isEmpty() || target.equals(owner.name()))
+        : target.equals(owner.name());
+  }
+
+  /** Whether the leader with this key keeps job records (rule J14). */
+  static boolean isMarked(KeyValue key) {
+    String[] lines = key.getValue().toStringUtf8().split("\n", -1);
+    return lines.length > 2 && Reservations.isMarked(lines[2]);
   }
 
   /** The token of a leader: its floor, plus the revision in which its key was made (rule F2). */
@@ -96,6 +108,12 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
   /** Reads both keys. */
   List<RequestOp> look() {
     return List.of(range(leader), range(wanted));
+  }
+
+  /** Reads the leader's key in an earlier revision. A compacted one fails its whole transaction. */
+  TxnRequest leaderIn(long revision) {
+    RangeRequest.Builder read = RangeRequest.newBuilder().setKey(leader).setRevision(revision);
+    return TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(read)).build();
   }
 
   /** Reads the keys of the leaders of all names that begin with a prefix. */
@@ -137,6 +155,12 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
   /** Leads no more, if the leader's key was made in this revision. */
   RequestOp free(long revision) {
     return step(List.of(madeIn(revision)), delete(leader));
+  }
+
+  /** Like {@link #free}, and keeps unmarked replicas waiting until the lease is over (rule J14). */
+  RequestOp freeAndReserve(long revision, @Nullable KeyValue preference, long lease) {
+    String before = preference == null ? "" : preference.getValue().toStringUtf8();
+    return step(List.of(madeIn(revision)), delete(leader), want(Reservations.addTo(before), lease));
   }
 
   /** Attaches the leader's key to another lease, unless it was written since it was read. */

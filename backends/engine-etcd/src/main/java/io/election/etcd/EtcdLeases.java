@@ -1,13 +1,16 @@
 package io.election.etcd;
 
 import io.election.api.Leader;
+import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.Grant;
+import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.api.lease.TokenFloor;
 import io.election.client.lease.internal.Outages;
+import io.election.client.lease.internal.Reservations;
 import io.election.etcd.EtcdBatches.Seen;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RequestOp;
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Names that are won together get a lease of their own, and join the others of the process when
  * they are renewed. So if nobody hears that they were won, nobody renews them, and they come free.
  */
-public final class EtcdLeases implements LeaseBackend {
+public final class EtcdLeases implements LeaseBackend, LeaderMarks {
 
   private static final int MOST_TRIES = 3;
 
@@ -47,6 +50,9 @@ public final class EtcdLeases implements LeaseBackend {
   private final EtcdHoldings holdings;
   private final EtcdRestores restores;
   private final Outages outages;
+  private final Reservations reservations;
+  private final EtcdMarks marks;
+  private final EtcdJobs jobs;
 
   /** The wanted names that another process held, each with the number of outages until then. */
   private final Map<String, Long> heldByOthers = new ConcurrentHashMap<>();
@@ -77,7 +83,10 @@ public final class EtcdLeases implements LeaseBackend {
     this.ttl = ttl;
     // A client asks for each name that it wants at least once in a ttl.
     this.batches = new EtcdBatches(etcd, clock, ttl.multipliedBy(2));
-    this.holdings = new EtcdHoldings(etcd, batches);
+    this.reservations = new Reservations(clock);
+    this.holdings = new EtcdHoldings(etcd, batches, reservations);
+    this.marks = new EtcdMarks(etcd, clock);
+    this.jobs = new EtcdJobs(new EtcdBatches(etcd, clock, ttl.multipliedBy(2)));
     this.restores = new EtcdRestores(clock, ttl);
     this.outages = new Outages(clock);
     outages.useTtl(ttl);
@@ -91,6 +100,7 @@ public final class EtcdLeases implements LeaseBackend {
     if (restores.sawRevision(found.values().stream().mapToLong(Seen::revision).max().orElse(0))) {
       continueAbove(restores.highestToken());
     }
+    found.forEach(marks::saw);
     heldByOthers.keySet().retainAll(Set.copyOf(names));
     Map<String, Seen> free = new LinkedHashMap<>();
     Map<String, RequestOp> forgotten = new LinkedHashMap<>();
@@ -136,6 +146,7 @@ public final class EtcdLeases implements LeaseBackend {
       throws LeaseException {
     long highest = restores.highestToken();
     EtcdFloor floor = storedFloor();
+    holdings.inheritReservations(free);
     long lease = holdings.newLease(ttl);
     Map<String, RequestOp> steps = new LinkedHashMap<>();
     free.forEach(
@@ -150,6 +161,7 @@ public final class EtcdLeases implements LeaseBackend {
               if (revision > 0) {
                 Grant grant = new Grant(name, owner, ttl, floor.value() + revision);
                 holdings.taken(grant, revision, lease);
+                marks.taken(grant, revision);
                 heldByOthers.remove(name);
                 restores.saw(grant.token());
                 grants.add(grant);
@@ -159,7 +171,7 @@ public final class EtcdLeases implements LeaseBackend {
       // The floor was lost, or the revision fell unseen.
       restores.noticed();
       continueAbove(highest);
-      holdings.release(grants);
+      release(grants);
       return List.of();
     }
     return grants;
@@ -199,7 +211,24 @@ public final class EtcdLeases implements LeaseBackend {
 
   @Override
   public void release(Collection<Grant> grants) throws LeaseException {
+    grants.forEach(marks::released);
     holdings.release(grants);
+  }
+
+  @Override
+  public Optional<Duration> sinceUnmarkedLeader(String name) throws LeaseException {
+    return marks.sinceUnmarkedLeader(name);
+  }
+
+  @Override
+  public boolean reserve(String name, Duration time) {
+    reservations.extend(name, time);
+    return true;
+  }
+
+  @Override
+  public Optional<JobStore> jobStore() {
+    return Optional.of(jobs);
   }
 
   @Override

@@ -8,6 +8,7 @@ import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.lease.LeaseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -44,6 +45,19 @@ record ApiReply(int status, String retryAfter, String body) {
     } catch (JsonProcessingException notJson) {
       return JSON.createObjectNode();
     }
+  }
+
+  /** A new copy of the stored Lease in the body. Any other answer is a failure. */
+  ObjectNode lease(String namespace) throws LeaseException {
+    if (!isSuccess()) {
+      throw new LeaseException(refusal(namespace), null);
+    }
+    ObjectNode lease = json();
+    if (LeaseFormat.version(lease).isEmpty()) {
+      throw new LeaseException(
+          "the answer of Kubernetes is not a Lease; check the address of the API server", null);
+    }
+    return lease;
   }
 
   /** For how long the server wants no further request; zero or less if it does not say so. */

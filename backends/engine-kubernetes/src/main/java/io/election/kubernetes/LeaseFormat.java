@@ -128,6 +128,10 @@ final class LeaseFormat {
     }
     // A replica of 0.1.0 cannot count on from the highest int, so it never grants a lower token.
     spec.put("leaseTransitions", (int) Math.min(record.token(), Integer.MAX_VALUE));
+    renew(spec, now);
+  }
+
+  static void renew(ObjectNode spec, Instant now) {
     // Nobody decides by this time. But an update that changes nothing gets no new version, and
     // the other replicas would not see the renewal (rule G3).
     boolean isSameTime = MICRO_TIME.format(now).equals(text(spec, "renewTime"));

@@ -1,22 +1,24 @@
 package io.election.kubernetes;
 
 import static java.net.HttpURLConnection.HTTP_CONFLICT;
-import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.lease.CallPolicy;
+import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.fabric8.kubernetes.client.Config;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +39,7 @@ public final class LeaseObjects implements LeaseRecords {
   static final int MOST_CACHED = 4096;
 
   private final LeaseRequests requests;
+  private final JobObjects jobs;
 
   // Two caches, because the answer to a read may arrive after that to a later write.
   private final Map<String, Snapshot> lastRead = cache();
@@ -59,13 +62,14 @@ public final class LeaseObjects implements LeaseRecords {
 
   LeaseObjects(LeaseRequests requests) {
     this.requests = requests;
+    this.jobs = new JobObjects(requests);
   }
 
-  private static Map<String, Snapshot> cache() {
+  static <T> Map<String, T> cache() {
     return Collections.synchronizedMap(
         new LinkedHashMap<>(16, 0.75f, true) {
           @Override
-          protected boolean removeEldestEntry(Map.Entry<String, Snapshot> eldest) {
+          protected boolean removeEldestEntry(Map.Entry<String, T> eldest) {
             return size() > MOST_CACHED;
           }
         });
@@ -86,30 +90,17 @@ public final class LeaseObjects implements LeaseRecords {
   @Override
   public Map<String, Stored> list(String prefix) throws LeaseException {
     Map<String, Stored> found = new HashMap<>();
-    String continuation = "";
-    do {
-      ApiReply reply = requests.list(LeaseFormat.selector(prefix), continuation);
-      if (!reply.isSuccess()) {
-        throw new LeaseException(
-            reply.refusal(requests.namespace())
-                + (reply.status() == HTTP_FORBIDDEN ? "; partitions also need list" : ""),
-            null);
+    List<ObjectNode> leases = new ArrayList<>();
+    Optional<String> refusal = requests.listAll(LeaseFormat.selector(prefix), leases);
+    if (refusal.isPresent()) {
+      throw new LeaseException(refusal.get() + "; partitions also need list", null);
+    }
+    for (JsonNode lease : leases) {
+      String name = LeaseFormat.election(lease).orElse("");
+      if (!name.isEmpty() && name.startsWith(prefix)) {
+        found.put(name, new Stored(LeaseFormat.record(name, lease), LeaseFormat.version(lease)));
       }
-      ObjectNode page = reply.json();
-      // The mock server of fabric8 answers with the kind List.
-      if (!page.path("kind").asText().endsWith("List")) {
-        throw new LeaseException(
-            "the answer of Kubernetes is not a list of Leases; check the address of the API server",
-            null);
-      }
-      for (JsonNode lease : page.path("items")) {
-        String name = LeaseFormat.election(lease).orElse("");
-        if (!name.isEmpty() && name.startsWith(prefix)) {
-          found.put(name, new Stored(LeaseFormat.record(name, lease), LeaseFormat.version(lease)));
-        }
-      }
-      continuation = page.path("metadata").path("continue").asText("");
-    } while (!continuation.isEmpty());
+    }
     return found;
   }
 
@@ -172,29 +163,31 @@ public final class LeaseObjects implements LeaseRecords {
         || !Objects.equals(record.holder(), sent.holder())
         || record.token() != sent.token()
         || record.ttl().compareTo(sent.ttl()) < 0) {
-      throw new LeaseException(
-          "Kubernetes did not store a Lease as it was sent; exempt our Lease objects from mutating"
-              + " admission",
-          null);
+      throw mutated();
     }
   }
 
+  static LeaseException mutated() {
+    return new LeaseException(
+        "Kubernetes did not store a Lease as it was sent; exempt our Lease objects from mutating"
+            + " admission",
+        null);
+  }
+
   private Snapshot snapshot(String name, ApiReply reply) throws LeaseException {
-    if (!reply.isSuccess()) {
-      throw new LeaseException(reply.refusal(requests.namespace()), null);
-    }
-    ObjectNode lease = reply.json();
+    ObjectNode lease = reply.lease(requests.namespace());
     String version = LeaseFormat.version(lease);
-    if (version.isEmpty()) {
-      throw new LeaseException(
-          "the answer of Kubernetes is not a Lease; check the address of the API server", null);
-    }
     return new Snapshot(new Stored(LeaseFormat.record(name, lease), version), reply);
   }
 
   @Override
   public Optional<Stored> lastWritten(String name) {
     return Optional.ofNullable(lastWritten.get(name)).map(Snapshot::stored);
+  }
+
+  @Override
+  public Optional<JobStore> jobStore() {
+    return Optional.of(jobs);
   }
 
   @Override

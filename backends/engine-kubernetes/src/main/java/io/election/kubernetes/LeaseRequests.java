@@ -1,9 +1,12 @@
 package io.election.kubernetes;
 
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.lease.LeaseException;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -20,8 +23,10 @@ import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -123,13 +128,45 @@ final class LeaseRequests implements AutoCloseable {
     return send(request("/" + object), reads);
   }
 
+  /** Sends the requests together, and returns the replies in their order. */
+  List<ApiReply> getAll(List<String> objects) throws LeaseException {
+    return sendAll(objects.stream().map(object -> request("/" + object)).toList(), reads);
+  }
+
+  /** Adds all Leases with these labels to a list. Returns the refusal if listing is forbidden. */
+  Optional<String> listAll(String selector, List<ObjectNode> found) throws LeaseException {
+    String continuation = "";
+    do {
+      ApiReply reply = list(selector, continuation);
+      if (reply.status() == HTTP_FORBIDDEN) {
+        return Optional.of(reply.refusal(namespace));
+      } else if (!reply.isSuccess()) {
+        throw new LeaseException(reply.refusal(namespace), null);
+      }
+      ObjectNode page = reply.json();
+      // The mock server of fabric8 answers with the kind List.
+      if (!page.path("kind").asText().endsWith("List")) {
+        throw new LeaseException(
+            "the answer of Kubernetes is not a list of Leases; check the address of the API server",
+            null);
+      }
+      for (JsonNode item : page.path("items")) {
+        if (item instanceof ObjectNode lease) {
+          found.add(lease);
+        }
+      }
+      continuation = page.path("metadata").path("continue").asText("");
+    } while (!continuation.isEmpty());
+    return Optional.empty();
+  }
+
   /**
    * Reads one page of a list.
    *
    * @param selector of labels; empty for all Leases
    * @param continuation as the page before has given it; empty for the first
    */
-  ApiReply list(String selector, String continuation) throws LeaseException {
+  private ApiReply list(String selector, String continuation) throws LeaseException {
     String query =
         "?limit="
             + LEASES_A_PAGE
@@ -154,20 +191,30 @@ final class LeaseRequests implements AutoCloseable {
   }
 
   private ApiReply send(HttpRequest.Builder request, Semaphore permits) throws LeaseException {
-    long patienceNanos = ttl.toNanos() / 5 * 2;
-    long endNanos = System.nanoTime() + patienceNanos;
+    return sendAll(List.of(request), permits).get(0);
+  }
+
+  private List<ApiReply> sendAll(List<HttpRequest.Builder> requests, Semaphore permits)
+      throws LeaseException {
+    long endNanos = System.nanoTime() + ttl.toNanos() / 5 * 2;
     try {
-      if (!permits.tryAcquire(patienceNanos, NANOSECONDS)) {
-        throw unanswered(null);
+      List<CompletableFuture<ApiReply>> sent = new ArrayList<>();
+      for (HttpRequest.Builder request : requests) {
+        if (!permits.tryAcquire(endNanos - System.nanoTime(), NANOSECONDS)) {
+          throw unanswered(null);
+        }
+        Pause wanted = Objects.requireNonNull(pause.get());
+        if (wanted.endNanos() - clock.getAsLong() > 0) {
+          permits.release();
+          throw new LeaseException(wanted.cause(), null);
+        }
+        sent.add(exchange(request.build()).whenComplete((reply, failure) -> ended(reply, permits)));
       }
-      Pause wanted = Objects.requireNonNull(pause.get());
-      if (wanted.endNanos() - clock.getAsLong() > 0) {
-        permits.release();
-        throw new LeaseException(wanted.cause(), null);
+      List<ApiReply> replies = new ArrayList<>();
+      for (CompletableFuture<ApiReply> reply : sent) {
+        replies.add(reply.get(endNanos - System.nanoTime(), NANOSECONDS));
       }
-      return exchange(request.build())
-          .whenComplete((reply, failure) -> ended(reply, permits))
-          .get(endNanos - System.nanoTime(), NANOSECONDS);
+      return replies;
     } catch (ExecutionException | TimeoutException failure) {
       throw unanswered(failure);
     } catch (InterruptedException interrupted) {

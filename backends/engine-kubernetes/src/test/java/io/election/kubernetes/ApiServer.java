@@ -62,6 +62,7 @@ final class ApiServer implements LeaseServer {
 
   volatile String message = "";
   volatile String retryAfter = "";
+  volatile boolean forbidsLists;
 
   /** The name of a Lease that may not be written. */
   volatile String deniedLease = "";
@@ -107,7 +108,7 @@ final class ApiServer implements LeaseServer {
     if (refusal != 0) {
       answer = failure(refusal);
     } else if (method.equals("GET") && name.isEmpty()) {
-      answer = list(exchange.getRequestURI().getQuery());
+      answer = forbidsLists ? failure(403) : list(exchange.getRequestURI().getQuery());
     } else {
       answer = method.equals("GET") ? get(name) : write(method, (ObjectNode) sent);
     }
@@ -189,6 +190,10 @@ final class ApiServer implements LeaseServer {
     if (write("PUT", (ObjectNode) JSON.readTree(lease)).status() != 200) {
       throw new IOException("conflict");
     }
+  }
+
+  synchronized boolean isEmpty() {
+    return leases.isEmpty();
   }
 
   synchronized void delete(String name) {

@@ -1,0 +1,70 @@
+package io.election.etcd;
+
+import com.google.protobuf.ByteString;
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.client.lease.internal.JobJson;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.RequestOp;
+import io.grpc.Status;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps each job record in a key without a lease. Its version is the revision of its last write.
+ */
+final class EtcdJobs implements JobStore {
+  /** No version watches this prefix, or looks for elections in it. */
+  private static final String PREFIX = "/election/job/";
+
+  private final EtcdBatches batches;
+
+  /**
+   * The batches must be the store's own, since those of the leases report failures as elections'.
+   */
+  EtcdJobs(EtcdBatches batches) {
+    this.batches = batches;
+  }
+
+  private static ByteString key(String id) {
+    return ByteString.copyFromUtf8(PREFIX + id);
+  }
+
+  @Override
+  public Map<String, JobStore.Entry> read(Collection<String> ids) throws LeaseException {
+    Map<String, JobStore.Entry> found = new HashMap<>();
+    all(batches.read(ids, EtcdJobs::key)).forEach((id, key) -> found.put(id, entry(id, key)));
+    return found;
+  }
+
+  private static JobStore.Entry entry(String id, KeyValue key) {
+    String version = Long.toString(key.getModRevision());
+    return JobJson.read(id, key.getValue().toStringUtf8(), version, "the key " + PREFIX + id);
+  }
+
+  @Override
+  public Optional<String> write(JobRecord record, String version) throws LeaseException {
+    ByteString key = key(record.id());
+    long expected = version.equals(NO_VERSION) ? 0 : Long.parseLong(version);
+    RequestOp step =
+        EtcdKeys.step(
+            List.of(EtcdKeys.writtenIn(key, expected)),
+            EtcdKeys.put(key, ByteString.copyFromUtf8(JobJson.write(record)), EtcdKeys.NO_LEASE));
+    long revision = all(batches.change(Map.of(record.id(), step))).getOrDefault(record.id(), 0L);
+    return revision == 0 ? Optional.empty() : Optional.of(Long.toString(revision));
+  }
+
+  private static <T> Map<String, T> all(EtcdBatches.Results<T> results) throws LeaseException {
+    LeaseException failure = results.failure();
+    if (EtcdFailure.has(failure, Status.Code.PERMISSION_DENIED) && results.byName().isEmpty()) {
+      throw LeaseException.permanent(
+          "etcd refuses the keys of jobs; let the user read and write the keys below " + PREFIX,
+          failure);
+    }
+    return results.all();
+  }
+}

@@ -1,0 +1,151 @@
+package io.election.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.ByteString;
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.client.LeasedElections;
+import io.election.contracts.lease.JobStoreContract;
+import io.election.fixtures.servers.EtcdServers;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.ResponseOp;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Job records in a real etcd, for a user who may only use keys below {@code /election/}. */
+@Timeout(120)
+class EtcdJobsTest extends JobStoreContract {
+  private static final Duration TTL = Duration.ofMinutes(1);
+  private static final ByteString FIRST = ByteString.copyFromUtf8("/election/job/");
+  private static final ByteString END = ByteString.copyFromUtf8("/election/job0");
+  private static final JobRecord RECORD = JobRecord.of("billing", "daily");
+
+  private static EtcdServers servers;
+  private static Etcd etcd;
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    assumeTrue(EtcdServers.areInstalled(), "etcd is not installed here");
+    servers = EtcdServers.of(1);
+    EtcdLogin.require(servers, "shop", "secret");
+    etcd = new EtcdConnection(cluster(), TTL);
+  }
+
+  private static EtcdCluster cluster() {
+    return EtcdCluster.at(servers.addresses()).withPassword("shop", "secret");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (etcd != null) {
+      etcd.close();
+    }
+    if (servers != null) {
+      servers.close();
+    }
+  }
+
+  @AfterEach
+  void deleteAll() throws LeaseException {
+    send(
+        RequestOp.newBuilder()
+            .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(FIRST).setRangeEnd(END)));
+  }
+
+  private static ResponseOp send(RequestOp.Builder operation) throws LeaseException {
+    return etcd.ask(TxnRequest.newBuilder().addSuccess(operation).build(), TxnResponse.class)
+        .getResponses(0);
+  }
+
+  private static ByteString key(String id) {
+    return FIRST.concat(ByteString.copyFromUtf8(id));
+  }
+
+  private static List<KeyValue> keys() throws LeaseException {
+    return send(RequestOp.newBuilder()
+            .setRequestRange(RangeRequest.newBuilder().setKey(FIRST).setRangeEnd(END)))
+        .getResponseRange()
+        .getKvsList();
+  }
+
+  private static JobStore store(Etcd connection) {
+    return new EtcdLeases(connection, TTL).jobStore().orElseThrow();
+  }
+
+  @Override
+  protected JobStore newStore() {
+    return store(etcd);
+  }
+
+  @Override
+  protected void delete(String id) throws LeaseException {
+    send(
+        RequestOp.newBuilder()
+            .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key(id))));
+  }
+
+  @Override
+  protected void damage(String id) throws LeaseException {
+    send(EtcdKeys.put(key(id), ByteString.copyFromUtf8("{\n"), EtcdKeys.NO_LEASE).toBuilder());
+  }
+
+  @Override
+  protected boolean hasJobData() throws LeaseException {
+    return !keys().isEmpty();
+  }
+
+  @Test
+  void firingRunsOnceAcrossRestarts() throws LeaseException {
+    Instant due = Instant.now();
+    for (boolean isFirst : List.of(true, false)) {
+      try (LeasedElections elections = EtcdElections.on(cluster()).ttl(TTL).open()) {
+        assertThat(elections.runOnce("report", due, () -> {})).isEqualTo(isFirst);
+      }
+    }
+    assertThat(keys()).extracting(KeyValue::getLease).containsExactly(EtcdKeys.NO_LEASE);
+  }
+
+  @Test
+  void fiveHundredRecordsTakeOneRoundTrip() throws LeaseException {
+    try (FaultyEtcd counted = new FaultyEtcd(cluster())) {
+      store(counted).read(IntStream.range(0, 500).mapToObj(String::valueOf).toList());
+      assertThat(counted.rounds).hasSize(1);
+    }
+  }
+
+  @Test
+  void onlyADeniedPermissionIsPermanent() throws LeaseException {
+    Etcd.Reply denied = etcd.ask(List.of(EtcdKeys.of("secret").leaderIn(0))).get(0);
+    try (FaultyEtcd faulty = new FaultyEtcd(cluster());
+        EtcdLeases leases = new EtcdLeases(faulty, TTL)) {
+      JobStore store = leases.jobStore().orElseThrow();
+      for (Etcd.Reply failure : List.of(denied, FaultyEtcd.NO_ANSWER)) {
+        faulty.onReply = (request, reply) -> failure;
+        assertThatExceptionOfType(LeaseException.class)
+            .isThrownBy(() -> store.read(List.of(RECORD.id())))
+            .matches(thrown -> thrown.isPermanent() == failure.equals(denied));
+        assertThatExceptionOfType(LeaseException.class)
+            .isThrownBy(() -> store.write(RECORD, JobStore.NO_VERSION))
+            .matches(thrown -> thrown.isPermanent() == failure.equals(denied));
+      }
+      assertThat(leases.trouble()).isEmpty();
+    }
+  }
+}

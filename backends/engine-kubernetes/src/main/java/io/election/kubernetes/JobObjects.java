@@ -1,0 +1,126 @@
+package io.election.kubernetes;
+
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.client.lease.internal.JobJson;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps each job record in an annotation of a Lease object of its own. That Lease names no
+ * election, so no version takes it for one.
+ */
+final class JobObjects implements JobStore {
+  /** The name of both the annotation and the label. */
+  private static final String JOB = "election/job";
+
+  /** More records are read by a list, which also returns those of other applications. */
+  private static final int GETS_AT_ONCE = 8;
+
+  private final LeaseRequests requests;
+
+  /** An update needs the object's uid, and keeps the fields of other tools. */
+  private final Map<String, ObjectNode> latest = LeaseObjects.cache();
+
+  JobObjects(LeaseRequests requests) {
+    this.requests = requests;
+  }
+
+  /** The object of an election never has a dot in its name. */
+  static String objectName(String id) {
+    return "job." + LeaseFormat.objectName(id);
+  }
+
+  @Override
+  public Map<String, JobStore.Entry> read(Collection<String> ids) throws LeaseException {
+    Map<String, ObjectNode> leases = fetch(ids.stream().map(JobObjects::objectName).toList());
+    Map<String, JobStore.Entry> found = new HashMap<>();
+    for (String id : ids) {
+      String name = objectName(id);
+      ObjectNode lease = leases.get(name);
+      if (lease != null) {
+        latest.put(name, lease);
+        String place = "the annotation " + JOB + " of the Lease " + name;
+        found.put(id, JobJson.read(id, annotation(lease), LeaseFormat.version(lease), place));
+      }
+    }
+    return found;
+  }
+
+  /** Returns at least those of these objects that exist, by name. */
+  private Map<String, ObjectNode> fetch(List<String> names) throws LeaseException {
+    List<ObjectNode> leases = new ArrayList<>();
+    // A role needs the verb list only for partitions.
+    if (names.size() <= GETS_AT_ONCE || requests.listAll(JOB + "=true", leases).isPresent()) {
+      for (int from = 0; from < names.size(); from += GETS_AT_ONCE) {
+        int to = Math.min(from + GETS_AT_ONCE, names.size());
+        for (ApiReply reply : requests.getAll(names.subList(from, to))) {
+          if (reply.status() != HTTP_NOT_FOUND) {
+            leases.add(lease(reply));
+          }
+        }
+      }
+    }
+    Map<String, ObjectNode> byName = new HashMap<>();
+    leases.forEach(lease -> byName.put(lease.at("/metadata/name").asText(), lease));
+    return byName;
+  }
+
+  @Override
+  public Optional<String> write(JobRecord record, String version) throws LeaseException {
+    String name = objectName(record.id());
+    boolean isNew = version.equals(NO_VERSION);
+    ObjectNode lease = LeaseFormat.blank(record.id());
+    if (!isNew) {
+      ObjectNode stored = latest.get(name);
+      if (stored == null || !LeaseFormat.version(stored).equals(version)) {
+        stored = fetch(List.of(name)).get(name);
+      }
+      if (stored == null || !LeaseFormat.version(stored).equals(version)) {
+        return Optional.empty();
+      }
+      lease.setAll(stored.deepCopy());
+    }
+    String json = JobJson.write(record);
+    ObjectNode metadata = lease.withObjectProperty("metadata").put("name", name);
+    metadata.remove("managedFields");
+    metadata.withObjectProperty("labels").put(JOB, "true");
+    metadata.withObjectProperty("annotations").put(JOB, json);
+    LeaseFormat.renew(lease.withObjectProperty("spec"), Instant.now());
+    ApiReply reply =
+        isNew ? requests.create(lease.toString()) : requests.update(name, lease.toString());
+    if (reply.status() == HTTP_CONFLICT || (reply.status() == HTTP_NOT_FOUND && !isNew)) {
+      return Optional.empty();
+    }
+    ObjectNode written = lease(reply);
+    if (LeaseFormat.version(written).equals(version) || !annotation(written).equals(json)) {
+      throw LeaseObjects.mutated();
+    }
+    latest.put(name, written);
+    return Optional.of(LeaseFormat.version(written));
+  }
+
+  private ObjectNode lease(ApiReply reply) throws LeaseException {
+    if (reply.status() == HTTP_FORBIDDEN) {
+      throw LeaseException.permanent(
+          reply.refusal(requests.namespace()) + "; allow a Lease named job.* for each job", null);
+    }
+    return reply.lease(requests.namespace());
+  }
+
+  private static String annotation(JsonNode lease) {
+    return lease.at("/metadata/annotations").path(JOB).asText("");
+  }
+}

@@ -1,0 +1,143 @@
+package io.election.kubernetes;
+
+import static io.election.api.lease.JobStore.NO_VERSION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.internal.LeaderMarks;
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.api.lease.Owner;
+import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.RecordBackend;
+import io.election.contracts.lease.JobStoreContract;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Job records and reservations in Lease objects. */
+class JobObjectsTest extends JobStoreContract {
+  private static final Duration TTL = Duration.ofMinutes(1);
+  private static final JobRecord RECORD = JobRecord.of("billing", "daily");
+
+  private final ApiServer server = new ApiServer();
+  private final List<LeaseObjects> opened = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    opened.forEach(LeaseObjects::close);
+    server.close();
+  }
+
+  private LeaseObjects open() {
+    LeaseObjects leases = new LeaseObjects(server.access(), TTL);
+    opened.add(leases);
+    return leases;
+  }
+
+  @Override
+  protected JobStore newStore() {
+    return open().jobStore().orElseThrow();
+  }
+
+  @Override
+  protected void delete(String id) {
+    server.delete("job." + id);
+  }
+
+  @Override
+  protected void damage(String id) throws IOException {
+    annotate(id, "election/job", "{\n");
+  }
+
+  private void annotate(String id, String name, String value) throws IOException {
+    ObjectNode lease = server.lease("job." + id);
+    lease.withObject("/metadata/annotations").put(name, value);
+    server.apply(lease.toString());
+  }
+
+  @Override
+  protected boolean hasJobData() {
+    return !server.isEmpty();
+  }
+
+  @Test
+  void jobIsNoElection() throws LeaseException {
+    assertThat(newStore().write(RECORD, NO_VERSION)).isPresent();
+    LeaseObjects leases = open();
+    assertThat(leases.list("")).isEmpty();
+    assertThat(leases.read(List.of("billing", "job.billing"))).isEmpty();
+  }
+
+  @Test
+  void writeIsOneRequestAndKeepsTheFieldsOfOthers() throws Exception {
+    JobStore store = newStore();
+    store.write(RECORD, NO_VERSION);
+    annotate("billing", "team", "shop");
+    String version = ((JobStore.Found) store.read(List.of("billing")).get("billing")).version();
+    server.requests.clear();
+    assertThat(store.write(RECORD, store.write(RECORD, version).orElseThrow())).isPresent();
+    assertThat(server.requests).containsExactly("PUT", "PUT");
+    assertThat(server.lease("job.billing").at("/metadata/annotations/team").asText())
+        .isEqualTo("shop");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 21"})
+  void manyRecordsAreListedIfTheRoleAllowsIt(boolean forbidsLists, int requests)
+      throws LeaseException {
+    JobStore store = newStore();
+    store.write(JobRecord.of("0", "daily"), NO_VERSION);
+    store.write(JobRecord.of("19", "daily"), NO_VERSION);
+    server.forbidsLists = forbidsLists;
+    server.requests.clear();
+    assertThat(store.read(IntStream.range(0, 20).mapToObj(String::valueOf).toList()))
+        .containsOnlyKeys("0", "19");
+    assertThat(server.requests).hasSize(requests);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {401, 403, 429, 503})
+  void onlyForbiddenIsPermanent(int status) {
+    JobStore store = newStore();
+    server.refusal = status;
+    assertThatExceptionOfType(LeaseException.class)
+        .isThrownBy(() -> store.read(List.of("billing")))
+        .matches(thrown -> thrown.isPermanent() == (status == 403));
+    assertThatExceptionOfType(LeaseException.class)
+        .isThrownBy(() -> store.write(RECORD, NO_VERSION))
+        .matches(thrown -> thrown.isPermanent() == (status == 403));
+  }
+
+  @Test
+  void recordThatAdmissionDropsIsNotWritten() {
+    server.admission = lease -> lease.withObjectProperty("metadata").remove("annotations");
+    assertThatThrownBy(() -> newStore().write(RECORD, NO_VERSION))
+        .hasMessageContaining("mutating admission");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "2001, 3"})
+  void reservationIsStoredInWholeSeconds(long millis, long seconds) throws LeaseException {
+    List<String> names = List.of("billing");
+    LeaseObjects leases = open();
+    RecordBackend backend = new RecordBackend(leases, () -> 0);
+    backend.reserve("billing", Duration.ofMillis(millis));
+    backend.release(
+        backend.acquire(names, new Owner("ada", "", LeaderMarks.INSTANCE_PREFIX + 1), TTL));
+    assertThat(leases.read(names).get("billing").record())
+        .isEqualTo(
+            new LeaseRecord(
+                "billing", null, 1, Duration.ofSeconds(seconds), "(keeps job records)"));
+  }
+}
