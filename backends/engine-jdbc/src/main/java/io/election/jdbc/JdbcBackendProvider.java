@@ -1,5 +1,6 @@
 package io.election.jdbc;
 
+import io.election.api.internal.JobStoreFactory;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendProvider;
@@ -16,7 +17,7 @@ import javax.sql.DataSource;
  * The engine {@code jdbc}: a table in a data source of the application. It is public for {@link
  * java.util.ServiceLoader} alone.
  */
-public final class JdbcBackendProvider implements LeaseBackendProvider {
+public final class JdbcBackendProvider implements LeaseBackendProvider, JobStoreFactory {
 
   @Override
   public String name() {
@@ -36,23 +37,29 @@ public final class JdbcBackendProvider implements LeaseBackendProvider {
   public Optional<BiFunction<LongSupplier, Duration, LeaseBackend>> prepare(
       Function<String, Optional<String>> keys, ApplicationResources resources) {
     JdbcOptions options = options(keys);
-    Optional<String> name = keys.apply("election.jdbc.datasource");
-    DataSource database =
-        resources
-            .find(DataSource.class, name)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        name.map(
-                                given ->
-                                    "election.jdbc.datasource='"
-                                        + given
-                                        + "' names no DataSource of the application")
-                            .orElse(
-                                "election.engine=jdbc needs a DataSource, and the application has none")));
+    DataSource database = database(keys, resources, "election.engine");
     return Optional.of(
         (clock, ttl) ->
             new RecordBackend(new LeaseTable(database, ttl, options).requireSupported(), clock));
+  }
+
+  @Override
+  public OpenStore openJobStore(
+      Function<String, Optional<String>> keys, ApplicationResources resources, Duration ttl) {
+    DataSource database = database(keys, resources, "election.schedule.store");
+    return JobTable.open(database, ttl, options(keys), MigrationWait.byClassPath());
+  }
+
+  private static DataSource database(
+      Function<String, Optional<String>> keys, ApplicationResources resources, String choosingKey) {
+    Optional<String> name = keys.apply("election.jdbc.datasource");
+    String refusal =
+        name.isPresent()
+            ? "election.jdbc.datasource='" + name.get() + "' names no DataSource of the application"
+            : choosingKey + "=jdbc needs a DataSource, and the application has none";
+    return resources
+        .find(DataSource.class, name)
+        .orElseThrow(() -> new IllegalArgumentException(refusal));
   }
 
   static JdbcOptions options(Function<String, Optional<String>> keys) {

@@ -1,5 +1,7 @@
 package io.election.jdbc;
 
+import io.election.api.internal.JobStoreFactory;
+import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendFactory;
 import io.election.client.lease.RecordBackend;
@@ -14,13 +16,14 @@ import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 
 /** The engine {@code jdbc}: a table in a data source of the application. */
 @Singleton
-class JdbcLeaseBackendFactory implements LeaseBackendFactory {
+class JdbcLeaseBackendFactory implements LeaseBackendFactory, JobStoreFactory {
 
   private final Instance<DataSource> databases;
   private final Config config;
@@ -45,13 +48,25 @@ class JdbcLeaseBackendFactory implements LeaseBackendFactory {
   public LeaseBackend open(LongSupplier clock, Duration ttl) {
     JdbcOptions options =
         JdbcBackendProvider.options(key -> config.getOptionalValue(key, String.class));
-    boolean hasFlyway = MigrationWait.hasFlyway();
-    MigrationWait migrations = new MigrationWait(() -> hasFlyway && !hasStarted, clock);
+    DataSource database = database("election.engine");
     return new RecordBackend(
-        new LeaseTable(database(), ttl, options, migrations).requireSupported(), clock);
+        new LeaseTable(database, ttl, options, migrations(clock)).requireSupported(), clock);
   }
 
-  private DataSource database() {
+  @Override
+  public OpenStore openJobStore(
+      Function<String, Optional<String>> keys, ApplicationResources resources, Duration ttl) {
+    DataSource database = database("election.schedule.store");
+    return JobTable.open(
+        database, ttl, JdbcBackendProvider.options(keys), migrations(System::nanoTime));
+  }
+
+  private MigrationWait migrations(LongSupplier clock) {
+    boolean hasFlyway = MigrationWait.hasFlyway();
+    return new MigrationWait(() -> hasFlyway && !hasStarted, clock);
+  }
+
+  private DataSource database(String choosingKey) {
     Optional<String> name = config.getOptionalValue("election.jdbc.datasource", String.class);
     Instance<DataSource> chosen =
         databases.select(name.isPresent() ? NamedLiteral.of(name.get()) : Default.Literal.INSTANCE);
@@ -62,7 +77,8 @@ class JdbcLeaseBackendFactory implements LeaseBackendFactory {
       return database;
     } catch (SQLException | RuntimeException missing) {
       throw new IllegalArgumentException(
-          "election.engine=jdbc needs a data source; set quarkus.datasource."
+          choosingKey
+              + "=jdbc needs a data source; set quarkus.datasource."
               + name.map(given -> given + ".").orElse("")
               + "jdbc.url",
           missing);

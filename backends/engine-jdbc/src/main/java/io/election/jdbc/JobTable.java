@@ -1,5 +1,6 @@
 package io.election.jdbc;
 
+import io.election.api.internal.JobStoreFactory.OpenStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,16 @@ final class JobTable implements JobStore {
     this.threads = threads;
     this.setup = setup;
     this.lockWait = deadlines.statement().dividedBy(8);
+  }
+
+  /** Opens the table for another engine, without a lease table. */
+  static OpenStore open(
+      DataSource database, Duration ttl, JdbcOptions options, MigrationWait migrations) {
+    JdbcTimeouts deadlines = JdbcTimeouts.of(ttl);
+    DatabaseThreads threads = new DatabaseThreads(database, deadlines);
+    TableSetup setup = new TableSetup(KIND, threads, options, migrations, ttl);
+    setup.requireSupported(setup.begin(), "remove election.schedule.store");
+    return new OpenStore(new JobTable(threads, setup, deadlines), threads::close);
   }
 
   @Override

@@ -16,11 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
@@ -39,8 +35,6 @@ public final class LeaseTable implements LeaseRecords {
 
   /** Long enough for another replica to commit. */
   private static final long COMMIT_NANOS = 30_000_000;
-
-  private static final long START_WAIT_MILLIS = 2000;
 
   private final DatabaseThreads threads;
   private final TableSetup setup;
@@ -83,20 +77,7 @@ public final class LeaseTable implements LeaseRecords {
    * @throws IllegalArgumentException if the database is not supported; the table is then closed
    */
   LeaseTable requireSupported() {
-    try {
-      firstLook.get(START_WAIT_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException | CancellationException failure) {
-      // Any other failure may heal, and the first call reports it.
-      if (failure.getCause() instanceof Dialect.Unsupported unsupported) {
-        close();
-        throw new IllegalArgumentException(
-            unsupported.getMessage()
-                + "; name another data source in election.jdbc.datasource, or another engine in election.engine",
-            failure);
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    setup.requireSupported(firstLook, "another engine in election.engine");
     return this;
   }
 

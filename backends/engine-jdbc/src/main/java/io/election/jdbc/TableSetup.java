@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,8 @@ final class TableSetup {
 
   /** In bytes. PostgreSQL cuts a longer name, which could then be that of the lease table. */
   private static final int LONGEST_NAME = 63;
+
+  private static final long START_WAIT_MILLIS = 2000;
 
   private final TableKind kind;
 
@@ -131,6 +137,29 @@ final class TableSetup {
    */
   Future<?> begin() {
     return threads.attempt(this::find);
+  }
+
+  /**
+   * Waits a moment for the result of {@link #begin}.
+   *
+   * @throws IllegalArgumentException if the database is not supported; the threads are then closed
+   */
+  void requireSupported(Future<?> firstLook, String alternative) {
+    try {
+      firstLook.get(START_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException | CancellationException failure) {
+      // Any other failure may heal, and the first call reports it.
+      if (failure.getCause() instanceof Dialect.Unsupported unsupported) {
+        threads.close();
+        throw new IllegalArgumentException(
+            unsupported.getMessage()
+                + "; name another data source in election.jdbc.datasource, or "
+                + alternative,
+            failure);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Returns the table, which existed when it was last used. */
@@ -304,13 +333,13 @@ final class TableSetup {
   }
 
   private Table locate(DatabaseCall call) throws SQLException {
+    Table beside = anchor == null ? null : anchor.pinned.get();
+    Dialect dialect = beside == null ? Dialect.of(call) : beside.dialect();
     DatabaseMetaData database = call.connection().getMetaData();
     String name = name(database);
-    Table beside = anchor == null ? null : anchor.pinned.get();
     if (beside != null) {
-      return new Table(beside.dialect(), beside.database(), beside.schema(), name);
+      return new Table(dialect, beside.database(), beside.schema(), name);
     }
-    Dialect dialect = Dialect.of(call);
     Optional<String> given = options.schemaName();
     String schema =
         given.isPresent() ? stored(given.get(), database) : schemaByDefault(call, dialect, name);

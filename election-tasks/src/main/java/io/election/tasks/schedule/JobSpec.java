@@ -38,7 +38,7 @@ public record JobSpec(
   }
 
   /** Appends a hash to a text that had to change, so that different texts stay different. */
-  static String storableKey(String text) {
+  public static String storableKey(String text) {
     if (storable(text).equals(text)) {
       return text;
     }

@@ -7,14 +7,17 @@ import io.election.api.named.ElectionName;
 import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
 import io.election.client.NodeAccess;
+import io.election.client.internal.elections.ClientOptions;
 import io.election.engine.loop.Container;
 import io.election.framework.jobs.JobStoreChoice;
 import io.election.member.keys.KeyFormat;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
+import io.election.tasks.schedule.JobRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -46,6 +49,7 @@ public final class ClientKeys {
   private final double maxClockDrift;
   private final Duration drainTimeout;
   private final long tokenFloor;
+  private final JobStoreChoice jobStore;
 
   /** Checks the keys that count in every mode. */
   public ClientKeys(Settings settings) {
@@ -54,6 +58,7 @@ public final class ClientKeys {
     this.name = settings.optional("election.client.name", given -> new Client(given, "").name());
     this.maxClockDrift = settings.maxClockDrift();
     this.drainTimeout = settings.drainTimeout();
+    this.jobStore = JobStoreChoice.of(settings);
     this.tokenFloor =
         Math.max(
             settings.value("election.token-floor", TokenFloor::parse),
@@ -102,6 +107,13 @@ public final class ClientKeys {
   /** Opens a client of a backend, which gets the clock and the ttl. */
   public LeasedElections open(
       BiFunction<LongSupplier, Duration, LeaseBackend> backend, Container container) {
+    return open(backend, container, true);
+  }
+
+  LeasedElections open(
+      BiFunction<LongSupplier, Duration, LeaseBackend> backend,
+      Container container,
+      boolean mayKeepJobs) {
     LeasedElections.Builder builder =
         LeasedElections.using(backend)
             .ttl(ttl)
@@ -110,10 +122,18 @@ public final class ClientKeys {
             .tokenFloor(tokenFloor)
             .container(container);
     name.ifPresent(builder::name);
-    if (JobStoreChoice.of(settings) == JobStoreChoice.NONE) {
+    if (!mayKeepJobs || jobStore == JobStoreChoice.NONE) {
       builder.jobStore(null);
     }
     return refusing("", builder::open);
+  }
+
+  JobRunner jobRunner() {
+    return new JobRunner(
+        name.orElseGet(ClientOptions::nameOfProcess),
+        ttl,
+        maxClockDrift,
+        () -> UUID.randomUUID().toString());
   }
 
   /**

@@ -18,7 +18,9 @@ import io.election.member.metrics.Instruments;
 import io.election.member.runtime.EngineMonitor;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -47,8 +49,16 @@ public final class ElectionRuntime {
   private @Nullable Participant participant;
   private @Nullable ShutdownDrain drain;
 
-  private ElectionRuntime(Builder builder, Mode mode, Supplier<Participant> opening) {
-    this.opening = opening;
+  private ElectionRuntime(
+      Builder builder, Openings openings, Mode mode, Supplier<Participant> opening) {
+    String engine =
+        mode == Mode.DATABASE || builder.isInProcess
+            ? "jdbc"
+            : openings.settings().otherEngine().orElse("raft");
+    this.opening =
+        openings.needsDatabaseJobs(engine)
+            ? openings.withDatabaseJobs(opening, name -> electionsByMark(name, mode))
+            : opening;
     this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
     this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
@@ -92,6 +102,17 @@ public final class ElectionRuntime {
   /** Returns where the latest start keeps the records of jobs. */
   JobRecords jobRecords() {
     return new JobRecords(defaultName, elections.jobs);
+  }
+
+  /** Among members, the default election differs from a named one with the application's name. */
+  private Map<String, Election> electionsByMark(String name, Mode mode) {
+    Map<String, Election> found = new HashMap<>();
+    elections.ifEntered(name).ifPresent(named -> found.put("leader of " + name, named));
+    if (name.equals(defaultName)) {
+      found.putIfAbsent(
+          (mode == Mode.MEMBER ? "leading member of " : "leader of ") + name, election);
+    }
+    return found;
   }
 
   /** Returns the monitor of the default election. */
@@ -306,7 +327,7 @@ public final class ElectionRuntime {
       ClientKeys client = new ClientKeys(settings);
       if (isInProcess) {
         checkName(openings.name());
-        return new ElectionRuntime(this, Mode.BACKEND, openings.inProcess(client));
+        return new ElectionRuntime(this, openings, Mode.BACKEND, openings.inProcess(client));
       }
       Mode mode = Mode.choose(keys, settings, hasDataSource);
       if (mode != Mode.MEMBER) {
@@ -321,20 +342,21 @@ public final class ElectionRuntime {
             case CLIENT -> openings.asClient(client);
             case MEMBER -> openings.asMember(keys, metrics, healthCheck);
           };
-      return new ElectionRuntime(this, mode, opening);
+      return new ElectionRuntime(this, openings, mode, opening);
     }
 
     private ElectionRuntime hosted(NodeHost host, Settings settings, Openings openings) {
       if (host.hasNode()) {
-        return new ElectionRuntime(this, Mode.MEMBER, openings.asHostedMember(host));
+        return new ElectionRuntime(this, openings, Mode.MEMBER, openings.asHostedMember(host));
       }
       ClientKeys client = new ClientKeys(settings);
       Optional<String> engine = settings.otherEngine();
       if (engine.isEmpty()) {
-        return new ElectionRuntime(this, Mode.CLIENT, openings.asClient(client));
+        return new ElectionRuntime(this, openings, Mode.CLIENT, openings.asClient(client));
       }
       IntSupplier id = () -> settings.nodeId().orElse(0);
-      return new ElectionRuntime(this, Mode.BACKEND, openings.onBackend(client, engine.get(), id));
+      return new ElectionRuntime(
+          this, openings, Mode.BACKEND, openings.onBackend(client, engine.get(), id));
     }
 
     private void checkName(String name) {

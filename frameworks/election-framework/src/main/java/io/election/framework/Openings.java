@@ -1,16 +1,20 @@
 package io.election.framework;
 
+import io.election.api.Election;
 import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
 import io.election.client.lease.RecordBackend;
 import io.election.engine.loop.Container;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.NodeHost;
+import io.election.framework.jobs.JobStoreChoice;
 import io.election.member.ElectionNode;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.MemberElections;
+import io.election.tasks.schedule.JobRunner;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -39,7 +43,26 @@ record Openings(String name, Settings settings, Container container, Backends ba
   /** The backend is looked up at the start, since it may be a bean that needs other beans. */
   Supplier<Participant> onBackend(ClientKeys client, String engine, IntSupplier shownId) {
     return () ->
-        Participant.of(client.open(backends.named(engine)::open, container), engine, name, shownId);
+        Participant.of(
+            client.open(backends.named(engine)::open, container, !needsDatabaseJobs(engine)),
+            engine,
+            name,
+            shownId);
+  }
+
+  /** Returns whether the database keeps the job records although another engine elects. */
+  boolean needsDatabaseJobs(String engine) {
+    return JobStoreChoice.of(settings) == JobStoreChoice.JDBC && !engine.equals("jdbc");
+  }
+
+  /** The store opens first, so that a replica whose start it refuses never leads. */
+  Supplier<Participant> withDatabaseJobs(
+      Supplier<Participant> opening, Function<String, Map<String, Election>> elections) {
+    JobRunner runner = new ClientKeys(settings).jobRunner();
+    return () -> {
+      var store = ClientKeys.refusing("", () -> backends.openJobStore(runner.ttl()));
+      return new DatabaseJobs(store, runner, elections).addTo(opening, settings.drainTimeout());
+    };
   }
 
   Supplier<Participant> onSharedDatabase(ClientKeys client, boolean mayBeInMemory) {

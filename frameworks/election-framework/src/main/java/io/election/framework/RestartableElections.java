@@ -81,6 +81,10 @@ class RestartableElections implements Elections, ReenterableElections {
     return election;
   }
 
+  synchronized Optional<Election> ifEntered(String name) {
+    return Optional.ofNullable(entered.get(name));
+  }
+
   @Override
   public synchronized void follow(String name, Consumer<Election> follower) {
     follower.accept(Objects.requireNonNullElseGet(pinned.get(name), () -> election(name)));

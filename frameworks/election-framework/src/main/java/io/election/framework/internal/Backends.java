@@ -1,5 +1,6 @@
 package io.election.framework.internal;
 
+import io.election.api.internal.JobStoreFactory;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendFactory;
@@ -44,6 +45,27 @@ public record Backends(
     throw new StartRefusedException(
         "election.engine='%s' is not an engine on the class path; there are %s",
         engine, String.join(", ", known));
+  }
+
+  /**
+   * Opens the job store of the engine {@code jdbc}.
+   *
+   * @throws IllegalArgumentException if that engine or its data source is missing
+   */
+  public JobStoreFactory.OpenStore openJobStore(Duration ttl) {
+    for (boolean areBeans : List.of(prefersBeans, !prefersBeans)) {
+      for (Object engine :
+          Stream.concat(
+                  all(LeaseBackendFactory.class, areBeans),
+                  all(LeaseBackendProvider.class, areBeans))
+              .toList()) {
+        if (engine instanceof JobStoreFactory stores) {
+          return stores.openJobStore(settings::text, resources, ttl);
+        }
+      }
+    }
+    throw new IllegalArgumentException(
+        "election.schedule.store=jdbc needs the dependency io.election:engine-jdbc");
   }
 
   private List<LeaseBackendFactory> backends(boolean areBeans) {

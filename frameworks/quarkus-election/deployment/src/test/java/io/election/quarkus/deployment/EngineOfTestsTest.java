@@ -22,6 +22,26 @@ class EngineOfTestsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "NORMAL, quarkus.datasource.jdbc.url, jdbc",
+    "DEVELOPMENT, quarkus.datasource.jdbc.url, auto",
+    "TEST, %test.quarkus.datasource.jdbc.url, jdbc",
+    "TEST, %test.election.schedule.store, jdbc"
+  })
+  void jobStoreIsUsedOnlyIfAskedFor(LaunchMode mode, String key, String expected) {
+    LaunchMode.set(mode);
+    String store = "election.schedule.store";
+    SmallRyeConfigBuilder config =
+        new SmallRyeConfigBuilder()
+            .addDefaultInterceptors()
+            .withProfile(mode.getDefaultProfile())
+            .withSources(
+                new PropertiesConfigSource(Map.of(store, "jdbc", key, "jdbc"), "main", 250))
+            .withSources(new EngineOfTests());
+    assertThat(config.build().getValue(store, String.class)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =

@@ -24,6 +24,7 @@ public final class EngineOfTests implements ConfigSourceFactory {
   static final String REPLACED = "io.election.replaced-engine";
 
   private static final String ENGINE = "election.engine";
+  private static final String STORE = "election.schedule.store";
 
   /** From here on come {@code .env}, the environment, system properties and a test's overrides. */
   private static final int ORDINAL_OF_THIS_RUN = 295;
@@ -42,6 +43,22 @@ public final class EngineOfTests implements ConfigSourceFactory {
     if (LaunchMode.current() == LaunchMode.NORMAL) {
       return List.of();
     }
+    return Stream.concat(ownNode(config).stream(), noJobStore(config).stream()).toList();
+  }
+
+  /** A node of its own would otherwise claim the firings of production. */
+  private static List<ConfigSource> noJobStore(ConfigSourceContext config) {
+    if (!value(config, STORE).equalsIgnoreCase("jdbc")
+        || isSetForThisRun(config, STORE)
+        || hasDatabaseOfThisRun(config)) {
+      return List.of();
+    }
+    return List.of(
+        new PropertiesConfigSource(
+            Map.of(STORE, "auto"), "no shared job store", ORDINAL_OF_THIS_RUN - 1));
+  }
+
+  private static List<ConfigSource> ownNode(ConfigSourceContext config) {
     String engine = value(config, ENGINE);
     if (engine.isEmpty()
         || engine.equals(KeyValues.RAFT)

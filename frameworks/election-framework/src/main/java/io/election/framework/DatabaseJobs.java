@@ -1,0 +1,105 @@
+package io.election.framework;
+
+import io.election.api.Election;
+import io.election.api.Registration;
+import io.election.api.internal.JobStoreFactory.OpenStore;
+import io.election.api.internal.LeaderMarks;
+import io.election.api.lease.LeaseException;
+import io.election.tasks.internal.JobDriver;
+import io.election.tasks.schedule.JobRunner;
+import io.election.tasks.schedule.JobSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the job records of one start in the database, while another engine elects. The marks are in
+ * the database too, since a mark on a lease would stand for the engine's own store.
+ */
+final class DatabaseJobs implements LeaderMarks {
+
+  private final OpenStore opened;
+  private final JobRunner runner;
+  private final Function<String, Map<String, Election>> elections;
+
+  // Guarded by this.
+  private final Map<String, StoredMark> marks = new HashMap<>();
+  private final Map<Election, Registration> subscriptions = new HashMap<>();
+  private boolean isClosed;
+
+  /**
+   * Takes over an open store.
+   *
+   * @param elections returns the elections of a name, each by the id of its mark
+   */
+  DatabaseJobs(
+      OpenStore opened, JobRunner runner, Function<String, Map<String, Election>> elections) {
+    this.opened = opened;
+    this.runner = runner;
+    this.elections = elections;
+  }
+
+  /** Opens a participant, and adds the jobs to it. */
+  Participant addTo(Supplier<Participant> opening, Duration drainTimeout) {
+    Participant engine;
+    try {
+      engine = opening.get();
+    } catch (RuntimeException | Error refused) {
+      close();
+      throw refused;
+    }
+    JobDriver driver = new JobDriver(opened.store(), this, runner, System::nanoTime);
+    Runnable stop =
+        () -> {
+          driver.beginStop();
+          try {
+            engine.close().run();
+          } finally {
+            driver.close(drainTimeout);
+            close();
+          }
+        };
+    return new Participant(
+        engine.enter(), engine.elections(), engine.transfer(), stop, Optional.of(driver));
+  }
+
+  @Override
+  public Optional<Duration> sinceUnmarkedLeader(String name) throws LeaseException {
+    List<Duration> times = new ArrayList<>();
+    for (Map.Entry<String, Election> each : elections.apply(name).entrySet()) {
+      mark(each.getKey(), each.getValue())
+          .sinceUnmarkedLeader(each.getValue())
+          .ifPresent(times::add);
+    }
+    return times.stream().min(Duration::compareTo);
+  }
+
+  private synchronized StoredMark mark(String id, Election election) {
+    StoredMark mark =
+        marks.computeIfAbsent(
+            JobSpec.storableKey(id),
+            key -> new StoredMark(key, opened.store(), runner, System::nanoTime));
+    if (!isClosed) {
+      // Leaders also change between two reads, and while the database is down.
+      subscriptions.computeIfAbsent(
+          election, first -> first.subscribe(event -> mark.observe(first)));
+    }
+    return mark;
+  }
+
+  @Override
+  public boolean reserve(String name, Duration time) {
+    return false;
+  }
+
+  private synchronized void close() {
+    isClosed = true;
+    subscriptions.values().forEach(Registration::close);
+    opened.close().run();
+  }
+}
