@@ -1,8 +1,10 @@
 package io.election.api;
 
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +76,17 @@ public interface LeaderCall {
       } else {
         CurrentCall.OF_THREAD.set(outer);
       }
+    }
+  }
+
+  /** The same as {@link #include} for a task without a result. */
+  default void run(Runnable task) {
+    try {
+      include(Executors.callable(task));
+    } catch (RuntimeException failure) {
+      throw failure;
+    } catch (Exception undeclared) {
+      throw new UndeclaredThrowableException(undeclared);
     }
   }
 }

@@ -4,11 +4,9 @@ import io.election.tasks.schedule.JobRequest;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import io.election.tasks.schedule.RecordedJob;
-import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 
 /** Implements {@link io.election.api.Elections#runOnce}. */
 public final class SingleFiring {
@@ -48,14 +46,11 @@ public final class SingleFiring {
 
   private static void run(ClaimedRun run, Runnable task) {
     try {
-      run.include(Executors.callable(task));
+      run.run(task);
       run.end(null);
     } catch (RuntimeException | Error failure) {
       run.end(failure);
       throw failure;
-    } catch (Exception undeclared) {
-      run.end(undeclared);
-      throw new UndeclaredThrowableException(undeclared);
     }
   }
 }

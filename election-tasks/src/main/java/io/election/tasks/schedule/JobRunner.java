@@ -23,4 +23,9 @@ public record JobRunner(String name, Duration ttl, double maxClockDrift, Supplie
   public Duration pollInterval() {
     return Duration.ofMillis(Math.min(ttl.toMillis() / 5, 1000));
   }
+
+  /** A run survives one failed renewal. */
+  Duration renewalInterval() {
+    return Duration.ofMillis(ttl.toMillis() / 3);
+  }
 }

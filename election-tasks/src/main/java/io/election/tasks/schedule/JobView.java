@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import java.time.Duration;
@@ -59,7 +60,7 @@ final class JobView {
       }
     }
     // A runner survives one quick failure, so that is no outage.
-    if (isFailing && now.hasPassed(runner.ttl().dividedBy(3), askedNanos)) {
+    if (isFailing && now.hasPassed(runner.renewalInterval(), askedNanos)) {
       outageEndNanos = now.nanos();
     }
     record = found;

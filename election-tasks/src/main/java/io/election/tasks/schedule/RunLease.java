@@ -61,7 +61,7 @@ public final class RunLease {
   }
 
   boolean needsRenewal(JobTime now) {
-    return !isValid(now.nanos()) || now.hasPassed(runner.ttl().dividedBy(3), renewedNanos);
+    return !isValid(now.nanos()) || now.hasPassed(runner.renewalInterval(), renewedNanos);
   }
 
   /** Returns the lease for the next write. Its ttl is the time that the run has lasted. */

@@ -6,9 +6,12 @@ import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.named.PartitionGroup;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -30,6 +33,8 @@ public class FakeElections implements Elections, ReenterableElections {
   private final Map<String, FakeElection> elections = new ConcurrentHashMap<>();
   private final Map<String, FakeElection> pinned = new ConcurrentHashMap<>();
   private final Map<String, List<Consumer<Election>>> followers = new ConcurrentHashMap<>();
+  private final Map<String, FakeRun> latestRuns = new HashMap<>();
+  private final Set<String> runningJobs = ConcurrentHashMap.newKeySet();
   private final Map<String, FakePartitions> groups = new ConcurrentHashMap<>();
   private final List<Consumer<? super Partitions>> observers = new CopyOnWriteArrayList<>();
 
@@ -89,6 +94,31 @@ public class FakeElections implements Elections, ReenterableElections {
     observers.add(observer);
     groups.values().forEach(observer);
     return () -> observers.remove(observer);
+  }
+
+  /**
+   * Runs the task in a {@link FakeRun}, unless the job runs or has had this due time or a later
+   * one.
+   */
+  @Override
+  public boolean runOnce(String id, Instant due, Runnable task) {
+    FakeRun run = new FakeRun(id, due);
+    synchronized (latestRuns) {
+      FakeRun latest = latestRuns.get(id);
+      if ((latest != null && !due.isAfter(latest.due().orElseThrow())) || !runningJobs.add(id)) {
+        return false;
+      } else if (latest != null) {
+        run.withPreviousDue(latest.due().orElseThrow()).withToken(latest.token() + 1);
+      }
+      latestRuns.put(id, run);
+    }
+    try {
+      run.run(task);
+      return true;
+    } finally {
+      run.loseLease();
+      runningJobs.remove(id);
+    }
   }
 
   @Override

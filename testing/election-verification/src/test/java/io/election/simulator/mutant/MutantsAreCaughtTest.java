@@ -11,6 +11,7 @@ import io.election.simulator.TestedCommit;
 import io.election.simulator.TokenFloorHarness;
 import io.election.simulator.invariant.Invariants;
 import io.election.simulator.invariant.WatchedCluster;
+import io.election.simulator.jobs.JobsTrial;
 import io.election.simulator.transcript.StoryHarness;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +38,7 @@ class MutantsAreCaughtTest {
   private static final int ONE_IN = Integer.getInteger("mutants.one.in", 6);
 
   private static final String TRANSCRIPT = "transcript ";
+  private static final String JOBS = "JobsTrial ";
   private static final String RECORDS = "RecordsTrial ";
 
   /** What every server has to pass whose leases others elect by. */
@@ -73,6 +75,9 @@ class MutantsAreCaughtTest {
     }
     if (judge.startsWith(RECORDS)) {
       return world.run(RecordsTrial.Seeds.class, judge.substring(RECORDS.length()));
+    }
+    if (judge.startsWith(JOBS)) {
+      return world.run(JobsTrial.Seeds.class, judge.substring(JOBS.length()));
     }
     if (judge.equals(LEASES)) {
       return world.run(LeaseHarness.class);

@@ -1,0 +1,164 @@
+package io.election.tasks.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.LeaderCall;
+import io.election.api.internal.LeaderMarks;
+import io.election.api.internal.MemoryJobStore;
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.tasks.schedule.JobRunner;
+import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The driver with its real thread, on a store in memory. */
+class JobDriverTest {
+
+  private static final Instant DUE = Instant.parse("2026-03-01T00:00:00Z");
+
+  private final MemoryJobStore records = new MemoryJobStore();
+  private final AtomicInteger writes = new AtomicInteger();
+  private final BlockingQueue<Integer> sizesOfReads = new LinkedBlockingQueue<>();
+  private final JobDriver one = driver();
+  private final JobDriver other = driver();
+  private volatile LeaseException failure;
+
+  private final class WatchedStore implements JobStore {
+
+    @Override
+    public Map<String, JobStore.Entry> read(Collection<String> ids) throws LeaseException {
+      if (failure != null) {
+        throw failure;
+      }
+      sizesOfReads.add(ids.size());
+      Map<String, JobStore.Entry> found = new HashMap<>(records.read(ids));
+      if (ids.contains("damaged")) {
+        found.put("damaged", new JobStore.Damaged("its ttl is no number"));
+      }
+      return found;
+    }
+
+    @Override
+    public Optional<String> write(JobRecord record, String version) {
+      writes.incrementAndGet();
+      return records.write(record, version);
+    }
+  }
+
+  private JobDriver driver() {
+    JobRunner runner =
+        new JobRunner("web", Duration.ofSeconds(1), 0.05, () -> UUID.randomUUID().toString());
+    return new JobDriver(new WatchedStore(), LeaderMarks.NONE, runner, System::nanoTime);
+  }
+
+  @AfterEach
+  void close() {
+    one.close(Duration.ZERO);
+    other.close(Duration.ZERO);
+  }
+
+  private static boolean runs(JobDriver driver, String id, Instant due) {
+    return SingleFiring.run(driver, id, due, () -> {});
+  }
+
+  @Test
+  void runsEachDueTimeOnceWithRisingTokens() {
+    List<LeaderCall> calls = new ArrayList<>();
+    Runnable task = () -> calls.add(LeaderCall.current());
+    assertThat(SingleFiring.run(one, "job", DUE, task)).isTrue();
+    assertThat(SingleFiring.run(other, "job", DUE, task)).isFalse();
+    assertThat(SingleFiring.run(other, "job", DUE.minusSeconds(1), task)).isFalse();
+    assertThat(SingleFiring.run(other, "job", DUE.plusSeconds(1), task)).isTrue();
+    assertThat(calls).hasSize(2).noneMatch(LeaderCall::mayWork);
+    assertThat(calls.get(1).previousDue()).contains(DUE);
+    assertThat(calls.get(1).token()).isGreaterThan(calls.get(0).token());
+    assertThat(LeaderCall.find()).isEmpty();
+  }
+
+  @Test
+  void passesAFailureOnAndDoesNotRepeatIt() {
+    RuntimeException thrown = new IllegalStateException("no stock");
+    Runnable task =
+        () -> {
+          throw thrown;
+        };
+    assertThatThrownBy(() -> SingleFiring.run(one, "job", DUE, task)).isSameAs(thrown);
+    assertThat(runs(other, "job", DUE)).isFalse();
+  }
+
+  @Test
+  void waitsOutTheRunOfACrashedReplica() {
+    JobRecord.Claim claim = new JobRecord.Claim(DUE, null, 1, "gone", 1, DUE);
+    records.write(
+        JobRecord.of("job", "runOnce")
+            .withRun(claim, new JobRecord.Run("run", Duration.ofMillis(300))),
+        JobStore.NO_VERSION);
+    assertThat(runs(one, "job", DUE.plusSeconds(1))).isTrue();
+  }
+
+  @Test
+  void damagedRecordCostsOnlyItsJob() {
+    assertThat(runs(one, "damaged", DUE)).isFalse();
+    assertThat(writes).hasValue(0);
+    assertThat(runs(one, "job", DUE)).isTrue();
+  }
+
+  @Test
+  void storeCountsAsMissingOnlyUntilARecordWasSeen() {
+    LeaseException refused = LeaseException.permanent("create the table", null);
+    failure = refused;
+    assertThatThrownBy(() -> runs(one, "job", DUE))
+        .hasMessage("runOnce needs a job store: create the table");
+    failure = null;
+    assertThat(runs(one, "job", DUE)).isTrue();
+    failure = refused;
+    assertThat(runs(one, "job", DUE.plusSeconds(1))).isFalse();
+    assertThat(one.refusal()).isEmpty();
+  }
+
+  @Test
+  void unreachableStoreIsNoMissingStore() {
+    failure = new LeaseException("connection refused", null);
+    assertThat(runs(one, "job", DUE)).isFalse();
+    assertThat(one.refusal()).isEmpty();
+  }
+
+  @Test
+  void readsIdleJobsTogetherAndWritesNone() throws InterruptedException {
+    JobSchedule never = new JobSchedule.Cron("never", time -> Optional.empty());
+    for (int index = 0; index < 500; index++) {
+      records.write(JobRecord.of("job" + index, "never"), JobStore.NO_VERSION);
+      one.add(new JobSpec("job" + index, never, Duration.ZERO, 0, false, true), "orders", () -> 1);
+    }
+    int size = 0;
+    while (size < 500) {
+      size = sizesOfReads.poll(1, TimeUnit.MINUTES);
+    }
+    assertThat(sizesOfReads.poll(1, TimeUnit.MINUTES)).isEqualTo(500);
+    assertThat(writes).hasValue(0);
+  }
+
+  @Test
+  void claimsNothingAfterAStopHasBegun() {
+    one.beginStop();
+    assertThat(runs(one, "job", DUE)).isFalse();
+    assertThat(runs(other, "job", DUE)).isTrue();
+  }
+}

@@ -1,0 +1,242 @@
+package io.election.tasks.schedule;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.internal.MemoryJobStore;
+import io.election.api.lease.JobRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** The cases that {@code JobsTrial} lacks: options, operators, restores and long times. */
+class RecordedJobTest {
+
+  private static final Instant MIDNIGHT = Instant.parse("2026-03-01T00:00:00Z");
+  private static final Instant EVENING = MIDNIGHT.minus(ofMinutes(30));
+  private static final JobSchedule NIGHTLY = each(ChronoUnit.DAYS);
+
+  private final MemoryJobStore store = new MemoryJobStore();
+
+  private static JobSchedule each(ChronoUnit unit) {
+    return new JobSchedule.Cron(
+        unit.name(), time -> Optional.of(time.truncatedTo(unit).plus(1, unit)));
+  }
+
+  private SteppedJob leader(JobSchedule schedule, Instant start) {
+    return new SteppedJob(store, schedule, ofMinutes(10), start);
+  }
+
+  private SteppedJob leaderAtMidnight() {
+    SteppedJob leader = leader(NIGHTLY, EVENING);
+    leader.pass(ofMinutes(30));
+    return leader;
+  }
+
+  @Test
+  void owesNothingForTheTimeBeforeTheRecord() {
+    assertThat(leader(NIGHTLY, MIDNIGHT.plusSeconds(1)).run()).isEmpty();
+  }
+
+  @Test
+  void catchesUpOnceWithinTheWindow() {
+    leader(NIGHTLY, EVENING);
+    assertThat(leader(NIGHTLY, MIDNIGHT.plus(ofMinutes(10))).run()).contains(MIDNIGHT);
+    assertThat(leader(NIGHTLY, MIDNIGHT.plus(ofMinutes(10))).run()).isEmpty();
+  }
+
+  @Test
+  void reportsOlderFiringsOnce() {
+    leader(NIGHTLY, EVENING);
+    Instant last = MIDNIGHT.plus(ofDays(2));
+    SteppedJob late = leader(NIGHTLY, last.plus(ofMinutes(11)));
+    assertThat(late.run()).isEmpty();
+    assertThat(late.events(JobEvent.Missed.class))
+        .containsExactly(new JobEvent.Missed(MIDNIGHT, last, 3));
+    assertThat(leader(NIGHTLY, last.plus(ofMinutes(12))).events).isEmpty();
+  }
+
+  @Test
+  void mergesAYearOfFiringsWithoutVisitingEach() {
+    AtomicInteger asked = new AtomicInteger();
+    JobSchedule eachSecond =
+        new JobSchedule.Cron(
+            "seconds",
+            time -> {
+              asked.incrementAndGet();
+              return Optional.of(Instant.ofEpochSecond(time.getEpochSecond() + 1));
+            });
+    leader(eachSecond, MIDNIGHT.minus(ofDays(365)));
+    assertThat(new SteppedJob(store, eachSecond, JobSpec.ALWAYS, MIDNIGHT.plusMillis(700)).run())
+        .contains(MIDNIGHT);
+    assertThat(asked).hasValueLessThan(1000);
+  }
+
+  @Test
+  void firingThatWaitedForAThreadRunsWithoutAWindow() {
+    SteppedJob leader = new SteppedJob(store, NIGHTLY, Duration.ZERO, EVENING);
+    leader.pass(ofHours(2));
+    assertThat(leader.run()).contains(MIDNIGHT);
+  }
+
+  @Test
+  void skippedFiringIsNotOwedByTheSuccessor() {
+    SteppedJob leader = leaderAtMidnight();
+    leader.job.skip(MIDNIGHT, leader.now());
+    leader.exchange();
+    assertThat(leader(NIGHTLY, MIDNIGHT.plusSeconds(5)).run()).isEmpty();
+  }
+
+  @Test
+  void owesNothingForAPause() {
+    SteppedJob leader = leader(NIGHTLY, EVENING);
+    leader.edit(record -> record.withFlags(true, false));
+    leader.pass(ofMinutes(31));
+    assertThat(leader.run()).isEmpty();
+    leader.edit(record -> record.withFlags(false, false));
+    assertThat(leader.run()).isEmpty();
+    assertThat(leader.record().nextDue()).isEqualTo(MIDNIGHT.plus(ofDays(1)));
+  }
+
+  @Test
+  void runsOnceOnRequestAndKeepsTheSchedule() {
+    SteppedJob leader = leader(NIGHTLY, EVENING);
+    leader.edit(record -> record.withFlags(false, true));
+    assertThat(leader.job.wantsFiring(Instant.MIN, leader.now())).isTrue();
+    assertThat(leader.run()).contains(EVENING);
+    assertThat(leader.run()).isEmpty();
+    assertThat(leader.record().nextDue()).isEqualTo(MIDNIGHT);
+  }
+
+  @Test
+  void newScheduleKeepsTheClaimAndOwesNothingEarlier() {
+    leaderAtMidnight().run();
+    SteppedJob changed = leader(each(ChronoUnit.HOURS), MIDNIGHT.plus(ofMinutes(61)));
+    assertThat(changed.run()).isEmpty();
+    assertThat(changed.record().claim().due()).isEqualTo(MIDNIGHT);
+    assertThat(changed.record().nextDue()).isEqualTo(MIDNIGHT.plus(ofHours(2)));
+  }
+
+  @Test
+  void fixedDelayCountsFromTheEndOnAnyReplica() {
+    JobSchedule hourly = new JobSchedule.Interval(ofHours(1), true, Duration.ZERO);
+    SteppedJob leader = leader(hourly, EVENING);
+    JobEvent.Started run = leader.begin().orElseThrow();
+    leader.pass(ofMinutes(30));
+    leader.end(run);
+    assertThat(leader(hourly, MIDNIGHT.plus(ofMinutes(59))).run()).isEmpty();
+    assertThat(leader(hourly, MIDNIGHT.plus(ofDays(3))).run()).isPresent();
+  }
+
+  @Test
+  void deploymentsDoNotRestartALongInitialDelay() {
+    JobSchedule daily = new JobSchedule.Interval(ofDays(1), false, ofMinutes(30));
+    assertThat(leader(daily, EVENING).run()).isEmpty();
+    assertThat(leader(daily, MIDNIGHT).run()).isPresent();
+  }
+
+  @Test
+  void eachReplicaWaitsOutAShortInitialDelay() {
+    JobSchedule warmingUp = new JobSchedule.Interval(ofMinutes(1), false, ofSeconds(30));
+    leader(warmingUp, EVENING);
+    SteppedJob next = leader(warmingUp, MIDNIGHT);
+    assertThat(next.run()).isEmpty();
+    next.pass(ofSeconds(30));
+    assertThat(next.run()).isPresent();
+  }
+
+  @Test
+  void intervalGoesOnAfterTheClockWasTurnedBack() {
+    SteppedJob leader =
+        leader(new JobSchedule.Interval(ofMinutes(1), false, Duration.ZERO), MIDNIGHT);
+    leader.run();
+    leader.jump(ofDays(-1));
+    leader.pass(ofMinutes(1));
+    assertThat(leader.run()).isPresent();
+    assertThat(leader.run()).isEmpty();
+  }
+
+  @Test
+  void reportsAClaimFarAheadUntilItIsReset() {
+    SteppedJob leader = leader(NIGHTLY, EVENING);
+    leader.jump(ofDays(365).plusMinutes(30));
+    leader.run();
+    leader.jump(ofDays(-365).minusMinutes(30));
+    assertThat(leader.job.problem(leader.now()).orElseThrow())
+        .contains("2027-03-01", "delete the record");
+    leader.edit(record -> JobRecord.of(record.id(), record.schedule()));
+    leader.pass(ofMinutes(30));
+    assertThat(leader.run()).contains(MIDNIGHT);
+    assertThat(leader.job.problem(leader.now())).isEmpty();
+  }
+
+  @Test
+  void restoreRepeatsNoFiringAndKeepsTheRun() {
+    SteppedJob leader = leaderAtMidnight();
+    JobRecord backup = leader.record();
+    JobEvent.Started run = leader.begin().orElseThrow();
+    leader.edit(record -> backup);
+    assertThat(leader.record().run()).isNotNull();
+    assertThat(run.lease().isValid(leader.now().nanos())).isTrue();
+    leader.end(run);
+    leader.edit(record -> backup);
+    assertThat(leader.run()).isEmpty();
+  }
+
+  @Test
+  void goesOnAfterAnOperatorHasAbandonedARun() {
+    SteppedJob leader = leaderAtMidnight();
+    JobEvent.Started hanging = leader.begin().orElseThrow();
+    leader.edit(record -> record.withRun(record.claim(), null));
+    assertThat(leader.events).contains(new JobEvent.Lost(hanging.claim(), hanging.lease(), true));
+    assertThat(hanging.lease().isValid(leader.now().nanos())).isFalse();
+    leader.pass(ofDays(1));
+    assertThat(leader.run()).isPresent();
+  }
+
+  @Test
+  void recordsAFailureAsOneLineAndDoesNotRepeatIt() {
+    SteppedJob leader = leaderAtMidnight();
+    leader.job.end(leader.begin().orElseThrow(), "no\nstock" + "!".repeat(300), leader.now());
+    leader.exchange();
+    assertThat(leader.record().result().error()).startsWith("no stock").hasSize(255);
+    assertThat(leader.record().lastSuccess()).isNull();
+    assertThat(leader.run()).isEmpty();
+  }
+
+  @Test
+  void takesBackAClaimWhoseCallHasGivenUp() {
+    SteppedJob leader = leaderAtMidnight();
+    leader.job.request(new JobRequest(MIDNIGHT, null), leader.now());
+    RecordedJob.Write claim = leader.job.nextWrite(leader.now()).orElseThrow();
+    store.write(claim.record(), claim.version());
+    leader.job.failed(leader.now());
+    leader.job.refuse();
+    leader.exchange();
+    assertThat(leader.events(JobEvent.Started.class)).isEmpty();
+    assertThat(leader(NIGHTLY, MIDNIGHT.plusSeconds(9)).run()).contains(MIDNIGHT);
+  }
+
+  @Test
+  void reportsTheMissOfATimerThatCannotFireOnDemand() {
+    JobSchedule stated = new JobSchedule.Stated("timer");
+    SteppedJob leader = leader(stated, EVENING);
+    leader.end(leader.begin(new JobRequest(EVENING, MIDNIGHT)).orElseThrow());
+    assertThat(leader(stated, MIDNIGHT.plusSeconds(3)).events)
+        .containsExactly(new JobEvent.Missed(MIDNIGHT, MIDNIGHT, 1));
+  }
+
+  @Test
+  void longIdsStayApart() {
+    String prefix = "x".repeat(300);
+    assertThat(JobSpec.storableKey(prefix + 1))
+        .hasSize(255)
+        .isNotEqualTo(JobSpec.storableKey(prefix + 2));
+  }
+}
