@@ -195,9 +195,9 @@ public interface ElectionKeys {
   interface Schedule {
 
     /**
-     * The largest difference between two replicas' wall clocks. A hand-over waits this long after
-     * the start of a cron job, so that the next leader does not repeat it. Keep it below {@code
-     * election.drain-timeout}. In Quarkus' dev mode it is {@code 0s}.
+     * The largest difference between two replicas' wall clocks. A next leader without job records
+     * waits this long after the start of a cron job, so that it does not repeat it. Keep it below
+     * {@code election.drain-timeout}. In Quarkus' dev mode it is {@code 0s}.
      */
     @WithDefault("5s")
     ConfigValue maxClockSkew();
