@@ -3,6 +3,7 @@ package io.election.spring;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.spring.GuardedMethods.Use;
 import io.election.tasks.GuardedCall;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,6 +14,7 @@ import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 
@@ -49,10 +51,26 @@ final class FiringAdvice implements MethodInterceptor {
     this.async = async;
   }
 
+  /** Of several proxies around each other, returns the first that guards or changes the thread. */
+  static @Nullable Advised proxyOf(@Nullable Object bean) {
+    if (!(bean instanceof Advised proxy)) {
+      return null;
+    }
+    return Arrays.stream(proxy.getAdvisors())
+            .anyMatch(
+                other ->
+                    other instanceof AsyncAnnotationAdvisor || other instanceof LeaderOnlyAdvisor)
+        ? proxy
+        : proxyOf(AopProxyUtils.getSingletonTarget(bean));
+  }
+
   static void addTo(Advised proxy, String bean, LeaderOnlyAdvisor advisor) {
     PointcutAdvisor async = null;
     for (Advisor other : proxy.getAdvisors()) {
-      if (other instanceof AsyncAnnotationAdvisor found) {
+      if (other.getAdvice() instanceof FiringAdvice) {
+        // The same object is a bean under two names.
+        return;
+      } else if (other instanceof AsyncAnnotationAdvisor found) {
         async = found;
       }
     }
@@ -68,7 +86,8 @@ final class FiringAdvice implements MethodInterceptor {
   }
 
   static JobMethod describe(Object bean, Use use) {
-    for (Advisor other : bean instanceof Advised proxy ? proxy.getAdvisors() : new Advisor[0]) {
+    Advised proxy = proxyOf(bean);
+    for (Advisor other : proxy != null ? proxy.getAdvisors() : new Advisor[0]) {
       if (other.getAdvice() instanceof FiringAdvice advice) {
         return advice.describe(use);
       }

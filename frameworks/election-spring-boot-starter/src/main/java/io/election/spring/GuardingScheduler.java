@@ -18,6 +18,7 @@ final class GuardingScheduler implements TaskScheduler {
 
   private final TaskScheduler scheduler;
   private final ScheduledJobs jobs;
+  private final Thread starting = Thread.currentThread();
 
   GuardingScheduler(TaskScheduler scheduler, ScheduledJobs jobs) {
     this.scheduler = scheduler;
@@ -37,6 +38,10 @@ final class GuardingScheduler implements TaskScheduler {
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, Instant start) {
+    if (!Thread.currentThread().equals(starting) && TaskInspection.method(task).isEmpty()) {
+      // A running application may schedule any number of single calls, which must leave no records.
+      return scheduler.schedule(task, start);
+    }
     return atInterval(task, start, NEVER, false, guarded -> scheduler.schedule(guarded, start));
   }
 

@@ -37,10 +37,8 @@ final class JobBeans implements DestructionAwareBeanPostProcessor {
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
     Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
-    if (bean instanceof Advised proxy
-        && !(bean instanceof AopInfrastructureBean)
-        && !proxy.isFrozen()
-        && !methods.of(type).isEmpty()) {
+    Advised proxy = bean instanceof AopInfrastructureBean ? null : FiringAdvice.proxyOf(bean);
+    if (proxy != null && !proxy.isFrozen() && !methods.of(type).isEmpty()) {
       String shared = beans.containsBean(name) ? plain(name) : "";
       names.computeIfAbsent(type, this::declaredNames).add(shared);
       FiringAdvice.addTo(proxy, shared, beans.getBean(LeaderOnlyAdvisor.class));
@@ -83,7 +81,8 @@ final class JobBeans implements DestructionAwareBeanPostProcessor {
 
   @Override
   public boolean requiresDestruction(Object bean) {
-    return methods.of(bean.getClass()).keySet().stream().anyMatch(GuardedMethods::isScheduled);
+    return methods.of(AopProxyUtils.ultimateTargetClass(bean)).keySet().stream()
+        .anyMatch(GuardedMethods::isScheduled);
   }
 
   /**
