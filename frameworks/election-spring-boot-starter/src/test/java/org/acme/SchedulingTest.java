@@ -9,6 +9,8 @@ import io.election.test.FakeElection;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -191,5 +193,30 @@ class SchedulingTest {
     context.getBean(FakeElection.class).grant();
 
     await("the job still catches up", () -> runs.names.contains("rate"));
+  }
+
+  @Test
+  void oneDemandOfEachJobWaitsForABusyScheduler() {
+    ConfigurableApplicationContext context =
+        contexts.start(List.of(Contexts.Fake.class, Pool.class, Runs.class, Daily.class));
+    context.getBean(Runs.class).awaitTicks();
+    ThreadPoolTaskScheduler scheduler = context.getBean(ThreadPoolTaskScheduler.class);
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    scheduler.execute(end::join);
+    try {
+      await("the thread is busy", () -> end.getNumberOfDependents() > 0);
+      Queue<Runnable> queue = scheduler.getScheduledThreadPoolExecutor().getQueue();
+      int timers = queue.size();
+
+      for (int leadership = 0; leadership < 5; leadership++) {
+        context.getBean(FakeElection.class).grant();
+        context.getBean(FakeElection.class).revoke();
+      }
+
+      await("each job demands a firing", () -> queue.size() >= timers + 3);
+      assertThat(queue).hasSize(timers + 3);
+    } finally {
+      end.complete(null);
+    }
   }
 }
