@@ -1,6 +1,6 @@
 package org.acme;
 
-import io.election.api.Election;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,18 +14,16 @@ public class InvoiceJob {
 
   private static final Logger LOG = LoggerFactory.getLogger(InvoiceJob.class);
 
-  private final Election election;
   private final JdbcTemplate database;
 
-  InvoiceJob(Election election, JdbcTemplate database) {
-    this.election = election;
+  InvoiceJob(JdbcTemplate database) {
     this.database = database;
   }
 
   @Scheduled(fixedRate = 1000)
   @LeaderOnly
   void issue() {
-    election.leadership().ifPresent(leadership -> write(leadership.term()));
+    write(LeaderCall.current().token());
   }
 
   /** The database refuses a replica that was frozen while a later leader wrote. */
