@@ -23,7 +23,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.ApplicationObjectSupport;
@@ -260,17 +259,6 @@ class RefusedUsesTest {
     void work() {}
   }
 
-  abstract static class Job {
-    @Scheduled(fixedRate = 1)
-    void work() {}
-  }
-
-  static class Everywhere extends Job {}
-
-  @LeaderOnly
-  @Import(Everywhere.class)
-  static class SharedJob extends Job {}
-
   static Stream<Arguments> uses() {
     return Stream.of(
         arguments(Private.class, "Private.work()", "remove private"),
@@ -299,8 +287,7 @@ class RefusedUsesTest {
         arguments(TemplateOfLibrary.class, "Library.initApplicationContext()", "calls it"),
         arguments(ComputedArguments.class, "ComputedArguments.work()", "tick() calls it"),
         arguments(InnerClass.class, "InnerClass.work()", "tick() calls it"),
-        arguments(MissingKey.class, "MissingKey.work()", "region is not set"),
-        arguments(SharedJob.class, "SharedJob.work()", "declare it in each class"));
+        arguments(MissingKey.class, "MissingKey.work()", "region is not set"));
   }
 
   @ParameterizedTest

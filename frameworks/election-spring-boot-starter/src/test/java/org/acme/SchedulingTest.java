@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -218,5 +219,34 @@ class SchedulingTest {
     } finally {
       end.complete(null);
     }
+  }
+
+  abstract static class Shared {
+    @Autowired Runs runs;
+
+    @Scheduled(fixedRate = 1, timeUnit = TimeUnit.DAYS)
+    void work() {
+      runs.names.add(getClass().getSimpleName());
+    }
+  }
+
+  static class Everywhere extends Shared {}
+
+  @LeaderOnly
+  static class OnLeader extends Shared {}
+
+  @Test
+  void inheritedScheduleFollowsTheElectionOfEachBean() {
+    ConfigurableApplicationContext context =
+        contexts.start(
+            List.of(Contexts.Fake.class, Pool.class, Runs.class, Everywhere.class, OnLeader.class));
+    Runs runs = context.getBean(Runs.class);
+    runs.awaitTicks();
+    assertThat(runs.names).containsExactly("Everywhere");
+
+    context.getBean(FakeElection.class).grant();
+
+    await("the job catches up", () -> runs.names.size() > 1);
+    assertThat(runs.names).containsExactly("Everywhere", "OnLeader");
   }
 }
