@@ -36,7 +36,10 @@ class KubernetesJobsTest extends JobStoreContract {
   @AfterEach
   void deleteAll() {
     opened.forEach(LeaseObjects::close);
-    kubernetes.administrator().leases().withLabel("election/job").delete();
+    // One request for 500 objects can time out.
+    for (Lease lease : kubernetes.administrator().leases().list().getItems()) {
+      kubernetes.administrator().resource(lease).delete();
+    }
   }
 
   @Override
