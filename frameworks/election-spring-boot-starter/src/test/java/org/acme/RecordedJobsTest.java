@@ -563,6 +563,7 @@ class RecordedJobsTest {
 
   static class Wrapping extends ScheduledAnnotationBeanPostProcessor {
     @Override
+    @SuppressWarnings("UnnecessaryMethodReference") // It hides the name of the task.
     protected Runnable createRunnable(Object target, Method method, String qualifier) {
       Runnable task = super.createRunnable(target, method, qualifier);
       return task::run;
