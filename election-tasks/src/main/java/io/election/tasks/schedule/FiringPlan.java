@@ -176,7 +176,9 @@ final class FiringPlan {
     } else if (schedule instanceof Interval interval) {
       if (interval.isFrequent() ? fired != null : isDue(interval, record, unchanged, now)) {
         boolean isOnTime =
-            next != null && !next.isAfter(now.wall()) && now.wall().isBefore(next.plus(ON_TIME));
+            next != null
+                && !next.isAfter(now.wall())
+                && now.wall().isBefore(next.plus(ON_TIME).plus(interval.maxDelay()));
         return isOnTime && !interval.isFrequent() ? next : now.wall();
       }
     } else if (schedule instanceof Stated) {

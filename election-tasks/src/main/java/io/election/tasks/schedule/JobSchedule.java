@@ -14,6 +14,11 @@ public sealed interface JobSchedule {
   /** Describes the schedule and its zone in the record. Another text means another schedule. */
   String text();
 
+  /** Returns by how much the framework may delay a firing on purpose. */
+  default Duration maxDelay() {
+    return Duration.ZERO;
+  }
+
   /**
    * Times of day, computed by the framework's own classes.
    *
@@ -21,8 +26,14 @@ public sealed interface JobSchedule {
    * @param owedFrom the first firing of a job that is declared only when it fires; a new record
    *     owes it
    */
-  record Cron(String text, Function<Instant, Optional<Instant>> next, Instant owedFrom)
+  record Cron(
+      String text, Function<Instant, Optional<Instant>> next, Instant owedFrom, Duration maxDelay)
       implements JobSchedule {
+
+    /** Makes a schedule whose firings are not delayed. */
+    public Cron(String text, Function<Instant, Optional<Instant>> next, Instant owedFrom) {
+      this(text, next, owedFrom, Duration.ZERO);
+    }
 
     /** Makes the schedule of a job that is declared before it fires. */
     public Cron(String text, Function<Instant, Optional<Instant>> next) {
@@ -34,7 +45,7 @@ public sealed interface JobSchedule {
     }
 
     /** Returns the latest firing up to a limit, by bisection: a year may have millions. */
-    Instant latest(Instant first, Instant limit) {
+    public Instant latest(Instant first, Instant limit) {
       Instant latest = first;
       Instant upper = limit;
       for (Instant probe = first; latest.isBefore(upper); ) {
@@ -55,8 +66,13 @@ public sealed interface JobSchedule {
    *
    * @param initialDelay counts from the start of the replica
    */
-  record Interval(Duration period, boolean countsFromEnd, Duration initialDelay)
+  record Interval(Duration period, boolean countsFromEnd, Duration initialDelay, Duration maxDelay)
       implements JobSchedule {
+
+    /** Makes a schedule whose firings are not delayed. */
+    public Interval(Duration period, boolean countsFromEnd, Duration initialDelay) {
+      this(period, countsFromEnd, initialDelay, Duration.ZERO);
+    }
 
     @Override
     public String text() {

@@ -27,7 +27,12 @@ final class OverdueCheck {
     this.spec = spec;
     this.view = view;
     this.plan = plan;
-    this.patience = runner.ttl().multipliedBy(PATIENCE_IN_TTLS).plus(plan.warmUp());
+    this.patience =
+        runner
+            .ttl()
+            .multipliedBy(PATIENCE_IN_TTLS)
+            .plus(plan.warmUp())
+            .plus(spec.schedule().maxDelay());
     this.firstDue = plan.create(now).nextDue();
   }
 

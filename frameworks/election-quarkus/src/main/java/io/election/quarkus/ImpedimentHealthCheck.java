@@ -4,10 +4,12 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Impediment;
 import io.election.framework.ElectionHealth;
 import io.election.member.runtime.MemberRuntime;
+import io.election.quarkus.internal.ElectionBeans;
 import io.smallrye.health.api.AsyncHealthCheck;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
+import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -25,13 +27,15 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
   static final String NAME = "election";
 
   private final Instance<ElectionMonitor> monitor;
+  private final ElectionBeans beans;
   private final boolean hasNode;
   private final boolean isOnOtherEngine;
 
   /**
    * @param monitor is not there in an application without a node
    */
-  ImpedimentHealthCheck(Instance<ElectionMonitor> monitor, Config config) {
+  ImpedimentHealthCheck(Instance<ElectionMonitor> monitor, ElectionBeans beans, Config config) {
+    this.beans = beans;
     this.monitor = monitor;
     this.hasNode = KeyValues.haveNode(config);
     this.isOnOtherEngine = KeyValues.otherEngine(config).isPresent();
@@ -40,7 +44,7 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
   /** Answers from memory, on the event loop. */
   @Override
   public Uni<HealthCheckResponse> call() {
-    return Uni.createFrom().item(() -> describe(impediment()));
+    return Uni.createFrom().item(() -> describe(impediment(), beans.overdueJobs()));
   }
 
   private @Nullable Impediment impediment() {
@@ -54,8 +58,8 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
    * The server of another engine is away for all replicas at once. They say so and stay ready, or
    * nobody would serve any request.
    */
-  static HealthCheckResponse describe(@Nullable Impediment impediment) {
-    ElectionHealth health = ElectionHealth.strict(impediment);
+  static HealthCheckResponse describe(@Nullable Impediment impediment, List<String> overdueJobs) {
+    ElectionHealth health = ElectionHealth.strict(impediment).withOverdueJobs(overdueJobs);
     HealthCheckResponseBuilder response = HealthCheckResponse.named(NAME).status(health.isUp());
     health.details().forEach((key, value) -> response.withData(key, value.toString()));
     return response.build();

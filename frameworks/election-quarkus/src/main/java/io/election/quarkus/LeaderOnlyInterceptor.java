@@ -58,7 +58,10 @@ class LeaderOnlyInterceptor {
   private static Uni<?> begun(
       InvocationContext context, LeaderOnlyMethod method, GuardedCall call) {
     if (!call.leads()) {
-      return method.refusal().map(Uni.createFrom()::failure).orElseGet(Uni.createFrom()::nullItem);
+      return method
+          .refusal(call)
+          .map(Uni.createFrom()::failure)
+          .orElseGet(Uni.createFrom()::nullItem);
     }
     try {
       return Objects.requireNonNull(

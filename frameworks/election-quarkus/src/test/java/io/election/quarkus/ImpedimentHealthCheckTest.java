@@ -20,7 +20,7 @@ class ImpedimentHealthCheckTest {
 
   @Test
   void nothingImpedes() {
-    HealthCheckResponse ready = ImpedimentHealthCheck.describe(null);
+    HealthCheckResponse ready = ImpedimentHealthCheck.describe(null, List.of());
 
     assertThat(ready.getName()).isEqualTo("election");
     assertThat(ready.getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
@@ -30,7 +30,8 @@ class ImpedimentHealthCheckTest {
   @Test
   void aReplicaWhoseServerIsAwayStaysReadyAndSaysSo() {
     HealthCheckResponse ready =
-        ImpedimentHealthCheck.describe(new Impediment(Impediment.Kind.ENGINE, "etcd is away"));
+        ImpedimentHealthCheck.describe(
+            new Impediment(Impediment.Kind.ENGINE, "etcd is away"), List.of());
 
     assertThat(ready.getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
     assertThat(ready.getData())
@@ -46,7 +47,7 @@ class ImpedimentHealthCheckTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ENGINE")
   void anyImpedimentIsNotReadyAndSaysWhy(Impediment.Kind kind) {
     HealthCheckResponse impeded =
-        ImpedimentHealthCheck.describe(new Impediment(kind, "the disk is full"));
+        ImpedimentHealthCheck.describe(new Impediment(kind, "the disk is full"), List.of());
 
     assertThat(impeded.getStatus()).isEqualTo(HealthCheckResponse.Status.DOWN);
     assertThat(impeded.getData())

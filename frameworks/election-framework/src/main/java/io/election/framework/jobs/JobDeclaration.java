@@ -71,6 +71,13 @@ public record JobDeclaration(
     }
   }
 
+  /** Returns the line that refuses options on a method that is no job. */
+  public static String misplaced(String method) {
+    return "@JobOptions on "
+        + method
+        + " cannot be used: the method must be scheduled and @LeaderOnly";
+  }
+
   private static Duration window(String text) {
     try {
       return switch (text.toLowerCase(Locale.ROOT)) {

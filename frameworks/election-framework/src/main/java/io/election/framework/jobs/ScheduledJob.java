@@ -96,6 +96,13 @@ public final class ScheduledJob implements AutoCloseable {
     return fire(due, null);
   }
 
+  /** Replaces {@link #fire} for a firing that is skipped on purpose, so it is never missed. */
+  public void skip(Instant due) {
+    if (cron == null || !followsOwnTimer(recorded())) {
+      fire(due, null).ifPresent(Firing::skip);
+    }
+  }
+
   /** Follows {@link JobTimer#demandFiring}, on the job's thread. It is empty if nothing is owed. */
   public Optional<Firing> fireOnDemand() {
     DrivenJob recorded = recorded();

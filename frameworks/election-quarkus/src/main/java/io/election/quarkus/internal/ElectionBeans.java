@@ -9,6 +9,9 @@ import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
+import io.election.framework.jobs.JobGuards;
+import io.election.member.keys.Settings;
+import io.election.member.metrics.JobMetrics;
 import io.quarkus.arc.InjectableBean;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
@@ -17,6 +20,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.inject.Singleton;
 import java.lang.reflect.Method;
+import java.util.List;
 import org.eclipse.microprofile.config.Config;
 
 /** Connects the beans of a Quarkus application to the runtime that all frameworks share. */
@@ -70,11 +74,22 @@ public class ElectionBeans {
   public LeaderOnlyMethod guard(Method method, LeaderOnly annotation, LeaderOnlyRules rules) {
     String written = annotation.value();
     return application.guard(
-        method,
-        annotation.onFollower(),
-        isOfExtension(written) ? expanded(written) : written,
-        election(written),
-        rules);
+        method, annotation.onFollower(), name(written), election(written), rules);
+  }
+
+  /** Returns the name of an annotation's election, with its expressions expanded. */
+  public String name(String written) {
+    return isOfExtension(written) ? expanded(written) : written;
+  }
+
+  /** Makes the guards of scheduled methods. */
+  public JobGuards jobs(Settings settings, JobMetrics metrics) {
+    return application.jobs(settings, () -> metrics);
+  }
+
+  /** See {@link ApplicationElections#overdueJobs}. */
+  public List<String> overdueJobs() {
+    return application.overdueJobs();
   }
 
   /** Drains all work and releases all leases. A member's node keeps running. */

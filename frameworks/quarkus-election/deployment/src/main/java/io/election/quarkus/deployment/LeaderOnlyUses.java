@@ -2,9 +2,11 @@ package io.election.quarkus.deployment;
 
 import static io.election.framework.calls.LeaderOnlyRules.refusal;
 
+import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.jobs.JobDeclaration;
 import io.election.quarkus.QuarkusRules;
 import io.quarkus.arc.processor.BeanInfo;
 import jakarta.interceptor.Interceptor;
@@ -80,6 +82,16 @@ final class LeaderOnlyUses {
         whyNoBean(annotated)
             .map(why -> refusal(annotated.name().toString(), why))
             .ifPresent(problems::add);
+      }
+    }
+    for (AnnotationInstance options : index.getAnnotations(JobOptions.class)) {
+      MethodInfo method = options.target().asMethod();
+      boolean isScheduled =
+          method.hasAnnotation(ElectionProcessor.SCHEDULED)
+              || method.hasAnnotation(ElectionProcessor.SCHEDULES);
+      if (!isScheduled || new LeaderOnlyGuard(index).of(method) == null) {
+        problems.add(
+            JobDeclaration.misplaced(method.declaringClass().name() + "#" + method.name()));
       }
     }
     return problems;

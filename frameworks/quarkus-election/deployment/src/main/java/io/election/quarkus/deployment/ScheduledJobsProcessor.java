@@ -1,12 +1,16 @@
 package io.election.quarkus.deployment;
 
 import io.election.quarkus.runtime.ElectionRecorder;
+import io.election.quarkus.runtime.JobInvokers;
 import io.election.quarkus.runtime.LeaderJobs;
 import io.election.quarkus.runtime.NotLeader;
+import io.election.quarkus.runtime.OverlappingSchedules;
 import io.election.quarkus.runtime.OwnSkipPredicates;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
+import io.quarkus.arc.deployment.InjectionPointTransformerBuildItem;
 import io.quarkus.arc.deployment.SyntheticBeanBuildItem;
+import io.quarkus.arc.processor.InjectionPointsTransformer;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -15,11 +19,15 @@ import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
+import io.smallrye.common.annotation.Identifier;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.AnnotationTransformation.TransformationContext;
@@ -55,6 +63,37 @@ class ScheduledJobsProcessor {
             .scope(Singleton.class)
             .runtimeValue(recorder.ownSkipPredicates(own))
             .done());
+    synthetic.produce(
+        SyntheticBeanBuildItem.configure(OverlappingSchedules.class)
+            .scope(Singleton.class)
+            .runtimeValue(recorder.overlappingSchedules(overlapping(index)))
+            .done());
+  }
+
+  /** Gives the schedulers the context of {@link JobInvokers}. */
+  @BuildStep
+  InjectionPointTransformerBuildItem invokersCarryClaims() {
+    return new InjectionPointTransformerBuildItem(
+        new InjectionPointsTransformer() {
+          @Override
+          public boolean appliesTo(Type type) {
+            return type.name()
+                .toString()
+                .equals("io.quarkus.scheduler.common.runtime.SchedulerContext");
+          }
+
+          @Override
+          public void transform(InjectionPointsTransformer.TransformationContext point) {
+            if (point.getQualifiers().isEmpty()) {
+              point
+                  .transform()
+                  .add(
+                      Identifier.class,
+                      AnnotationValue.createStringValue("value", JobInvokers.CONTEXT))
+                  .done();
+            }
+          }
+        });
   }
 
   @BuildStep
@@ -68,7 +107,7 @@ class ScheduledJobsProcessor {
     }
     beans.produce(
         AdditionalBeanBuildItem.builder()
-            .addBeanClasses(NotLeader.class, LeaderJobs.class)
+            .addBeanClasses(NotLeader.class, LeaderJobs.class, JobInvokers.class)
             .setDefaultScope(DotName.createSimple(Singleton.class))
             .setUnremovable()
             .build());
@@ -83,18 +122,36 @@ class ScheduledJobsProcessor {
 
   /** See {@link OwnSkipPredicates#byMethod}. */
   private static Map<String, List<String>> ownPredicates(CombinedIndexBuildItem index) {
-    LeaderOnlyGuard guard = new LeaderOnlyGuard(index.getIndex());
     Map<String, List<String>> own = new TreeMap<>();
-    for (DotName kind : List.of(ElectionProcessor.SCHEDULED, ElectionProcessor.SCHEDULES)) {
-      for (AnnotationInstance use : index.getIndex().getAnnotations(kind)) {
-        if (use.target() instanceof MethodInfo method && guard.of(method) != null) {
-          List<String> names = new ArrayList<>();
-          schedules(use).forEach(schedule -> names.add(ownPredicate(schedule)));
-          own.put(description(method), names);
+    for (AnnotationInstance use : guardedUses(index)) {
+      List<String> names = new ArrayList<>();
+      schedules(use).forEach(schedule -> names.add(ownPredicate(schedule)));
+      own.put(description(use.target().asMethod()), names);
+    }
+    return own;
+  }
+
+  private static Set<String> overlapping(CombinedIndexBuildItem index) {
+    Set<String> identities = new TreeSet<>();
+    for (AnnotationInstance use : guardedUses(index)) {
+      int number = 0;
+      for (AnnotationInstance schedule : schedules(use)) {
+        String identity = ++number + "_" + description(use.target().asMethod());
+        AnnotationValue stated = schedule.value("concurrentExecution");
+        if (stated != null && stated.asEnum().equals("PROCEED")) {
+          identities.add(guarded(schedule, identity).value(IDENTITY).asString());
         }
       }
     }
-    return own;
+    return identities;
+  }
+
+  private static List<AnnotationInstance> guardedUses(CombinedIndexBuildItem index) {
+    LeaderOnlyGuard guard = new LeaderOnlyGuard(index.getIndex());
+    return Stream.of(ElectionProcessor.SCHEDULED, ElectionProcessor.SCHEDULES)
+        .flatMap(kind -> index.getIndex().getAnnotations(kind).stream())
+        .filter(use -> use.target() instanceof MethodInfo method && guard.of(method) != null)
+        .toList();
   }
 
   private static String ownPredicate(AnnotationInstance schedule) {

@@ -3,6 +3,7 @@ package io.election.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.quarkus.test.QuarkusUnitTest;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** An application is not built in which {@code @LeaderOnly} would keep nobody from anything. */
 class LeaderOnlyRefusalTest {
 
-  private static final Pattern PROBLEM = Pattern.compile("[\\w.$()]+ cannot be @LeaderOnly.*");
+  private static final Pattern PROBLEM =
+      Pattern.compile("[\\w.$()]+ cannot be @LeaderOnly.*|[\\w.$#]+ cannot be used.*");
 
   private static final String WAY_OUT =
       ", so a call could not be skipped where this node does not lead; let it return void, Uni<Void> or CompletionStage<Void>, or write @LeaderOnly(onFollower = THROW)";
@@ -54,6 +56,7 @@ class LeaderOnlyRefusalTest {
               refusal ->
                   assertThat(linesOf(refusal))
                       .containsExactlyInAnyOrder(
+                          "Returning#count cannot be used: the method must be scheduled and @LeaderOnly",
                           "Returning.count() cannot be @LeaderOnly: it returns int" + WAY_OUT,
                           "Returning.nothing() cannot be @LeaderOnly: it returns java.lang.Void"
                               + WAY_OUT,
@@ -112,6 +115,7 @@ class LeaderOnlyRefusalTest {
   @Singleton
   static class Returning {
     @LeaderOnly
+    @JobOptions
     int count() {
       return 0;
     }

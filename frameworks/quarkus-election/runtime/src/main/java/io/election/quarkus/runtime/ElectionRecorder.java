@@ -4,6 +4,7 @@ import io.quarkus.runtime.RuntimeValue;
 import io.quarkus.runtime.annotations.Recorder;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Hands on to the application what its build has found out. */
 @Recorder
@@ -31,6 +32,11 @@ public class ElectionRecorder {
       List<String> ofMembers) {
     return new RuntimeValue<>(
         new ElectionUses(ofOwnElection, ofScheduledMethods, places, ofMembers));
+  }
+
+  /** See {@link OverlappingSchedules}. */
+  public RuntimeValue<OverlappingSchedules> overlappingSchedules(Set<String> identities) {
+    return new RuntimeValue<>(new OverlappingSchedules(identities));
   }
 
   /** See {@link OwnSkipPredicates}. */

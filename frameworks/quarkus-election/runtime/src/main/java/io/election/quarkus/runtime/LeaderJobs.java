@@ -1,7 +1,8 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.Election;
-import io.election.framework.jobs.CronGuard;
+import io.election.api.JobOptions;
+import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
@@ -9,33 +10,36 @@ import io.election.quarkus.internal.ElectionBeans;
 import io.election.quarkus.metrics.Measures;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.scheduler.FailedExecution;
+import io.quarkus.scheduler.DelayedExecution;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
-import io.quarkus.scheduler.SuccessfulExecution;
+import io.quarkus.scheduler.SchedulerPaused;
 import io.quarkus.scheduler.Trigger;
 import io.quarkus.scheduler.common.runtime.ScheduledMethod;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
-import io.quarkus.scheduler.common.runtime.StatusEmitterInvoker;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
+import io.quarkus.scheduler.spi.JobInstrumenter;
+import io.smallrye.common.annotation.Identifier;
 import io.vertx.core.Vertx;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Reception;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
-import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.lang.reflect.Method;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The schedules of all {@code @LeaderOnly} methods. It exists only if the scheduler has asked for
@@ -43,64 +47,112 @@ import org.jspecify.annotations.Nullable;
  */
 public class LeaderJobs {
 
+  private final Config config;
+  private final SchedulerContext context;
   private final ElectionBeans beans;
-  private final Instance<Scheduler> scheduler;
   private final JobGuards guards;
   private final Map<String, Election> known = new ConcurrentHashMap<>();
 
-  /**
-   * Decides whether a firing runs: by {@code class#method}, and there by identity. Not changed
-   * after the constructor.
-   */
-  private final Map<String, Map<String, Predicate<ScheduledExecution>>> jobs =
-      new LinkedHashMap<>();
+  /** By {@code class#method} and identity. Not changed after the constructor. */
+  private final Map<String, LeaderJob> jobs = new HashMap<>();
 
   LeaderJobs(
       Config config,
-      SchedulerContext context,
+      @Identifier(JobInvokers.CONTEXT) SchedulerContext context,
       ElectionUses uses,
       OwnSkipPredicates predicates,
+      OverlappingSchedules overlapping,
       ElectionBeans beans,
-      Instance<Scheduler> scheduler,
+      JobInvokers invokers,
+      @Any Instance<Scheduler> schedulers,
       Instance<Measures.Factory> measures,
-      Event<SuccessfulExecution> successes,
-      Event<FailedExecution> failures,
+      Instance<JobInstrumenter> tracing,
+      Event<Object> events,
+      ScheduledExecutorService executor,
       Vertx vertx) {
+    this.config = config;
+    this.context = context;
     this.beans = beans;
-    this.scheduler = scheduler;
     Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
-    this.guards =
-        StartRefused.translate(
-            () -> new JobGuards(KeyValues.settings(config), meters::showMissedFirings));
+    this.guards = StartRefused.translate(() -> beans.jobs(KeyValues.settings(config), meters));
+    boolean traces =
+        config.getOptionalValue("quarkus.scheduler.tracing.enabled", Boolean.class).orElse(false);
+    LeaderJob.Shared shared =
+        new LeaderJob.Shared(
+            guards,
+            invokers,
+            events,
+            vertx,
+            executor,
+            traces && tracing.isResolvable() ? Optional.of(tracing.get()) : Optional.empty());
     for (ScheduledMethod method : context.getScheduledMethods()) {
       String description = method.getMethodDescription();
       List<String> own = predicates.byMethod().getOrDefault(description, List.of());
       String name = uses.ofScheduledMethods().getOrDefault(description, "");
-      Supplier<Election> election = () -> election(name);
       for (int index = 0; index < own.size(); index++) {
         Scheduled schedule = method.getSchedules().get(index);
+        int number = index + 1;
+        if (QuarkusSchedules.isOff(schedule)) {
+          continue;
+        }
         String id = identity(schedule, index, description);
         SkipPredicate unwanted = predicate(own.get(index));
-        Predicate<ScheduledExecution> job;
-        if (schedule.cron().isEmpty()) {
-          job =
-              new LeaderIntervalJob(
-                      guards,
-                      schedule.concurrentExecution() == ConcurrentExecution.PROCEED,
-                      election,
-                      scheduler::get,
-                      unwanted,
-                      new StatusEmitterInvoker(
-                          context.createInvoker(method.getInvokerClassName()), successes, failures),
-                      vertx)
-                  ::runs;
-        } else {
-          CronGuard cron = guards.cron(description, election, () -> nextFiring(id));
-          job = firing -> !unwanted.test(firing) && cron.runs(firing.getScheduledFireTime());
-        }
-        jobs.computeIfAbsent(description, first -> new LinkedHashMap<>()).put(id, job);
+        Method declared = declared(method);
+        Supplier<LeaderJob> job =
+            () ->
+                new LeaderJob(
+                    shared,
+                    id,
+                    schedule,
+                    declaration(declared, name, number, schedule, overlapping),
+                    () -> election(name),
+                    () -> scheduler(schedulers, schedule),
+                    declared,
+                    unwanted,
+                    context.createInvoker(method.getInvokerClassName()));
+        jobs.put(description + " " + id, StartRefused.translate(job));
       }
     }
+  }
+
+  private JobDeclaration declaration(
+      Method method,
+      String election,
+      int number,
+      Scheduled schedule,
+      OverlappingSchedules overlapping) {
+    JobDeclaration job =
+        JobDeclaration.of(
+            method.getDeclaringClass().getName() + "#" + method.getName(),
+            beans.name(election),
+            number == 1 ? "" : Integer.toString(number),
+            QuarkusSchedules.read(schedule, context.getCronType()),
+            method.getAnnotation(JobOptions.class),
+            key -> config.getOptionalValue(key, String.class));
+    if (job.mayOverlap() && schedule.concurrentExecution() == ConcurrentExecution.SKIP) {
+      throw new StartRefused(
+          "@JobOptions on %s cannot be used: overlap contradicts concurrentExecution = SKIP",
+          job.method());
+    }
+    return overlapping.writtenIdentities().contains(schedule.identity()) ? job.overlapping() : job;
+  }
+
+  /** Quarkus refuses two scheduled methods of one name. */
+  private static Method declared(ScheduledMethod scheduled) {
+    return Stream.of(load(scheduled.getDeclaringClassName()).getDeclaredMethods())
+        .filter(method -> method.getName().equals(scheduled.getMethodName()))
+        .filter(method -> method.getAnnotationsByType(Scheduled.class).length > 0)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Avoids the composite scheduler, which throws if one of its parts has no job. */
+  private Scheduler scheduler(Instance<Scheduler> all, Scheduled schedule) {
+    return all.stream()
+        .filter(each -> !each.implementation().equals(Scheduled.AUTO))
+        .filter(each -> context.matchesImplementation(schedule, each.implementation()))
+        .findFirst()
+        .orElseGet(all::get);
   }
 
   /** The identity that the scheduler gives to the trigger of this schedule. */
@@ -113,18 +165,15 @@ public class LeaderJobs {
     if (className.isEmpty()) {
       return firing -> false;
     }
-    try {
-      return SchedulerUtils.instantiateBeanOrClass(
-          Class.forName(className, true, Thread.currentThread().getContextClassLoader())
-              .asSubclass(SkipPredicate.class));
-    } catch (ClassNotFoundException missing) {
-      throw new IllegalStateException("skipExecutionIf names a missing class", missing);
-    }
+    return SchedulerUtils.instantiateBeanOrClass(load(className).asSubclass(SkipPredicate.class));
   }
 
-  private @Nullable Instant nextFiring(String id) {
-    Trigger trigger = scheduler.get().getScheduledJob(id);
-    return trigger == null ? null : trigger.getNextFireTime();
+  private static Class<?> load(String name) {
+    try {
+      return Class.forName(name, false, Thread.currentThread().getContextClassLoader());
+    } catch (ClassNotFoundException missing) {
+      throw new IllegalStateException("a scheduled method needs a missing class", missing);
+    }
   }
 
   private Election election(String name) {
@@ -133,14 +182,21 @@ public class LeaderJobs {
 
   /** Whether this firing of a {@code @LeaderOnly} method runs on this replica. */
   boolean runs(ScheduledExecution firing) {
+    // The application may have named NotLeader itself, on a job that is not @LeaderOnly.
+    return job(firing).map(job -> job.runs(firing)).orElseGet(() -> election("").isLeader());
+  }
+
+  private Optional<LeaderJob> job(ScheduledExecution firing) {
     Trigger trigger = firing.getTrigger();
-    Predicate<ScheduledExecution> job =
-        jobs.getOrDefault(trigger.getMethodDescription(), Map.of()).get(trigger.getId());
-    if (job == null) {
-      // The application has named NotLeader itself, on a job that is not @LeaderOnly.
-      return election("").isLeader();
-    }
-    return job.test(firing);
+    return Optional.ofNullable(jobs.get(trigger.getMethodDescription() + " " + trigger.getId()));
+  }
+
+  void delayed(@Observes(notifyObserver = Reception.IF_EXISTS) DelayedExecution event) {
+    job(event.getExecution()).ifPresent(job -> job.delay(event.getDelay()));
+  }
+
+  void paused(@Observes(notifyObserver = Reception.IF_EXISTS) SchedulerPaused event) {
+    jobs.values().forEach(job -> job.wasSchedulerPaused = true);
   }
 
   /** Last of all, so that no catch-up finds the application half started. */

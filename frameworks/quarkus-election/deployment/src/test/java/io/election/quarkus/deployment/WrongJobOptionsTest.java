@@ -1,0 +1,38 @@
+package io.election.quarkus.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import io.election.api.JobOptions;
+import io.election.api.LeaderOnly;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.test.QuarkusUnitTest;
+import jakarta.inject.Singleton;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class WrongJobOptionsTest {
+
+  @RegisterExtension
+  static final QuarkusUnitTest APPLICATION =
+      new QuarkusUnitTest()
+          .withApplicationRoot(classes -> classes.addClass(Job.class))
+          .overrideConfigKey("quarkus.http.test-port", "0")
+          .assertException(
+              refusal ->
+                  assertThat(refusal)
+                      .hasMessageContaining("Job#run cannot be used: catchUp = 'soon'"));
+
+  @Singleton
+  static class Job {
+    @Scheduled(every = "1h")
+    @LeaderOnly
+    @JobOptions(catchUp = "soon")
+    void run() {}
+  }
+
+  @Test
+  void doesNotStart() {
+    fail("it started");
+  }
+}

@@ -1,0 +1,130 @@
+package io.election.quarkus.runtime;
+
+import io.election.tasks.GuardedCall;
+import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.SkippedExecution;
+import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
+import io.quarkus.scheduler.common.runtime.SchedulerContext;
+import io.smallrye.common.annotation.Identifier;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Produces;
+import java.lang.reflect.Proxy;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a scheduled method inside the call that has claimed its firing. An interceptor cannot do
+ * that, since a {@code void} method on an event loop cannot wait for the claim. It is no API.
+ */
+public class JobInvokers {
+
+  /** Identifies the context that the build gives to the schedulers. */
+  public static final String CONTEXT = "election-jobs";
+
+  /** Each claim on its way from the skip predicate to the method's invoker. */
+  private final Map<ScheduledExecution, CompletableFuture<Optional<GuardedCall>>> claims =
+      Collections.synchronizedMap(new IdentityHashMap<>());
+
+  /** A proxy also passes on the methods that a later Quarkus adds. */
+  @Produces
+  @Identifier(CONTEXT)
+  SchedulerContext context(@Default SchedulerContext plain) {
+    return (SchedulerContext)
+        Proxy.newProxyInstance(
+            SchedulerContext.class.getClassLoader(),
+            new Class<?>[] {SchedulerContext.class},
+            (proxy, method, arguments) -> {
+              Object result = method.invoke(plain, arguments);
+              return result instanceof ScheduledInvoker invoker
+                  ? new Around(invoker, execution -> invoke(invoker, execution))
+                  : result;
+            });
+  }
+
+  /** Returns false if the claim is refused already. */
+  boolean pass(ScheduledExecution execution, CompletableFuture<Optional<GuardedCall>> claim) {
+    boolean mayRun = !claim.isDone() || claim.join().isPresent();
+    if (mayRun) {
+      claims.put(execution, claim);
+    }
+    return mayRun;
+  }
+
+  /** The scheduler applies {@code concurrentExecution = SKIP} after the predicate. */
+  void skipped(@Observes @Priority(0) SkippedExecution event) {
+    CompletionStage<Optional<GuardedCall>> claim = claims.remove(event.getExecution());
+    if (claim != null) {
+      claim.thenAccept(
+          call ->
+              call.ifPresent(begun -> end(begun, new IllegalStateException(event.getDetail()))));
+    }
+  }
+
+  private CompletionStage<Void> invoke(ScheduledInvoker method, ScheduledExecution execution)
+      throws Exception {
+    CompletableFuture<Optional<GuardedCall>> claim = claims.remove(execution);
+    if (claim == null) {
+      return method.invoke(execution);
+    } else if (claim.isDone()) {
+      return run(method, execution, claim.join());
+    }
+    Context loop = Vertx.currentContext();
+    return claim.thenComposeAsync(
+        call -> run(method, execution, call), work -> loop.runOnContext(now -> work.run()));
+  }
+
+  private static CompletionStage<Void> run(
+      ScheduledInvoker method, ScheduledExecution fired, Optional<GuardedCall> claimed) {
+    // It is too late to report a skipped execution, and a successful one would be untrue.
+    GuardedCall call =
+        claimed.orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "the firing could not be claimed, so it did not run here"));
+    try {
+      ScheduledExecution execution =
+          call.isOfRun()
+              ? new DueExecution(fired.getTrigger(), fired.getFireTime(), call.due().orElseThrow())
+              : fired;
+      // The result keeps its exception as it is, for the observers of FailedExecution.
+      CompletionStage<Void> result = call.proceed(() -> method.invoke(execution));
+      result.whenComplete((nothing, failure) -> end(call, failure));
+      return result;
+    } catch (Exception | Error failure) {
+      end(call, failure);
+      return CompletableFuture.failedStage(failure);
+    }
+  }
+
+  private static void end(GuardedCall call, @Nullable Throwable failure) {
+    call.fail(failure);
+    call.end();
+  }
+
+  /** Other code that needs the same kind of thread as a method. */
+  record Around(ScheduledInvoker method, ScheduledInvoker code) implements ScheduledInvoker {
+    @Override
+    public CompletionStage<Void> invoke(ScheduledExecution execution) throws Exception {
+      return code.invoke(execution);
+    }
+
+    @Override
+    public boolean isBlocking() {
+      return method.isBlocking();
+    }
+
+    @Override
+    public boolean isRunningOnVirtualThread() {
+      return method.isRunningOnVirtualThread();
+    }
+  }
+}

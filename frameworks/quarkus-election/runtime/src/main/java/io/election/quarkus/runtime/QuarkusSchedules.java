@@ -1,0 +1,56 @@
+package io.election.quarkus.runtime;
+
+import com.cronutils.model.CronType;
+import com.cronutils.model.time.ExecutionTime;
+import io.election.tasks.schedule.JobSchedule;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.common.runtime.CronParser;
+import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+
+/** Reads a schedule with the scheduler's own classes. */
+final class QuarkusSchedules {
+
+  private QuarkusSchedules() {}
+
+  static boolean isOff(Scheduled schedule) {
+    return SchedulerUtils.isOff(
+        SchedulerUtils.lookUpPropertyValue(
+            schedule.cron().isEmpty() ? schedule.every() : schedule.cron()));
+  }
+
+  static JobSchedule read(Scheduled schedule, CronType type) {
+    Duration maxDelay =
+        Duration.ofMillis(SchedulerUtils.parseExecutionMaxDelayAsMillis(schedule).orElse(0));
+    if (schedule.cron().isEmpty()) {
+      Duration period =
+          Duration.ofMillis(SchedulerUtils.parseEveryAsMillis(schedule).orElseThrow());
+      return new JobSchedule.Interval(period, false, initialDelay(schedule), maxDelay);
+    }
+    String cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
+    ZoneId zone =
+        Objects.requireNonNullElse(
+            SchedulerUtils.parseCronTimeZone(schedule), ZoneId.systemDefault());
+    ExecutionTime times = ExecutionTime.forCron(new CronParser(type).parse(cron));
+    return new JobSchedule.Cron(
+        cron + " " + zone,
+        after ->
+            times
+                .nextExecution(after.truncatedTo(ChronoUnit.SECONDS).atZone(zone))
+                .map(Instant::from),
+        Instant.MAX,
+        maxDelay.plus(initialDelay(schedule)));
+  }
+
+  static Duration initialDelay(Scheduled schedule) {
+    if (schedule.delay() > 0) {
+      return Duration.ofMillis(schedule.delayUnit().toMillis(schedule.delay()));
+    }
+    return Duration.ofMillis(
+        schedule.delayed().isEmpty() ? 0 : SchedulerUtils.parseDelayedAsMillis(schedule));
+  }
+}
