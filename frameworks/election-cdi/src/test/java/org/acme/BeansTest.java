@@ -112,7 +112,7 @@ class BeansTest {
   }
 
   static class Scheduled {
-    @Asynchronous(runAt = @Schedule(cron = "* * * * *"))
+    @Asynchronous(runAt = @Schedule(cron = "* * * * * *"))
     @LeaderOnly
     CompletableFuture<Void> run() {
       return CompletableFuture.completedFuture(null);

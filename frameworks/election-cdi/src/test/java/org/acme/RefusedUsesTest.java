@@ -3,6 +3,7 @@ package org.acme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import jakarta.annotation.PostConstruct;
@@ -85,6 +86,12 @@ class RefusedUsesTest {
     void work() {}
   }
 
+  static class MisplacedOptions {
+    @LeaderOnly
+    @JobOptions
+    void work() {}
+  }
+
   static class Product {
     @LeaderOnly
     void work() {}
@@ -163,6 +170,7 @@ class RefusedUsesTest {
         arguments(Sweeping.class, "Sweeper.work()", "does not inherit"),
         arguments(Lazy.class, "Lazy.work()", "return a CompletionStage"),
         arguments(ThrowingSchedule.class, "ThrowingSchedule.work()", "end its runAt schedule"),
+        arguments(MisplacedOptions.class, "MisplacedOptions#work", "must be scheduled"),
         arguments(Factory.class, "Product.work()", "Factory.make() produces its object"),
         arguments(SelfCall.class, "SelfCall.work()", "tick() calls it"),
         arguments(SelfCallOfPrivateTimer.class, "PrivateTimer.work()", "tick() calls it"),

@@ -3,6 +3,7 @@ package io.election.cdi;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.api.JobOptions;
 import io.election.api.Registration;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
@@ -13,19 +14,20 @@ import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.internal.ObserverEvents;
-import io.election.framework.jobs.CronGuard;
+import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
+import io.election.tasks.schedule.JobSchedule;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InterceptionType;
 import java.lang.reflect.Method;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -213,23 +215,47 @@ final class CdiApplication {
               CdiRules.SHARED);
       guard =
           new MethodGuard(
-              use, method, use.isTimer() || use.hasRunAt() ? cron(use, election) : null);
+              use, election, method, (number, schedule) -> job(use, election, number, schedule));
       guardsByMethod.put(id, guard);
     }
     return guard;
   }
 
-  private CronGuard cron(GuardedUse use, Election election) {
-    String job = use.bean().getName() + "#" + use.method().getName();
-    // No API tells the next firing before the first one, so it may come at any time.
-    return jobs().cron(job, () -> election, Instant::now);
+  private ServerJob job(GuardedUse use, Election election, int number, JobSchedule schedule) {
+    String name = use.method().getName();
+    boolean isOverloaded =
+        use.method().getParameterCount() > 0
+            && GuardedUse.allOf(beans.createAnnotatedType(use.bean()), beans).stream()
+                .anyMatch(
+                    each ->
+                        each.isScheduled()
+                            && each.method().getName().equals(name)
+                            && !use.matches(each.method()));
+    JobDeclaration job =
+        JobDeclaration.of(
+            use.bean().getName() + "#" + name,
+            expanded(use.annotation().value()),
+            (isOverloaded ? Arrays.toString(use.method().getParameterTypes()) : "")
+                + (number == 1 ? "" : number),
+            schedule,
+            use.annotated().getAnnotation(JobOptions.class),
+            key -> Optional.ofNullable(keys.value(key)));
+    // A local schedule stands for any number of timers, which must not skip each other.
+    return new ServerJob(
+        jobs(),
+        schedule instanceof JobSchedule.Local ? job.overlapping() : job,
+        election,
+        container,
+        schedule instanceof JobSchedule.Cron ? use.businessCall(beans).orElse(null) : null);
+  }
+
+  List<String> overdueJobs() {
+    return application.overdueJobs();
   }
 
   private synchronized JobGuards jobs() {
     if (jobs == null) {
-      jobs =
-          new JobGuards(
-              Settings.of(keys), (job, missed) -> metrics().showMissedFirings(job, missed));
+      jobs = application.jobs(Settings.of(keys), this::metrics);
     }
     return jobs;
   }

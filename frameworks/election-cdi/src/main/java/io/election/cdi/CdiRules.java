@@ -1,9 +1,11 @@
 package io.election.cdi;
 
+import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.SelfCalls;
+import io.election.framework.jobs.JobDeclaration;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
 import jakarta.enterprise.context.Initialized;
@@ -66,6 +68,13 @@ final class CdiRules {
                     "an implementation does not inherit the annotation; annotate the method in "
                         + bean.getName()))
         .forEach(problems::add);
+    type.getMethods().stream()
+        .filter(method -> method.isAnnotationPresent(JobOptions.class))
+        .map(AnnotatedMethod::getJavaMember)
+        .filter(method -> uses.stream().noneMatch(use -> use.isScheduled() && use.matches(method)))
+        .forEach(
+            method ->
+                problems.add(JobDeclaration.misplaced(bean.getName() + "#" + method.getName())));
     selfCall(type, uses).ifPresent(problems::add);
     return problems;
   }

@@ -1,62 +1,102 @@
 package io.election.cdi;
 
+import jakarta.ejb.EJBException;
 import jakarta.ejb.Schedule;
+import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Schedules;
 import jakarta.ejb.Timer;
+import jakarta.ejb.TimerService;
 import jakarta.enterprise.inject.spi.Annotated;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.util.Date;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads EJB timers. Loaded only where the server has them. */
 final class EjbTimers {
 
-  /** A timer that counts on a monotonic clock may fire a moment before the wall clock says so. */
-  private static final Duration EARLINESS = Duration.ofMillis(100);
-
   private EjbTimers() {}
 
-  static boolean hasPersistentSchedule(Annotated method) {
+  private static Stream<Schedule> schedules(Annotated method) {
     return Stream.concat(
-            Stream.ofNullable(method.getAnnotation(Schedule.class)),
-            Stream.ofNullable(method.getAnnotation(Schedules.class))
-                .flatMap(several -> Stream.of(several.value())))
-        .anyMatch(Schedule::persistent);
+        Stream.ofNullable(method.getAnnotation(Schedule.class)),
+        Stream.ofNullable(method.getAnnotation(Schedules.class))
+            .flatMap(several -> Stream.of(several.value())));
+  }
+
+  static boolean hasPersistentSchedule(Annotated method) {
+    return schedules(method).anyMatch(Schedule::persistent);
   }
 
   static boolean isPersistent(Object timer) {
     return timer instanceof Timer ejb && ejb.isPersistent();
   }
 
-  /** Returns when this firing was due; empty if the timer follows no calendar. */
-  static Optional<Instant> due(Object timer, Instant now) {
-    return timer instanceof Timer ejb && ejb.isCalendarTimer()
-        ? Optional.of(lastDue(ejb.getSchedule().getSecond(), now))
-        : Optional.empty();
+  /** Returns the calendars of a method's automatic timers, in the order of their annotations. */
+  static Stream<EjbCalendar> calendars(Annotated method) {
+    return schedules(method)
+        .map(
+            at ->
+                new EjbCalendar(
+                    at.second(),
+                    at.minute(),
+                    at.hour(),
+                    at.dayOfMonth(),
+                    at.month(),
+                    at.dayOfWeek(),
+                    at.year(),
+                    at.timezone(),
+                    at.info()));
+  }
+
+  static Optional<EjbCalendar> calendar(Object timer) {
+    if (!(timer instanceof Timer ejb && ejb.isCalendarTimer())) {
+      return Optional.empty();
+    }
+    ScheduleExpression at = ejb.getSchedule();
+    return Optional.of(
+        new EjbCalendar(
+            at.getSecond(),
+            at.getMinute(),
+            at.getHour(),
+            at.getDayOfMonth(),
+            at.getMonth(),
+            at.getDayOfWeek(),
+            at.getYear(),
+            Objects.toString(at.getTimezone(), ""),
+            ejb.getInfo() instanceof String info ? info : ""));
   }
 
   /**
-   * Returns the latest instant that the seconds of a schedule allow, since no API says when a
-   * firing was due. That is exact while a firing is late by less than the distance between them.
-   *
-   * @param seconds a number, or an increment such as {@code 5/15}; anything else allows each second
+   * Returns the timeout after the present one. It says nothing about the due time: WildFly has
+   * moved it into the future before the call, past all timeouts that a suspension has missed.
    */
-  static Instant lastDue(String seconds, Instant now) {
-    Instant latest = now.plus(EARLINESS).truncatedTo(ChronoUnit.SECONDS);
-    String[] parts = seconds.strip().replace("*/", "0/").split("/", -1);
-    if (!Stream.of(parts).allMatch(part -> part.matches("[0-9]{1,2}"))) {
-      return latest;
+  @SuppressWarnings("JavaUtilDate") // The API returns one.
+  static Optional<Instant> next(Object timer) {
+    try {
+      return Optional.ofNullable(timer instanceof Timer ejb ? ejb.getNextTimeout() : null)
+          .map(Date::toInstant)
+          .filter(Instant.now()::isBefore);
+    } catch (EJBException noMore) {
+      return Optional.empty();
     }
-    int first = Integer.parseInt(parts[0]);
-    int step = parts.length > 1 ? Math.max(1, Integer.parseInt(parts[1])) : 60;
-    for (int back = 0; back < 60; back++) {
-      int second = Math.floorMod(latest.getEpochSecond() - back, 60);
-      if (second >= first && (second - first) % step == 0) {
-        return latest.minusSeconds(back);
-      }
-    }
-    return latest;
+  }
+
+  /**
+   * Returns whether the EJB that is being called still has this timer. A timer does not name its
+   * method, so all automatic timers with the same calendar must exist.
+   */
+  static boolean isActive(GuardedUse use, EjbCalendar calendar) {
+    long declared =
+        use.annotated().getDeclaringType().getMethods().stream()
+            .flatMap(EjbTimers::calendars)
+            .filter(calendar::equals)
+            .count();
+    return OptionalApis.lookUp("java:comp/TimerService", TimerService.class).stream()
+            .flatMap(service -> service.getTimers().stream())
+            .filter(timer -> calendar(timer).equals(Optional.of(calendar)))
+            .count()
+        >= Math.max(1, declared);
   }
 }

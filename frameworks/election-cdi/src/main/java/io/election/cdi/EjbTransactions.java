@@ -1,10 +1,11 @@
 package io.election.cdi;
 
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.tasks.GuardedCall;
+import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Makes a hand-over wait for a commit. An EJB's transaction begins before all interceptors, and
@@ -14,31 +15,35 @@ final class EjbTransactions {
 
   private EjbTransactions() {}
 
-  /** Keeps a call of this method open until the thread's transaction ends, if it has one. */
-  static void holdUntilCompletion(LeaderOnlyMethod method) {
-    OptionalApis.lookUp(
-            "java:comp/TransactionSynchronizationRegistry",
-            TransactionSynchronizationRegistry.class)
-        .filter(registry -> registry.getTransactionStatus() == Status.STATUS_ACTIVE)
-        .ifPresent(registry -> hold(registry, method.begin()));
-  }
-
-  private static void hold(TransactionSynchronizationRegistry registry, GuardedCall call) {
+  /** Returns the end of the thread's transaction, if it has one. A rollback makes it fail. */
+  static CompletionStage<Void> completion() {
+    CompletableFuture<Void> end = new CompletableFuture<>();
     try {
-      registry.registerInterposedSynchronization(new Ending(call));
+      OptionalApis.lookUp(
+              "java:comp/TransactionSynchronizationRegistry",
+              TransactionSynchronizationRegistry.class)
+          .filter(registry -> registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION)
+          .ifPresentOrElse(
+              registry -> registry.registerInterposedSynchronization(new Ending(end)),
+              () -> end.complete(null));
     } catch (IllegalStateException timedOut) {
-      call.end();
+      end.completeExceptionally(timedOut);
     }
+    return end;
   }
 
-  private record Ending(GuardedCall call) implements Synchronization {
+  private record Ending(CompletableFuture<Void> end) implements Synchronization {
 
     @Override
     public void beforeCompletion() {}
 
     @Override
     public void afterCompletion(int status) {
-      call.end();
+      if (status == Status.STATUS_COMMITTED) {
+        end.complete(null);
+      } else {
+        end.completeExceptionally(new RollbackException("the transaction was rolled back"));
+      }
     }
   }
 }

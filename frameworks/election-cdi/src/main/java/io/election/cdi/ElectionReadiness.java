@@ -16,21 +16,25 @@ import org.eclipse.microprofile.health.Readiness;
 class ElectionReadiness implements HealthCheck {
 
   private final Instance<ElectionMonitor> monitor;
+  private final ElectionExtension extension;
 
   /** For the container's proxy. */
   @SuppressWarnings("NullAway")
   ElectionReadiness() {
     this.monitor = null;
+    this.extension = null;
   }
 
   @Inject
-  ElectionReadiness(Instance<ElectionMonitor> monitor) {
+  ElectionReadiness(Instance<ElectionMonitor> monitor, ElectionExtension extension) {
+    this.extension = extension;
     this.monitor = monitor;
   }
 
   @Override
   public HealthCheckResponse call() {
-    ElectionHealth health = ElectionHealth.of(monitor.get());
+    ElectionHealth health =
+        ElectionHealth.of(monitor.get()).withOverdueJobs(extension.application().overdueJobs());
     HealthCheckResponseBuilder response = HealthCheckResponse.named("election");
     health
         .details()

@@ -4,6 +4,7 @@ import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyRules;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** A method of a bean class, and the {@link LeaderOnly} that applies to it. */
@@ -35,6 +37,13 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
 
   private static final List<String> TIMERS =
       List.of("jakarta.ejb.Schedule", "jakarta.ejb.Schedules", "jakarta.ejb.Timeout");
+
+  /** These apply to a client's call, and not to a timeout. */
+  private static final List<String> OF_CLIENT_CALLS =
+      List.of(
+          "jakarta.ejb.Asynchronous",
+          "jakarta.annotation.security.RolesAllowed",
+          "jakarta.annotation.security.DenyAll");
 
   /** Finds the annotated methods, and the business methods and timers of an annotated class. */
   static List<GuardedUse> allOf(AnnotatedType<?> type, BeanManager beans) {
@@ -107,6 +116,46 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
   /** Whether an EJB timer may call the method. */
   boolean isTimer() {
     return method().getName().equals("ejbTimeout") || hasAny(annotated, TIMERS);
+  }
+
+  /** Whether the timers that the application creates call the method. */
+  boolean isTimeout() {
+    return method().getName().equals("ejbTimeout")
+        || find(annotated, "jakarta.ejb.Timeout").isPresent();
+  }
+
+  boolean isScheduled() {
+    return isTimer() || hasRunAt();
+  }
+
+  boolean isOfEjb() {
+    return Stream.of(bean.getAnnotations())
+        .anyMatch(each -> each.annotationType().getPackageName().equals("jakarta.ejb"));
+  }
+
+  /** Returns a call through the EJB's no-interface view, if that does the same as a timeout. */
+  Optional<Callable<?>> businessCall(BeanManager beans) {
+    boolean differs =
+        Stream.of(annotated, annotated.getDeclaringType())
+            .flatMap(part -> part.getAnnotations().stream())
+            .anyMatch(each -> OF_CLIENT_CALLS.contains(each.annotationType().getName()));
+    if (differs
+        || !isOfEjb()
+        || hasRunAt()
+        || !Modifier.isPublic(method().getModifiers())
+        || method().getParameterCount() > 0
+        || !method().trySetAccessible()) {
+      return Optional.empty();
+    }
+    return beans.getBeans(bean, Any.Literal.INSTANCE).stream()
+        .filter(view -> view.getBeanClass() == bean)
+        .findFirst()
+        .map(
+            view ->
+                () ->
+                    method()
+                        .invoke(
+                            beans.getReference(view, bean, beans.createCreationalContext(view))));
   }
 
   /** Whether the container calls a method even if it is private. */

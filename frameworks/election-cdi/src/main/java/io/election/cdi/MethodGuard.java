@@ -1,78 +1,156 @@
 package io.election.cdi;
 
+import io.election.api.Election;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.jobs.CronGuard;
+import io.election.tasks.GuardedCall;
+import io.election.tasks.schedule.JobSchedule;
 import jakarta.interceptor.InvocationContext;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Decides about the calls and firings of one method of one bean class. */
 final class MethodGuard {
 
-  private final String description;
+  private final GuardedUse use;
+  private final Election election;
   private final LeaderOnlyMethod method;
-  private final @Nullable CronGuard cron;
   private final boolean hasRunAt;
   private final boolean isEjb;
+  private final Optional<JobSchedule.Cron> runAt;
+  private final Map<EjbCalendar, ServerJob> automatic = new HashMap<>();
+
+  /** The job of {@code runAt}, or of all timers that have none of their own. */
+  private final @Nullable ServerJob other;
+
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /**
    * Guards a method that has passed the rules.
    *
-   * @param cron null if no schedule calls the method
+   * @param jobs declares the method's job with this number, from 1
    */
-  MethodGuard(GuardedUse use, LeaderOnlyMethod method, @Nullable CronGuard cron) {
-    this.description = use.description();
+  MethodGuard(
+      GuardedUse use,
+      Election election,
+      LeaderOnlyMethod method,
+      BiFunction<Integer, JobSchedule, ServerJob> jobs) {
+    this.use = use;
+    this.election = election;
     this.method = method;
-    this.cron = cron;
     this.hasRunAt = use.hasRunAt();
-    this.isEjb =
-        Stream.of(use.bean().getAnnotations())
-            .anyMatch(each -> each.annotationType().getPackageName().equals("jakarta.ejb"));
+    this.isEjb = use.isOfEjb();
+    this.runAt = hasRunAt ? Calendars.ofRunAt(use) : Optional.empty();
+    List<EjbCalendar> calendars =
+        OptionalApis.EJB ? EjbTimers.calendars(use.annotated()).distinct().toList() : List.of();
+    for (EjbCalendar calendar : calendars) {
+      calendar
+          .schedule()
+          .ifPresent(times -> automatic.put(calendar, jobs.apply(automatic.size() + 1, times)));
+    }
+    // With arguments, the application may start one schedule for each of many tasks.
+    JobSchedule schedule =
+        runAt.isPresent() && use.method().getParameterCount() == 0
+            ? runAt.get()
+            : new JobSchedule.Local(false);
+    this.other =
+        hasRunAt || use.isTimeout() || automatic.size() < calendars.size()
+            ? jobs.apply(automatic.size() + 1, schedule)
+            : null;
   }
 
   @Nullable Object call(InvocationContext context) throws Exception {
     if (hasRunAt) {
-      return fireRunAt(context);
-    }
-    Object timer = context.getTimer();
-    if (timer != null && OptionalApis.EJB && !runs(timer)) {
+      // A follower returns null, since any other result ends the schedule for good.
+      return run(
+          Objects.requireNonNull(other)
+              .claim(ServerJob.lastDue(runAt, Instant.now()), null, method),
+          context::proceed);
+    } else if (context.getTimer() != null && OptionalApis.EJB) {
+      timeOut(context, context.getTimer());
       return null;
     }
-    if (isEjb && OptionalApis.TRANSACTIONS) {
-      EjbTransactions.holdUntilCompletion(method);
+    for (Map.Entry<EjbCalendar, ServerJob> job : automatic.entrySet()) {
+      if (job.getValue().isDemandedByThisThread()) {
+        run(
+            job.getValue().claimOnDemand(EjbTimers.isActive(use, job.getKey()), method),
+            () -> proceedToCommit(context));
+        return null;
+      }
+    }
+    return callDirectly(context);
+  }
+
+  private @Nullable Object callDirectly(InvocationContext context) throws Exception {
+    if (isEjb) {
+      CompletionStage<Void> transaction = transaction();
+      GuardedCall hold = method.begin();
+      transaction.whenComplete((committed, failure) -> hold.end());
     }
     return method.call(context::proceed);
   }
 
-  private boolean runs(Object timer) {
+  private void timeOut(InvocationContext context, Object timer) throws Exception {
     if (EjbTimers.isPersistent(timer) && !hasWarned.getAndSet(true)) {
       QueuedLogger.create()
           .log(
               Level.WARNING,
-              description
+              use.description()
                   + " is @LeaderOnly and has a persistent timer, which may fire on one replica only; a follower skips the firing, so create the timer with persistent = false on each replica");
     }
-    return cron == null || EjbTimers.due(timer, Instant.now()).map(cron::runs).orElse(true);
+    Optional<EjbCalendar> calendar = EjbTimers.calendar(timer);
+    Instant next = EjbTimers.next(timer).orElse(null);
+    ServerJob job = calendar.map(automatic::get).orElse(other);
+    // A single-action timer is no schedule, and the application may expect a follower to throw.
+    if (job == null || (calendar.isEmpty() && (next == null || !election.isLeader()))) {
+      callDirectly(context);
+      return;
+    }
+    Instant due = calendar.map(times -> times.lastDue(Instant.now())).orElseGet(Instant::now);
+    // The EJB specification promises a retry after a rollback, but the firing is claimed already.
+    boolean isRetry = !job.equals(other) && due.equals(job.uncommitted);
+    run(
+        isRetry
+            ? Optional.of(GuardedCall.ofFiring(election, method.description(), due))
+            : job.claim(due, next, method),
+        () -> {
+          job.uncommitted = due;
+          return proceedToCommit(context).thenRun(() -> job.uncommitted = null);
+        });
   }
 
-  /** A follower returns null, since any other result ends the schedule for good. */
-  private @Nullable Object fireRunAt(InvocationContext context) throws Exception {
-    if (cron != null && !cron.runs(Instant.now().truncatedTo(ChronoUnit.SECONDS))) {
-      return null;
+  private @Nullable Object run(Optional<GuardedCall> call, Callable<@Nullable Object> body)
+      throws Exception {
+    if (call.isPresent() && call.get().leads()) {
+      return method.call(call.get(), body);
+    } else if (call.isPresent()) {
+      call.get().fail(method.refusal(call.get()).orElse(null));
+      call.get().end();
     }
-    AtomicBoolean hasRun = new AtomicBoolean();
-    Object result =
-        method.call(
-            () -> {
-              hasRun.set(true);
-              return context.proceed();
-            });
-    return hasRun.get() ? result : null;
+    return null;
+  }
+
+  /** The run lasts until the result ends. */
+  private CompletionStage<Void> proceedToCommit(InvocationContext context) throws Exception {
+    CompletionStage<Void> transaction = transaction();
+    context.proceed();
+    return transaction;
+  }
+
+  private static CompletionStage<Void> transaction() {
+    return OptionalApis.TRANSACTIONS
+        ? EjbTransactions.completion()
+        : CompletableFuture.completedStage(null);
   }
 }

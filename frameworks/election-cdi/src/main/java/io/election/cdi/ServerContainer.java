@@ -6,8 +6,12 @@ import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +22,7 @@ final class ServerContainer implements Container {
   private final BeanManager beans;
   private final ClassLoader loader;
   private volatile Optional<ThreadFactory> managedThreads = Optional.empty();
+  private volatile Optional<ScheduledExecutorService> scheduler = Optional.empty();
   private volatile Executor context = Runnable::run;
   private volatile @Nullable Thread starting;
 
@@ -31,6 +36,9 @@ final class ServerContainer implements Container {
     starting = Thread.currentThread();
     managedThreads =
         OptionalApis.lookUp("java:comp/DefaultManagedThreadFactory", ThreadFactory.class);
+    scheduler =
+        OptionalApis.lookUp(
+            "java:comp/DefaultManagedScheduledExecutorService", ScheduledExecutorService.class);
     if (OptionalApis.CONCURRENCY) {
       context = ServerContext.capture();
     }
@@ -43,6 +51,19 @@ final class ServerContainer implements Container {
   @Override
   public void run(Runnable work) {
     context.execute(() -> runInRequest(work));
+  }
+
+  /** Uses the server's scheduler, which runs nothing while WildFly is suspended. */
+  Future<?> submit(Runnable work) {
+    if (scheduler.isEmpty()) {
+      return CompletableFuture.runAsync(
+          () -> run(work), task -> newThread("election-catch-up", task).start());
+    }
+    CompletableFuture<Future<?>> task = new CompletableFuture<>();
+    context.execute(
+        () ->
+            task.complete(scheduler.orElseThrow().schedule(() -> run(work), 0, TimeUnit.SECONDS)));
+    return task.join();
   }
 
   private void runInRequest(Runnable work) {

@@ -14,18 +14,49 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlainPartsTest {
 
   @ParameterizedTest
-  @CsvSource({
-    "0, 12:00:41.500, 12:00:00",
-    "30, 12:00:10.000, 11:59:30",
-    "0, 11:59:59.990, 12:00:00",
-    "*, 12:00:41.500, 12:00:41",
-    "*/15, 12:00:41.500, 12:00:30",
-    "20/15, 12:00:10.000, 11:59:50",
-    "5-10, 12:00:07.500, 12:00:07"
-  })
-  void firingWasDueAtTheLatestSecondOfItsSchedule(String seconds, String now, String due) {
-    assertThat(EjbTimers.lastDue(seconds, Instant.parse("2026-01-01T" + now + "Z")))
-        .isEqualTo("2026-01-01T" + due + "Z");
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0;*;*;*;*         | 01-01T12:00:41.500 | 01-01T12:00:00 | true
+          30;*;*;*;*        | 01-01T12:00:10     | 01-01T11:59:30 | true
+          0;*;*;*;*         | 01-01T11:59:59.990 | 01-01T12:00:00 | true
+          *;*;*;*;*         | 01-01T12:00:41.500 | 01-01T12:00:41 | true
+          */15;*;*;*;*      | 01-01T12:00:41.500 | 01-01T12:00:30 | true
+          20/15;*;*;*;*     | 01-01T12:00:10     | 01-01T11:59:50 | true
+          5-10;*;*;*;*      | 01-01T12:00:07.500 | 01-01T12:00:07 | true
+          0;0;3;*;*         | 01-01T02:01:10     | 01-01T02:00:00 | true
+          0;0;3, 22-1;*;0-7 | 01-02T01:30:00     | 01-02T00:00:00 | true
+          0;0;3;*;Fri-Mon   | 01-07T12:00:00     | 01-05T02:00:00 | true
+          0;0;3;Last;*      | 03-07T12:00:00     | 02-28T02:00:00 | true
+          0;30;2;*;*        | 03-29T01:30:01     | 03-29T01:30:00 | true
+          0;30;2;*;*        | 10-25T01:30:01     | 10-25T00:30:00 | true
+          0;30;*;*;*        | 10-25T01:30:01     | 10-25T01:30:00 | true
+          0;0;3;2nd Tue;*   | 01-13T02:01:10     | 01-13T02:00:00 | false
+          0;0;3;-2;*        | 01-29T02:01:10     | 01-29T02:00:00 | false
+          0;0;3;13;Fri      | 01-13T02:01:10     | 01-13T02:00:00 | false
+          """)
+  void firingWasDueAtTheLatestTimeOfItsCalendar(
+      String fields, String now, String due, boolean isExact) {
+    String[] at = fields.split(";", -1);
+    EjbCalendar calendar =
+        new EjbCalendar(at[0], at[1], at[2], at[3], "*", at[4], "*", "Europe/Berlin", "");
+
+    assertThat(calendar.lastDue(Instant.parse("2026-" + now + "Z"))).isEqualTo("2026-" + due + "Z");
+    assertThat(calendar.exactTimes().isPresent()).isEqualTo(isExact);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-03-28T23:00:00Z", "2026-10-24T23:00:00Z"})
+  void hourlyCalendarHasNoGapWhenSummerTimeBeginsOrEnds(Instant start) {
+    var times =
+        new EjbCalendar("0", "*/20", "*", "*", "*", "*", "*", "Europe/Berlin", "")
+            .times()
+            .orElseThrow();
+    for (long minute = 0; minute < 300; minute += 10) {
+      assertThat(times.next().apply(start.plusSeconds(60 * minute)))
+          .hasValue(start.plusSeconds(1200 * (minute / 20 + 1)));
+    }
   }
 
   @ParameterizedTest

@@ -186,6 +186,20 @@ final class JakartaServer extends LoggedProcess {
                 .noneMatch(end -> Files.exists(Path.of(deployed + end))));
   }
 
+  /** Runs an operation with WildFly's command line. */
+  void manageWildFly(String operation) {
+    Path client = deployed.resolveSibling("../../bin/client/jboss-cli-client.jar");
+    LoggedProcess.run(
+        war.getParent(),
+        LocalHost.java(
+            "-jar",
+            client.toString(),
+            "--connect",
+            "--timeout=60000",
+            "--controller=127.0.0.1:" + healthPort,
+            operation));
+  }
+
   String readiness() {
     return LocalHost.page(healthPort, "/health/ready");
   }

@@ -7,8 +7,10 @@ import io.election.fixtures.servers.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,13 +26,14 @@ class JakartaServersIT {
   /** The servers' logs stay here. */
   private static final Path WORK = Path.of("target/jakarta").toAbsolutePath();
 
-  private static Path buildWar() throws Exception {
+  private static Path buildWar(String... moreSources) throws Exception {
     if (Files.exists(WORK)) {
       LocalHost.delete(WORK);
     }
     Path sources = Files.createDirectories(WORK.resolve("src/main/java/org/acme"));
     Files.copy(Path.of("src/test/war/pom.xml"), WORK.resolve("pom.xml"));
-    for (String source : List.of("Job.java", "Listener.java")) {
+    for (String source :
+        Stream.concat(Stream.of("Job.java", "Listener.java"), Stream.of(moreSources)).toList()) {
       Files.copy(Path.of("src/test/war", source), sources.resolve(source));
     }
     OutsideBuild build = new OutsideBuild(WORK);
@@ -89,6 +92,58 @@ class JakartaServersIT {
       // Payara's pool here neither validates its connections nor closes idle ones.
       leadsAgainAfterRestart(payara, database);
     }
+  }
+
+  @Test
+  void missedAndLateTimeoutsRunOnceWithTheirDueTime() throws Exception {
+    Path war = buildWar("Invoices.java");
+    try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK)) {
+      try (JakartaServer wildFly = JakartaServer.wildFly(war, database.url())) {
+        wildFly.awaitLines("WFLYSRV0025", 1);
+        catchesUp(wildFly);
+        wildFly.manageWildFly(":suspend(suspend-timeout=60)");
+        List<Instant> before = awaitMissedInvoices(wildFly);
+        assertThat(invoices(wildFly)).as("the runs of a suspended server").isEqualTo(before);
+        wildFly.manageWildFly(":resume");
+        wildFly.awaitLines("invoices of", before.size() + 2L);
+        assertThat(invoices(wildFly))
+            .doesNotHaveDuplicates()
+            .allMatch(due -> due.toEpochMilli() % 30_000 == 0);
+      }
+      try (JakartaServer payara = JakartaServer.payara(war, database.url())) {
+        payara.awaitLines("ready in", 1);
+        catchesUp(payara);
+      }
+    }
+  }
+
+  private static void catchesUp(JakartaServer server) throws IOException {
+    server.deploy();
+    for (String line : List.of("invoices of", "archive rolls back", "archive is retried")) {
+      server.awaitLines(line, 1);
+    }
+    server.undeploy();
+    List<Instant> before = awaitMissedInvoices(server);
+    server.deploy();
+    Instant deployed = Instant.now();
+    server.awaitLines("invoices of", before.size() + 1L);
+    assertThat(invoices(server).get(before.size())).isBefore(deployed);
+  }
+
+  /** Waits until the next firing is 3 s late, and returns the runs before the wait. */
+  private static List<Instant> awaitMissedInvoices(JakartaServer server) {
+    List<Instant> before = invoices(server);
+    long late = Instant.now().getEpochSecond() / 30 * 30 + 33;
+    server.await(() -> Instant.now().getEpochSecond() >= late);
+    return before;
+  }
+
+  private static List<Instant> invoices(JakartaServer server) {
+    return Pattern.compile("invoices of (\\S+Z)")
+        .matcher(server.output())
+        .results()
+        .map(line -> Instant.parse(line.group(1)))
+        .toList();
   }
 
   private static void leadsAgainAfterRestart(JakartaServer leader, H2Server database)

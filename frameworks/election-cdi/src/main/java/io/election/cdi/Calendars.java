@@ -1,0 +1,98 @@
+package io.election.cdi;
+
+import io.election.tasks.schedule.JobSchedule;
+import jakarta.enterprise.concurrent.Asynchronous;
+import jakarta.enterprise.concurrent.CronTrigger;
+import jakarta.enterprise.concurrent.Schedule;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Computes due times with {@link CronTrigger}. Loaded only where the server has that class. */
+final class Calendars {
+
+  private Calendars() {}
+
+  /**
+   * Returns the times of an EJB's calendar; empty if {@code CronTrigger} cannot read its fields.
+   * Servers differ on an hour that the end of summer time repeats, so a stated hour is due once.
+   */
+  static Optional<JobSchedule.Cron> of(String cron, ZoneId zone, boolean statesHours) {
+    try {
+      CronTrigger trigger = new CronTrigger(cron, statesHours ? ZoneOffset.UTC : zone);
+      return Optional.of(
+          new JobSchedule.Cron(cron + " " + zone, after -> next(trigger, after, zone)));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the times of {@code runAt}; empty if it is wrong, which the server reports. */
+  static Optional<JobSchedule.Cron> ofRunAt(GuardedUse use) {
+    try {
+      List<Schedule> all = List.of(use.annotated().getAnnotation(Asynchronous.class).runAt());
+      List<CronTrigger> triggers = new ArrayList<>();
+      List<String> texts = new ArrayList<>();
+      for (Schedule each : all) {
+        ZoneId zone = each.zone().isEmpty() ? ZoneId.systemDefault() : ZoneId.of(each.zone());
+        Object[] fields = {
+          each.seconds(),
+          each.minutes(),
+          each.hours(),
+          each.daysOfMonth(),
+          each.months(),
+          each.daysOfWeek()
+        };
+        String cron =
+            each.cron().isEmpty()
+                ? Stream.of(fields).map(Calendars::field).collect(Collectors.joining(" "))
+                : each.cron();
+        triggers.add(new CronTrigger(cron, zone));
+        texts.add(cron + " " + zone);
+      }
+      return Optional.of(
+          new JobSchedule.Cron(
+              String.join("; ", texts),
+              after ->
+                  triggers.stream()
+                      .flatMap(each -> next(each, after, each.getZoneId()).stream())
+                      .min(Comparator.naturalOrder())));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException wrong) {
+      return Optional.empty();
+    }
+  }
+
+  private static String field(Object array) {
+    String values = Arrays.deepToString(new Object[] {array}).replaceAll("[\\[\\] ]", "");
+    return values.isEmpty() ? "*" : values;
+  }
+
+  /** The trigger's local times count in the given zone. */
+  private static Optional<Instant> next(CronTrigger trigger, Instant after, ZoneId zone) {
+    ZonedDateTime time = after.atZone(zone).withZoneSameLocal(trigger.getZoneId());
+    if (trigger.getZoneId().equals(ZoneOffset.UTC)) {
+      // A time that the start of summer time skips is due an hour later, and may still be ahead.
+      ZoneOffset before = zone.getRules().getOffset(after.minus(Duration.ofHours(1)));
+      time = Collections.min(List.of(time, after.atZone(before).withZoneSameLocal(ZoneOffset.UTC)));
+    }
+    try {
+      do {
+        time = trigger.getNextRunTime(null, time.plusNanos(1));
+      } while (!time.withZoneSameLocal(zone).toInstant().isAfter(after));
+      return Optional.of(time.withZoneSameLocal(zone).toInstant());
+    } catch (DateTimeException never) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.election.cdi;
+
+import io.election.tasks.schedule.JobSchedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TimeZone;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The attributes of a calendar timer, which lead from a timeout back to its annotation. */
+record EjbCalendar(
+    String second,
+    String minute,
+    String hour,
+    String dayOfMonth,
+    String month,
+    String dayOfWeek,
+    String year,
+    String zone,
+    String info) {
+
+  /** A timer that counts on a monotonic clock may fire a moment before the wall clock says so. */
+  private static final Duration EARLINESS = Duration.ofMillis(100);
+
+  Instant lastDue(Instant now) {
+    return ServerJob.lastDue(times(), now.plus(EARLINESS));
+  }
+
+  /** Returns the times; empty if {@code CronTrigger} has no form for the days. */
+  Optional<JobSchedule.Cron> exactTimes() {
+    // An EJB is due if either day matches, and CronTrigger only if both do.
+    boolean isPlain = year.equals("*") && (dayOfMonth.equals("*") || dayOfWeek.equals("*"));
+    return isPlain
+        ? times(
+            dayOfMonth.replaceAll("(?i)^last$", "L"),
+            month,
+            dayOfWeek.replaceAll("0\\s*-\\s*7", "*"))
+        : Optional.empty();
+  }
+
+  /** Returns the exact times, or else the same times of day on all days. */
+  Optional<JobSchedule.Cron> times() {
+    return exactTimes().or(() -> times("*", "*", "*"));
+  }
+
+  private Optional<JobSchedule.Cron> times(String days, String months, String weekdays) {
+    String cron =
+        Stream.of(second, minute, hour, days, months, weekdays)
+            .map(field -> field.replace(" ", ""))
+            .collect(Collectors.joining(" "));
+    TimeZone timeZone = zone.isBlank() ? TimeZone.getDefault() : TimeZone.getTimeZone(zone);
+    // TimeZone takes an unknown name for GMT, and a server may choose otherwise.
+    return OptionalApis.CONCURRENCY
+            && (zone.isBlank() || List.of(TimeZone.getAvailableIDs()).contains(zone))
+        ? Calendars.of(cron, timeZone.toZoneId(), !hour.equals("*"))
+        : Optional.empty();
+  }
+
+  /** Returns the schedule for the record; empty if not even the times of day can be read. */
+  Optional<JobSchedule> schedule() {
+    return exactTimes()
+        .map(JobSchedule.class::cast)
+        .or(
+            () ->
+                times()
+                    .map(
+                        daily ->
+                            new JobSchedule.Stated(
+                                String.join(
+                                    " ", daily.text(), "on", dayOfMonth, month, dayOfWeek, year))));
+  }
+}

@@ -1,0 +1,129 @@
+package io.election.cdi;
+
+import io.election.api.Election;
+import io.election.api.log.QueuedLogger;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.jobs.Firing;
+import io.election.framework.jobs.JobDeclaration;
+import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.JobTimer;
+import io.election.framework.jobs.ScheduledJob;
+import io.election.tasks.GuardedCall;
+import io.election.tasks.schedule.JobSchedule;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One schedule of a guarded method. No API fires a timer, so a firing on demand calls the EJB as a
+ * client does, with its lock and its transaction.
+ */
+final class ServerJob implements JobTimer {
+
+  /** The 29th of February may be eight years ago. */
+  private static final Duration LONGEST_LOOK_BACK = Duration.ofDays(16 * 366);
+
+  private final String method;
+  private final ServerContainer container;
+  private final @Nullable Callable<?> businessCall;
+  private final ScheduledJob job;
+
+  /** The thread of a firing on demand, until it reaches the interceptor. */
+  private volatile @Nullable Thread demanding;
+
+  private volatile Future<?> demand = CompletableFuture.completedFuture(null);
+  private volatile boolean hasWarned;
+
+  /** The due time of a timeout that ran here and has not committed, so the server may retry it. */
+  volatile @Nullable Instant uncommitted;
+
+  /**
+   * Declares the job.
+   *
+   * @param businessCall null if the method cannot be fired on demand
+   */
+  ServerJob(
+      JobGuards guards,
+      JobDeclaration declaration,
+      Election election,
+      ServerContainer container,
+      @Nullable Callable<?> businessCall) {
+    this.method = declaration.method();
+    this.container = container;
+    this.businessCall = businessCall;
+    this.job = guards.job(declaration, () -> election, this);
+  }
+
+  /** Returns the latest of these times, since no API says when a firing was due. */
+  static Instant lastDue(Optional<JobSchedule.Cron> times, Instant limit) {
+    for (long back = 1; times.isPresent() && back < LONGEST_LOOK_BACK.toSeconds(); back *= 2) {
+      Instant first = times.get().next().apply(limit.minusSeconds(back)).orElse(Instant.MAX);
+      if (!first.isAfter(limit)) {
+        return times.get().latest(first, limit);
+      }
+    }
+    return Instant.now();
+  }
+
+  /** Several timers may share this job, which takes one claim at a time. */
+  synchronized Optional<GuardedCall> claim(
+      Instant due, @Nullable Instant next, LeaderOnlyMethod guard) {
+    return job.fire(due, next).flatMap(firing -> firing.awaitClaim(guard));
+  }
+
+  boolean isDemandedByThisThread() {
+    return Thread.currentThread().equals(demanding);
+  }
+
+  Optional<GuardedCall> claimOnDemand(boolean isTimerActive, LeaderOnlyMethod guard) {
+    demanding = null;
+    hasWarned = false;
+    if (!isTimerActive) {
+      job.fireOnDemand().ifPresent(Firing::skip);
+      return Optional.empty();
+    }
+    return job.fireOnDemand().flatMap(firing -> firing.awaitClaim(guard));
+  }
+
+  /** Not every timer tells its next firing, so it may come at any time. */
+  @Override
+  public Instant nextFiring() {
+    return Instant.now();
+  }
+
+  @Override
+  public boolean firesOnDemand() {
+    return businessCall != null;
+  }
+
+  @Override
+  public void demandFiring() {
+    if (demand.isDone()) {
+      demand = container.submit(this::callBean);
+    }
+  }
+
+  private void callBean() {
+    demanding = Thread.currentThread();
+    try {
+      Objects.requireNonNull(businessCall).call();
+      if (isDemandedByThisThread()) {
+        // An outer interceptor has skipped the call or moved it, and must not get it again.
+        job.fireOnDemand().ifPresent(Firing::skip);
+      }
+    } catch (Exception failure) {
+      if (!hasWarned) {
+        hasWarned = true;
+        QueuedLogger.create().log(Level.WARNING, "a catch-up of " + method + " failed", failure);
+      }
+    } finally {
+      demanding = null;
+    }
+  }
+}

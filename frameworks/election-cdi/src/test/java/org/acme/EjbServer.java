@@ -1,0 +1,120 @@
+package org.acme;
+
+import io.election.api.LeaderOnly;
+import jakarta.ejb.ScheduleExpression;
+import jakarta.ejb.Timer;
+import jakarta.ejb.TimerService;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.InterceptionType;
+import jakarta.enterprise.inject.spi.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+import javax.naming.Context;
+import javax.naming.spi.InitialContextFactory;
+
+/** Gives Weld SE the timers, transactions and JNDI names of an application server. */
+public final class EjbServer implements InitialContextFactory {
+
+  static final List<Timer> TIMERS = new CopyOnWriteArrayList<>();
+  private static final ThreadLocal<List<Synchronization>> TRANSACTION = new ThreadLocal<>();
+
+  private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
+  }
+
+  @Override
+  public Context getInitialContext(Hashtable<?, ?> environment) {
+    Map<String, Object> names =
+        Map.of(
+            "java:comp/TimerService", fake(TimerService.class, (name, arguments) -> TIMERS),
+            "java:comp/TransactionSynchronizationRegistry",
+                fake(
+                    TransactionSynchronizationRegistry.class,
+                    (name, arguments) -> {
+                      if (name.equals("getTransactionStatus")) {
+                        return TRANSACTION.get() == null
+                            ? Status.STATUS_NO_TRANSACTION
+                            : Status.STATUS_ACTIVE;
+                      }
+                      return TRANSACTION.get().add((Synchronization) arguments[0]);
+                    }));
+    return fake(Context.class, (name, arguments) -> names.get(arguments[0].toString()));
+  }
+
+  /** Returns a calendar timer, or an interval timer for null. */
+  static Timer timer(ScheduleExpression calendar) {
+    return fake(
+        Timer.class,
+        (name, arguments) ->
+            switch (name) {
+              case "isPersistent" -> false;
+              case "isCalendarTimer" -> calendar != null;
+              case "getSchedule" -> calendar;
+              case "getNextTimeout" -> Date.from(Instant.now().plusSeconds(3600));
+              default -> null;
+            });
+  }
+
+  /**
+   * Delivers a timeout with this body in place of the method's, and leaves its transaction open.
+   */
+  static List<Synchronization> timeOut(
+      BeanManager beans, Object bean, Method method, Timer timer, Runnable body) throws Exception {
+    Map<String, Object> parts =
+        Map.of(
+            "getTarget",
+            bean,
+            "getMethod",
+            method,
+            "getTimer",
+            timer,
+            "getContextData",
+            new HashMap<>());
+    InvocationContext context =
+        fake(
+            InvocationContext.class,
+            (name, arguments) -> {
+              if (name.equals("proceed")) {
+                body.run();
+              }
+              return parts.get(name);
+            });
+    TRANSACTION.set(new CopyOnWriteArrayList<>());
+    try {
+      intercept(
+          beans,
+          beans
+              .resolveInterceptors(
+                  InterceptionType.AROUND_TIMEOUT, method.getAnnotation(LeaderOnly.class))
+              .get(0),
+          context);
+      return TRANSACTION.get();
+    } finally {
+      TRANSACTION.remove();
+    }
+  }
+
+  private static <T> void intercept(
+      BeanManager beans, Interceptor<T> guard, InvocationContext context) throws Exception {
+    guard.intercept(
+        InterceptionType.AROUND_TIMEOUT,
+        guard.create(beans.createCreationalContext(guard)),
+        context);
+  }
+}
