@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the decisions of a {@link CronJob} (rules J2, J3). No method blocks. */
-public final class CronGuard {
+final class CronGuard {
 
   private static final Logger LOG = QueuedLogger.create();
 
@@ -54,7 +54,7 @@ public final class CronGuard {
    *
    * @param due when the schedule wanted it, by this replica's wall clock
    */
-  public boolean runs(Instant due) {
+  boolean runs(Instant due) {
     Election deciding = election.get();
     // Before the question who leads, so that no hand-over slips in between.
     LeaderCalls calls = LeaderCalls.of(deciding);

@@ -25,10 +25,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,15 +66,6 @@ public final class JobGuards implements AutoCloseable {
   private final List<Runnable> waitingForStart = new ArrayList<>();
   private final List<Registration> subscriptions = new ArrayList<>();
   private volatile boolean hasStarted;
-
-  /**
-   * Makes guards without a job store.
-   *
-   * @param showMissed gets each method that has a cron job, and the count of its missed firings
-   */
-  public JobGuards(Settings settings, BiConsumer<String, LongSupplier> showMissed) {
-    this(settings, () -> showMissed::accept, election -> Optional.empty());
-  }
 
   /**
    * Makes guards that do not look at their elections before {@link #start}.
@@ -191,34 +180,6 @@ public final class JobGuards implements AutoCloseable {
       Supplier<@Nullable Instant> nextFiring,
       AtomicLong counter) {
     return new CronGuard(method, maxClockSkew, election, nextFiring, timer, counter);
-  }
-
-  /**
-   * Guards a job that is due at times of day.
-   *
-   * @param method names the job in the log
-   * @param election is not asked before {@link #start} or the first firing
-   * @param nextFiring returns when the job is due next, or null; it must not block
-   */
-  public CronGuard cron(
-      String method, Supplier<Election> election, Supplier<@Nullable Instant> nextFiring) {
-    CronGuard guard = cronGuard(method, election, nextFiring, counter(method));
-    watch(election, isNew -> guard.look());
-    return guard;
-  }
-
-  /**
-   * Guards a job that fires at the start and then at an interval.
-   *
-   * @param mayOverlap whether the scheduler begins a run while an earlier one goes on
-   * @param election is not asked before {@link #start} or the first firing
-   * @param catchUp is called while the skipped first firing is owed and this replica leads. It must
-   *     not block: it hands a run to the scheduler, which asks {@link IntervalGuard#beginCatchUp}
-   */
-  public IntervalGuard interval(boolean mayOverlap, Supplier<Election> election, Runnable catchUp) {
-    IntervalGuard guard = new IntervalGuard(mayOverlap, election, catchUp);
-    watch(election, isNew -> guard.look());
-    return guard;
   }
 
   /** The look is told whether a leadership has begun. */
