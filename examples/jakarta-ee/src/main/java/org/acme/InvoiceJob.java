@@ -1,11 +1,10 @@
 package org.acme;
 
-import io.election.api.Election;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import jakarta.annotation.sql.DataSourceDefinition;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
-import jakarta.inject.Inject;
 
 /** Issues an invoice each second, on one replica. */
 @DataSourceDefinition(
@@ -15,19 +14,13 @@ import jakarta.inject.Inject;
 @Singleton
 public class InvoiceJob {
 
-  @Inject Election election;
-
   @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
   @LeaderOnly
   public void issue() {
-    election
-        .leadership()
-        .ifPresent(
-            leadership ->
-                System.out.println(
-                    "process "
-                        + ProcessHandle.current().pid()
-                        + ": issued an invoice with token "
-                        + leadership.term()));
+    System.out.println(
+        "process "
+            + ProcessHandle.current().pid()
+            + ": issued an invoice with token "
+            + LeaderCall.current().token());
   }
 }

@@ -1,14 +1,12 @@
 package io.election.examples.job;
 
-import io.election.api.Election;
 import io.election.api.ElectionMonitor;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
-import io.election.api.Leadership;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
@@ -19,19 +17,16 @@ class InvoiceJob {
 
   private static final Logger LOG = Logger.getLogger(InvoiceJob.class);
 
-  private final Election election;
   private final Invoices invoices;
   private final JobRuns runs;
   private final int node;
   private final Duration work;
 
   InvoiceJob(
-      Election election,
       Invoices invoices,
       JobRuns runs,
       ElectionMonitor monitor,
       @ConfigProperty(name = "job.work") Duration work) {
-    this.election = election;
     this.invoices = invoices;
     this.runs = runs;
     this.node = monitor.status().nodeId();
@@ -41,16 +36,9 @@ class InvoiceJob {
   @Scheduled(every = "{job.every}", concurrentExecution = ConcurrentExecution.SKIP)
   @LeaderOnly
   void issueInvoice() throws InterruptedException {
-    Optional<Leadership> leadership = election.leadership();
-    if (leadership.isPresent()) {
-      // Taken once, when the work begins. Asked for again before the write it would be the term of
-      // whatever leadership there is then, and say nothing about the one this work belongs to.
-      issueInvoice(leadership.get());
-    }
-  }
-
-  private void issueInvoice(Leadership leadership) throws InterruptedException {
-    long term = leadership.term();
+    LeaderCall call = LeaderCall.current();
+    // The term under which this run began. The election may have a later one before the write.
+    long term = call.token();
     long run = runs.begin(node, term);
     JobRuns.Outcome outcome = JobRuns.Outcome.FAILED;
     try {
@@ -66,7 +54,7 @@ class InvoiceJob {
       }
     } finally {
       runs.end(run, outcome);
-      runs.ledToTheEnd(run, !leadership.remaining().isZero());
+      runs.ledToTheEnd(run, call.mayWork());
     }
   }
 
