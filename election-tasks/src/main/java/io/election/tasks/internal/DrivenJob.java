@@ -141,11 +141,8 @@ public final class DrivenJob {
 
   /** See {@link RecordedJob#skip}. */
   public void skip(Instant due) {
-    tell(
-        (job, now) -> {
-          demandedNanos = null;
-          job.skip(due, now);
-        });
+    // A retry or a requested run stays owed, so the next demand keeps its distance.
+    tell((job, now) -> job.skip(due, now));
     driver.wake();
   }
 
