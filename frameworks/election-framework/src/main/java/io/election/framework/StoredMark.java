@@ -36,8 +36,8 @@ final class StoredMark {
   private Ended ended = new Ended(0, 0);
 
   // Used by the driver's thread alone.
-  private long markedToken;
-  private long unmarkedToken = -1;
+  private volatile long markedToken;
+  private volatile long unmarkedToken = -1;
   private @Nullable Long unmarkedUntilNanos;
 
   StoredMark(String id, JobStore store, JobRunner runner, LongSupplier clock) {
