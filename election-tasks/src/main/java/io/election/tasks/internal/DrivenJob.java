@@ -152,6 +152,11 @@ public final class DrivenJob {
     driver.wake();
   }
 
+  /** Returns whether it is retired, and at most a write is left. */
+  boolean hasEnded() {
+    return isRetired && !ask((job, now) -> job.holdsDrains());
+  }
+
   boolean isOver() {
     return isRetired && !ask((job, now) -> job.isBusy());
   }
@@ -207,7 +212,7 @@ public final class DrivenJob {
       rules.observe(token, now);
       result = input.apply(rules, now);
       events = rules.events();
-      if (!rules.isBusy()) {
+      if (!rules.holdsDrains()) {
         ended = drainHold;
         drainHold = null;
       }

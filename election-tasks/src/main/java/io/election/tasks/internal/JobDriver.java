@@ -45,9 +45,6 @@ public final class JobDriver {
   /** All records are read at every fifth poll, so that an operator's change is seen. */
   private static final int POLLS_PER_FULL_READ = 5;
 
-  /** Renewals wait for at most so many other writes. */
-  private static final int WRITES_PER_ROUND = 16;
-
   private static final long LOOK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** The longest wait for the write that ends a run. */
@@ -63,6 +60,7 @@ public final class JobDriver {
   private final CompletableFuture<Long> stopNanos = new CompletableFuture<>();
   private volatile @Nullable String refusal;
   private volatile long lookAgainNanos;
+  private volatile long outageCountsUntilNanos;
 
   // Guarded by this.
   private @Nullable Thread thread;
@@ -86,6 +84,7 @@ public final class JobDriver {
     this.clock = clock;
     this.pollNanos = clock.getAsLong();
     this.quietUntilNanos = pollNanos;
+    this.outageCountsUntilNanos = pollNanos;
   }
 
   JobTime now() {
@@ -97,11 +96,24 @@ public final class JobDriver {
    *
    * @param election the name whose leaders' marks count; empty if the job has no election
    */
-  public synchronized DrivenJob add(JobSpec spec, String election, DrivenJob.Host host) {
+  public DrivenJob add(JobSpec spec, String election, DrivenJob.Host host) {
     DrivenJob job = new DrivenJob(this, spec, election, host);
+    if (clock.getAsLong() - outageCountsUntilNanos < 0) {
+      job.tell((rules, now) -> rules.inheritOutage());
+    }
+    // While writes fail, each call of runOnce would leave another one that tries for ever.
+    jobs.removeAll(
+        jobs.stream()
+            .filter(earlier -> earlier.id().equals(job.id()) && earlier.hasEnded())
+            .toList());
+    enter(job);
+    return job;
+  }
+
+  private synchronized void enter(DrivenJob job) {
     if (stopNanos.isDone()) {
       job.retire();
-      return job;
+      return;
     }
     jobs.add(job);
     if (thread == null) {
@@ -109,7 +121,6 @@ public final class JobDriver {
       thread.start();
     }
     wake();
-    return job;
   }
 
   /** Returns why the store may not be created. It is empty once a record was seen. */
@@ -200,20 +211,22 @@ public final class JobDriver {
   private boolean round() {
     List<DrivenJob> all = List.copyOf(jobs);
     read(wanted(all));
-    int writes = 0;
+    boolean hasWritten = false;
     for (DrivenJob job : all) {
       if (job.ask((rules, now) -> rules.isRunning()) && write(job)) {
-        writes = 1;
+        hasWritten = true;
       }
     }
-    for (int left = all.size(); left > 0 && writes < WRITES_PER_ROUND; left--) {
+    // The next renewals must not wait for a long row of other writes.
+    long untilNanos = clock.getAsLong() + runner.pollInterval().toNanos() / 4;
+    for (int left = all.size(); left > 0 && clock.getAsLong() - untilNanos < 0; left--) {
       turn = (turn + 1) % all.size();
-      writes += write(all.get(turn)) ? 1 : 0;
+      hasWritten |= write(all.get(turn));
     }
     if (refusal == null) {
       all.forEach(job -> attempt(List.of(), job::check));
     }
-    return writes > 0;
+    return hasWritten;
   }
 
   private List<DrivenJob> wanted(List<DrivenJob> all) {
@@ -307,6 +320,7 @@ public final class JobDriver {
         refusal = String.valueOf(refused.getMessage());
         jobs.forEach(job -> job.tell(RecordedJob::foundNoStore));
       } else {
+        outageCountsUntilNanos = clock.getAsLong() + JobRunner.LONGEST_TTL.toNanos();
         concerned.forEach(job -> job.tell(RecordedJob::failed));
         warn(failure);
       }

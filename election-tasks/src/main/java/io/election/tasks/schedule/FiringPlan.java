@@ -22,6 +22,9 @@ final class FiringPlan {
    */
   private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(10);
 
+  /** A record that is further ahead comes from a wrong clock. */
+  static final Duration MOST_SKEW = Duration.ofMinutes(1);
+
   private static final int MOST_COUNTED = 1000;
 
   private final JobSpec spec;
@@ -30,6 +33,13 @@ final class FiringPlan {
   private final long startNanos;
 
   long leadsSinceNanos;
+
+  /** When a call of the store last failed. */
+  long failedNanos;
+
+  // A cron expression is too costly to be asked at each look.
+  private Instant checkedNext = Instant.MIN;
+  private Instant checkedAt = Instant.MIN;
 
   /** Nothing up to this time is owed, even if a restore has turned the record back. */
   private Instant settled = Instant.MIN;
@@ -42,6 +52,7 @@ final class FiringPlan {
     this.text = JobSpec.storableKey(schedule.text());
     this.startNanos = start.nanos();
     this.leadsSinceNanos = start.nanos();
+    this.failedNanos = start.nanos();
   }
 
   /** Notes a firing that has run, or was skipped on purpose. */
@@ -103,7 +114,7 @@ final class FiringPlan {
     } else if (!record.schedule().equals(text)) {
       events.accept(new JobEvent.Rescheduled(record.schedule(), text));
       next = first(record, next != null && next.isBefore(now.wall()) ? next : now.wall(), now);
-    } else if (next == null) {
+    } else if (next == null || isTooLate(record, next, now)) {
       next = first(record, now.wall(), now);
     }
     Instant done = later(settled(now), lastDue(record));
@@ -114,6 +125,22 @@ final class FiringPlan {
       next = dropUnwanted(next, now, events);
     }
     return record.withPlan(text, next);
+  }
+
+  /** Finds a plan that a wrong clock has made, or a longer initial delay than the present one. */
+  private boolean isTooLate(JobRecord record, Instant next, JobTime now) {
+    if (!(schedule instanceof Cron) && record.claim() != null) {
+      return false;
+    } else if (next.equals(checkedNext) && !now.wall().isBefore(checkedAt)) {
+      return false;
+    }
+    Instant expected = first(record, now.wall().plus(MOST_SKEW), now);
+    if (expected != null && next.isAfter(expected.plus(MOST_SKEW))) {
+      return true;
+    }
+    checkedNext = next;
+    checkedAt = now.wall();
+    return false;
   }
 
   private @Nullable Instant dropUnwanted(Instant first, JobTime now, Consumer<JobEvent> events) {
@@ -138,7 +165,7 @@ final class FiringPlan {
 
   /** A firing that only waited for a thread of the leader was not missed, and runs at any age. */
   private boolean isInWindow(Instant due, JobTime now) {
-    return hasLedSince(due, now)
+    return (hasLedSince(due, now) && now.wallAt(failedNanos).isBefore(due.plus(ON_TIME)))
         || Duration.between(due, now.wall()).compareTo(spec.catchUp()) <= 0;
   }
 

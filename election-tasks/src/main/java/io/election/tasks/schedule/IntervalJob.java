@@ -58,4 +58,9 @@ public final class IntervalJob {
   public synchronized void caughtUp() {
     isCatchingUp = false;
   }
+
+  /** A firing that was allowed could not be claimed, so it is owed like a skipped first one. */
+  public synchronized void oweAgain() {
+    isOwed = true;
+  }
 }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 public record JobRunner(String name, Duration ttl, double maxClockDrift, Supplier<String> runIds) {
 
   /** The longest ttl of a run, unless the replica's own is longer (rule J9). */
-  static final Duration LONGEST_TTL = Duration.ofMinutes(1);
+  public static final Duration LONGEST_TTL = Duration.ofMinutes(1);
 
   /** Makes the name fit into a record. */
   public JobRunner {

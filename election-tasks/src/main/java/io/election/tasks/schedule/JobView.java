@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import java.time.Duration;
@@ -75,6 +76,11 @@ final class JobView {
     return record == null
         || record.run() == null
         || (found.paused() == record.paused() && found.runRequested() == record.runRequested());
+  }
+
+  void inheritOutage() {
+    isFailing = true;
+    askedNanos -= runner.ttl().toNanos();
   }
 
   void conflict(JobTime now) {

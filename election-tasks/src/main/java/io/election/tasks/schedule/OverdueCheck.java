@@ -67,7 +67,7 @@ final class OverdueCheck {
   private boolean isClaimedAhead(JobRecord record, JobTime now) {
     return (spec.schedule() instanceof JobSchedule.Cron
             || spec.schedule() instanceof JobSchedule.Stated)
-        && FiringPlan.lastDue(record).isAfter(now.wall().plus(JobRunner.LONGEST_TTL));
+        && FiringPlan.lastDue(record).isAfter(now.wall().plus(FiringPlan.MOST_SKEW));
   }
 
   /** A job that always outlasts its interval is reported only if it takes twice as long. */

@@ -94,6 +94,7 @@ public final class RecordedJob {
   /** Returns whether the record is read at each poll; otherwise a read in each ttl is enough. */
   public boolean isActive(JobTime now) {
     return runOfOther() != null
+        || (lease != null && view.damage != null)
         || (lease == null && nextDue().filter(due -> due.isBefore(now.wall())).isPresent());
   }
 
@@ -102,12 +103,21 @@ public final class RecordedJob {
     return Optional.ofNullable(view.record).map(JobRecord::nextDue);
   }
 
-  /**
-   * Returns whether a drain has to wait, since a firing is being claimed, runs or is being
-   * recorded.
-   */
+  /** Returns whether a firing is being claimed, runs or is being recorded. */
   public boolean isBusy() {
     return waiting != null || lease != null;
+  }
+
+  /** Returns whether a drain has to wait. It does not wait for a write that cannot be made. */
+  public boolean holdsDrains() {
+    return waiting != null
+        || isRunning()
+        || (lease != null && !view.isFailing && view.damage == null);
+  }
+
+  /** J9: notes before the first read that this replica has just had an outage. */
+  public void inheritOutage() {
+    view.inheritOutage();
   }
 
   /** Returns whether code of the job runs on this replica. */
@@ -413,6 +423,7 @@ public final class RecordedJob {
 
   /** A read or a write failed. The write may still take effect. */
   public void failed(JobTime now) {
+    plan.failedNanos = now.nanos();
     view.failure(now);
     refuseIfFailing(now);
   }

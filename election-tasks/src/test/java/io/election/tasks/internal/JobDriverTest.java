@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -160,5 +161,25 @@ class JobDriverTest {
     one.beginStop();
     assertThat(runs(one, "job", DUE)).isFalse();
     assertThat(runs(other, "job", DUE)).isTrue();
+  }
+
+  @Test
+  void laterCallRemembersAnOutageAndLeavesTheRunAlone() throws InterruptedException {
+    JobRecord.Claim claim = new JobRecord.Claim(DUE, null, 1, "cut off", 1, DUE);
+    records.write(
+        JobRecord.of("job", "runOnce")
+            .withRun(claim, new JobRecord.Run("run", Duration.ofMillis(1))),
+        JobStore.NO_VERSION);
+    failure = new LeaseException("connection refused", null);
+    assertThat(runs(one, "job", DUE.plusSeconds(1))).isFalse();
+    failure = null;
+    CompletableFuture<Boolean> later =
+        CompletableFuture.supplyAsync(() -> runs(one, "job", DUE.plusSeconds(2)));
+    for (int reads = 0; reads < 4; reads++) {
+      assertThat(sizesOfReads.poll(30, TimeUnit.SECONDS)).isEqualTo(1);
+    }
+    one.beginStop();
+    assertThat(later.join()).isFalse();
+    assertThat(writes).hasValue(0);
   }
 }

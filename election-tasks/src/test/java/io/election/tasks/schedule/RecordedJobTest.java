@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -238,5 +239,53 @@ class RecordedJobTest {
     assertThat(JobSpec.storableKey(prefix + 1))
         .hasSize(255)
         .isNotEqualTo(JobSpec.storableKey(prefix + 2));
+  }
+
+  @Test
+  void plansAgainAfterAWrongClockHasDroppedFirings() {
+    SteppedJob leader = leader(NIGHTLY, EVENING);
+    leader.jump(ofDays(30));
+    assertThat(leader.record().nextDue()).isEqualTo(MIDNIGHT.plus(ofDays(30)));
+    leader.jump(ofDays(-30));
+    leader.pass(ofMinutes(30));
+    assertThat(leader.run()).contains(MIDNIGHT);
+  }
+
+  @Test
+  void followsAShortenedInitialDelay() {
+    leader(new JobSchedule.Interval(ofDays(1), false, ofDays(30)), EVENING);
+    assertThat(leader(new JobSchedule.Interval(ofDays(1), false, Duration.ZERO), MIDNIGHT).run())
+        .isPresent();
+  }
+
+  @Test
+  void windowCountsAfterAnOutageThatTheLeadershipSurvived() {
+    SteppedJob leader = leaderAtMidnight();
+    leader.pass(ofHours(7));
+    leader.job.failed(leader.now());
+    leader.exchange();
+    assertThat(leader.run()).isEmpty();
+    assertThat(leader.events(JobEvent.Missed.class)).hasSize(1);
+  }
+
+  @Test
+  void keepsReadingARecordThatWasDamagedDuringARun() {
+    SteppedJob leader = leaderAtMidnight();
+    JobEvent.Started run = leader.begin().orElseThrow();
+    leader.job.read(new JobStore.Damaged("no outcome"), leader.now().nanos(), leader.now());
+    leader.job.end(run, null, leader.now());
+    assertThat(leader.job.isActive(leader.now())).isTrue();
+    assertThat(leader.job.holdsDrains()).isFalse();
+    leader.exchange();
+    assertThat(leader.record().run()).isNull();
+  }
+
+  @Test
+  void drainWaitsForTheLastWriteUnlessTheStoreFails() {
+    SteppedJob leader = leaderAtMidnight();
+    leader.job.end(leader.begin().orElseThrow(), null, leader.now());
+    assertThat(leader.job.holdsDrains()).isTrue();
+    leader.job.failed(leader.now());
+    assertThat(leader.job.holdsDrains()).isFalse();
   }
 }

@@ -133,6 +133,9 @@ public final class ScheduledJob implements AutoCloseable {
           boolean runs =
               (recorded == null || recorded() == null)
                   && (isDecided || request.due().filter(this::runsByOwnTimer).isPresent());
+          if (!runs && isDecided && interval != null) {
+            interval.oweAgain();
+          }
           Bound present = bound;
           if (runs && present != null) {
             // The store may appear, and must not repeat this firing.
