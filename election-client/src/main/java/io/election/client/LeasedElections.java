@@ -34,7 +34,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes part in named elections that a server decides which runs anyway, such as a database. There
@@ -119,7 +118,7 @@ public final class LeasedElections implements BackendElections, JobDriver.Source
 
     private final BiFunction<LongSupplier, Duration, LeaseBackend> backend;
     private final ClientOptions options = new ClientOptions();
-    private Function<LeaseBackend, Optional<JobStore>> jobStore = LeaseBackend::jobStore;
+    private boolean keepsJobRecords = true;
     private double maxClockDrift = 0.05;
     private long tokenFloor = TokenFloor.NONE;
 
@@ -192,11 +191,9 @@ public final class LeasedElections implements BackendElections, JobDriver.Source
       return this;
     }
 
-    /**
-     * Keeps the records of jobs in this store, or in none if it is null, instead of the backend's.
-     */
-    public Builder jobStore(@Nullable JobStore store) {
-      this.jobStore = opened -> Optional.ofNullable(store);
+    /** Leaves the backend's job store unused, and this client's leases unmarked. */
+    public Builder withoutJobStore() {
+      this.keepsJobRecords = false;
       return this;
     }
 
@@ -222,7 +219,7 @@ public final class LeasedElections implements BackendElections, JobDriver.Source
           () -> "client " + client.name() + ": who leads is decided by " + opened.description());
       return new LeasedElections(
           opened,
-          jobStore.apply(opened),
+          keepsJobRecords ? opened.jobStore() : Optional.empty(),
           client,
           options.ttl,
           maxClockDrift,

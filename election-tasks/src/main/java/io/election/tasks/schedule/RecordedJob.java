@@ -1,6 +1,5 @@
 package io.election.tasks.schedule;
 
-
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
 import io.election.api.lease.JobRecord.Outcome;

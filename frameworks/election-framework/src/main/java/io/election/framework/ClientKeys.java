@@ -123,7 +123,7 @@ public final class ClientKeys {
             .container(container);
     name.ifPresent(builder::name);
     if (!mayKeepJobs || jobStore == JobStoreChoice.NONE) {
-      builder.jobStore(null);
+      builder.withoutJobStore();
     }
     return refusing("", builder::open);
   }

@@ -95,7 +95,7 @@ final class JobBinding implements DrivenJob.Host {
         () -> {
           skewHolds.add(hold);
           hold.completeOnTimeout(null, reservedUntilNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
-              .thenRun(() -> skewHolds.remove(hold));
+              .thenRun(() -> skewHolds.removeIf(CompletableFuture::isDone));
           endSkewHolds();
         });
     return recorded;
