@@ -246,7 +246,9 @@ final class CdiApplication {
         schedule instanceof JobSchedule.Local ? job.overlapping() : job,
         election,
         container,
-        schedule instanceof JobSchedule.Cron ? use.businessCall(beans).orElse(null) : null);
+        schedule instanceof JobSchedule.Cron
+            ? found.view(use.bean()).flatMap(view -> use.businessCall(view, beans)).orElse(null)
+            : null);
   }
 
   List<String> overdueJobs() {

@@ -30,6 +30,10 @@ import java.util.stream.Stream;
 final class Discovery {
 
   private final Map<Class<?>, List<GuardedUse>> uses = new HashMap<>();
+
+  /** The beans that have their own class as a type. On Payara, our bean manager finds no EJB. */
+  private final Map<Class<?>, Bean<?>> views = new HashMap<>();
+
   private final Set<String> problems = new TreeSet<>();
 
   /** The names of elections as they are written, each with a place where it stands. */
@@ -51,7 +55,7 @@ final class Discovery {
     }
   }
 
-  synchronized void addClass(AnnotatedType<?> type, BeanManager beans) {
+  synchronized void addClass(Bean<?> bean, AnnotatedType<?> type, BeanManager beans) {
     if (type.getJavaClass() == GuardInterceptor.class) {
       return;
     }
@@ -59,6 +63,9 @@ final class Discovery {
     problems.addAll(CdiRules.problems(type, ofClass));
     if (!ofClass.isEmpty()) {
       uses.put(type.getJavaClass(), ofClass);
+      if (bean.getTypes().contains(type.getJavaClass())) {
+        views.put(type.getJavaClass(), bean);
+      }
     }
     for (GuardedUse use : ofClass) {
       if (!use.annotation().value().isEmpty()) {
@@ -92,6 +99,10 @@ final class Discovery {
 
   synchronized Map<Class<?>, List<GuardedUse>> uses() {
     return Map.copyOf(uses);
+  }
+
+  synchronized Optional<Bean<?>> view(Class<?> type) {
+    return Optional.ofNullable(views.get(type));
   }
 
   synchronized List<String> problems() {

@@ -55,7 +55,7 @@ public class ElectionExtension implements Extension {
   void noteBean(@Observes ProcessBean<?> event, BeanManager beans) {
     found.addBean(event.getBean());
     if (event instanceof ProcessManagedBean<?> managed) {
-      found.addClass(managed.getAnnotatedBeanClass(), beans);
+      found.addClass(event.getBean(), managed.getAnnotatedBeanClass(), beans);
     } else if (event instanceof ProcessProducerMethod<?, ?> producer) {
       found.addProducer(producer.getAnnotatedProducerMethod());
     }

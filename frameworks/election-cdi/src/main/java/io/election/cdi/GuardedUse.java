@@ -4,9 +4,9 @@ import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyRules;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
-import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -134,7 +134,7 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
   }
 
   /** Returns a call through the EJB's no-interface view, if that does the same as a timeout. */
-  Optional<Callable<?>> businessCall(BeanManager beans) {
+  Optional<Callable<?>> businessCall(Bean<?> view, BeanManager beans) {
     boolean differs =
         Stream.of(annotated, annotated.getDeclaringType())
             .flatMap(part -> part.getAnnotations().stream())
@@ -147,15 +147,8 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
         || !method().trySetAccessible()) {
       return Optional.empty();
     }
-    return beans.getBeans(bean, Any.Literal.INSTANCE).stream()
-        .filter(view -> view.getBeanClass() == bean)
-        .findFirst()
-        .map(
-            view ->
-                () ->
-                    method()
-                        .invoke(
-                            beans.getReference(view, bean, beans.createCreationalContext(view))));
+    return Optional.of(
+        () -> method().invoke(beans.getReference(view, bean, beans.createCreationalContext(view))));
   }
 
   /** Whether the container calls a method even if it is private. */

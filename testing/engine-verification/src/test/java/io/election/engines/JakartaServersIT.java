@@ -95,25 +95,30 @@ class JakartaServersIT {
   }
 
   @Test
-  void missedAndLateTimeoutsRunOnceWithTheirDueTime() throws Exception {
+  void wildFlyRunsMissedAndLateTimeoutsOnce() throws Exception {
     Path war = buildWar("Invoices.java");
-    try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK)) {
-      try (JakartaServer wildFly = JakartaServer.wildFly(war, database.url())) {
-        wildFly.awaitLines("WFLYSRV0025", 1);
-        catchesUp(wildFly);
-        wildFly.manageWildFly(":suspend(suspend-timeout=60)");
-        List<Instant> before = awaitMissedInvoices(wildFly);
-        assertThat(invoices(wildFly)).as("the runs of a suspended server").isEqualTo(before);
-        wildFly.manageWildFly(":resume");
-        wildFly.awaitLines("invoices of", before.size() + 2L);
-        assertThat(invoices(wildFly))
-            .doesNotHaveDuplicates()
-            .allMatch(due -> due.toEpochMilli() % 30_000 == 0);
-      }
-      try (JakartaServer payara = JakartaServer.payara(war, database.url())) {
-        payara.awaitLines("ready in", 1);
-        catchesUp(payara);
-      }
+    try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK);
+        JakartaServer wildFly = JakartaServer.wildFly(war, database.url())) {
+      wildFly.awaitLines("WFLYSRV0025", 1);
+      catchesUp(wildFly);
+      wildFly.manageWildFly(":suspend(suspend-timeout=60)");
+      List<Instant> before = awaitMissedInvoices(wildFly);
+      assertThat(invoices(wildFly)).as("the runs of a suspended server").isEqualTo(before);
+      wildFly.manageWildFly(":resume");
+      wildFly.awaitLines("invoices of", before.size() + 2L);
+      assertThat(invoices(wildFly))
+          .doesNotHaveDuplicates()
+          .allMatch(due -> due.toEpochMilli() % 30_000 == 0);
+    }
+  }
+
+  @Test
+  void payaraRunsAMissedTimeout() throws Exception {
+    Path war = buildWar("Invoices.java");
+    try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK);
+        JakartaServer payara = JakartaServer.payara(war, database.url())) {
+      payara.awaitLines("ready in", 1);
+      catchesUp(payara);
     }
   }
 
@@ -124,10 +129,11 @@ class JakartaServersIT {
     }
     server.undeploy();
     List<Instant> before = awaitMissedInvoices(server);
+    long catchUps = server.count("#send catches up");
     server.deploy();
-    Instant deployed = Instant.now();
     server.awaitLines("invoices of", before.size() + 1L);
-    assertThat(invoices(server).get(before.size())).isBefore(deployed);
+    assertThat(server.count("#send missed")).isZero();
+    server.awaitLines("#send catches up", catchUps + 1);
   }
 
   /** Waits until the next firing is 3 s late, and returns the runs before the wait. */
