@@ -5,6 +5,7 @@ import io.election.api.Registration;
 import io.election.api.internal.JobStoreFactory.OpenStore;
 import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.LeaseException;
+import io.election.tasks.SuspensionAwareClock;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.schedule.JobRunner;
 import io.election.tasks.schedule.JobSpec;
@@ -53,7 +54,7 @@ final class DatabaseJobs implements LeaderMarks {
       close();
       throw refused;
     }
-    JobDriver driver = new JobDriver(opened.store(), this, runner, System::nanoTime);
+    JobDriver driver = new JobDriver(opened.store(), this, runner, new SuspensionAwareClock());
     Runnable stop =
         () -> {
           driver.beginStop();
