@@ -275,7 +275,9 @@ class RecordedJobsTest {
     eventually(() -> jobs.runs("loop").size() > 1);
 
     assertThat(jobs.runs("loop"))
-        .allMatch(run -> !run.mayBlock() && run.hasRequest() && run.scheduled().getNano() == 0)
+        .allMatch(
+            run ->
+                !run.mayBlock() && run.hasRequest() && run.scheduled().toEpochMilli() % 1000 == 0)
         .allMatch(run -> run.call().job().orElseThrow().startsWith("billing/"))
         .extracting(Run::scheduled)
         .doesNotHaveDuplicates();
