@@ -143,10 +143,16 @@ final class SqlFailures {
   }
 
   /**
-   * Whether the user may not create a table. In PostgreSQL an event trigger can forbid that too.
+   * Whether the user may not create a table. In PostgreSQL an event trigger or a proxy can forbid
+   * that too.
    */
   static boolean forbidsCreation(SQLException failure) {
-    return isDenied(failure) || has(failure, "P0001");
+    return isDenied(failure) || has(failure, "P0001", "0A000");
+  }
+
+  /** Whether the table is another one of the same name. */
+  static boolean lacksColumn(SQLException failure) {
+    return has(failure, "42703", "42S22");
   }
 
   static boolean isDenied(SQLException failure) {
@@ -160,8 +166,13 @@ final class SqlFailures {
     if (isDenied(failure)) {
       return "; grant SELECT, INSERT and UPDATE on the table of " + contents;
     }
-    if (has(failure, "42703", "42S22")) {
-      return "; the table is not one of " + contents + ": name another one in election.jdbc.table";
+    if (lacksColumn(failure)) {
+      // Replicas with different lease tables would both lead.
+      return "; the table is not one of "
+          + contents
+          + (contents.equals(TableKind.LEASES.contents())
+              ? ": name another one in election.jdbc.table"
+              : ": rename it");
     }
     return "";
   }

@@ -201,7 +201,7 @@ final class TableSetup {
     boolean isRefusal =
         failure instanceof Unusable unusable
             ? unusable.isRefusal && pinned.get() == null
-            : SqlFailures.isDenied(failure);
+            : SqlFailures.isDenied(failure) || SqlFailures.lacksColumn(failure);
     String message = String.valueOf(worded.getMessage());
     return isRefusal
         ? LeaseException.permanent(message, failure)

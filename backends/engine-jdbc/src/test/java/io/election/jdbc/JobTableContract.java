@@ -8,6 +8,7 @@ import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.client.LeasedElections;
+import io.election.client.finder.LeaderSearch.Attempt;
 import io.election.contracts.lease.JobStoreContract;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -257,5 +258,12 @@ abstract class JobTableContract extends DatabaseTestBase {
       create(jobs(table(url, JdbcOptions.defaults().schema(schema).table(name))));
     }
     assertThat(column(url, "SELECT name FROM " + schema + ".locks_job")).isEqualTo(BILLING);
+  }
+
+  @Test
+  void applicationsOwnTableOfThatNameIsARefusal() throws Exception {
+    Servers.execute(url, "CREATE TABLE election_job (name VARCHAR(9) PRIMARY KEY)");
+    JobStore store = jobs(table(url));
+    assertFails(() -> store.read(BILLING), true, "rename it");
   }
 }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps each job record in an annotation of a Lease object of its own. That Lease names no
@@ -28,6 +29,9 @@ final class JobObjects implements JobStore {
 
   /** More records are read by a list, which also returns those of other applications. */
   private static final int GETS_AT_ONCE = 8;
+
+  /** The answers of a role and of an admission policy. */
+  private static final Set<Integer> REFUSALS = Set.of(400, HTTP_FORBIDDEN, 422);
 
   private final LeaseRequests requests;
 
@@ -99,6 +103,9 @@ final class JobObjects implements JobStore {
     metadata.withObjectProperty("labels").put(JOB, "true");
     metadata.withObjectProperty("annotations").put(JOB, json);
     LeaseFormat.renew(lease.withObjectProperty("spec"), Instant.now());
+    if (isNew) {
+      requireMayUpdate(name, lease.deepCopy());
+    }
     ApiReply reply =
         isNew ? requests.create(lease.toString()) : requests.update(name, lease.toString());
     if (reply.status() == HTTP_CONFLICT || (reply.status() == HTTP_NOT_FOUND && !isNew)) {
@@ -112,10 +119,26 @@ final class JobObjects implements JobStore {
     return Optional.of(LeaseFormat.version(written));
   }
 
-  private ObjectNode lease(ApiReply reply) throws LeaseException {
+  /**
+   * A role can limit updates to named Leases, but not creations. A record that cannot be updated
+   * would stop its job, so an update that the uid makes fail comes first.
+   */
+  private void requireMayUpdate(String name, ObjectNode probe) throws LeaseException {
+    probe.withObjectProperty("metadata").put("uid", "none");
+    ApiReply reply = requests.update(name, probe.toString());
     if (reply.status() == HTTP_FORBIDDEN) {
-      throw LeaseException.permanent(
-          reply.refusal(requests.namespace()) + "; allow a Lease named job.* for each job", null);
+      throw refusal(reply);
+    }
+  }
+
+  private LeaseException refusal(ApiReply reply) {
+    return LeaseException.permanent(
+        reply.refusal(requests.namespace()) + "; allow a Lease named job.* for each job", null);
+  }
+
+  private ObjectNode lease(ApiReply reply) throws LeaseException {
+    if (REFUSALS.contains(reply.status())) {
+      throw refusal(reply);
     }
     return reply.lease(requests.namespace());
   }

@@ -63,6 +63,7 @@ final class ApiServer implements LeaseServer {
   volatile String message = "";
   volatile String retryAfter = "";
   volatile boolean forbidsLists;
+  volatile boolean forbidsUpdates;
 
   /** The name of a Lease that may not be written. */
   volatile String deniedLease = "";
@@ -160,7 +161,7 @@ final class ApiServer implements LeaseServer {
   private synchronized Answer write(String method, ObjectNode sent) {
     ObjectNode metadata = sent.withObjectProperty("metadata");
     String name = metadata.get("name").asText();
-    if (name.equals(deniedLease)) {
+    if (name.equals(deniedLease) || (forbidsUpdates && method.equals("PUT"))) {
       return failure(403);
     }
     ObjectNode before = leases.get(name);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Job records and reservations in Lease objects. */
 class JobObjectsTest extends JobStoreContract {
@@ -107,16 +106,16 @@ class JobObjectsTest extends JobStoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {401, 403, 429, 503})
-  void onlyForbiddenIsPermanent(int status) {
+  @CsvSource({"400, true", "401, false", "403, true", "422, true", "429, false", "503, false"})
+  void onlyARefusalIsPermanent(int status, boolean isPermanent) {
     JobStore store = newStore();
     server.refusal = status;
     assertThatExceptionOfType(LeaseException.class)
         .isThrownBy(() -> store.read(List.of("billing")))
-        .matches(thrown -> thrown.isPermanent() == (status == 403));
+        .matches(thrown -> thrown.isPermanent() == isPermanent);
     assertThatExceptionOfType(LeaseException.class)
         .isThrownBy(() -> store.write(RECORD, NO_VERSION))
-        .matches(thrown -> thrown.isPermanent() == (status == 403));
+        .matches(thrown -> thrown.isPermanent() == isPermanent);
   }
 
   @Test
@@ -139,5 +138,14 @@ class JobObjectsTest extends JobStoreContract {
         .isEqualTo(
             new LeaseRecord(
                 "billing", null, 1, Duration.ofSeconds(seconds), "(keeps job records)"));
+  }
+
+  @Test
+  void createsNoRecordThatTheRoleCannotUpdate() {
+    server.forbidsUpdates = true;
+    assertThatExceptionOfType(LeaseException.class)
+        .isThrownBy(() -> newStore().write(RECORD, NO_VERSION))
+        .matches(LeaseException::isPermanent);
+    assertThat(server.isEmpty()).isTrue();
   }
 }
