@@ -4,7 +4,9 @@ import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.GuardedCall;
+import io.smallrye.mutiny.Context;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.unchecked.Unchecked;
 import jakarta.annotation.Priority;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
@@ -12,6 +14,7 @@ import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,9 @@ class LeaderOnlyInterceptor {
   /** Security comes earlier, at 0; request contexts come at 100 and transactions at 200. */
   static final int OUTSIDE_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 50;
 
+  /** The key of a job's call in the context of its subscription, which outlasts the thread. */
+  private static final String RUN = "io.election.run";
+
   private final ElectionBeans beans;
   private final Map<Use, LeaderOnlyMethod> methods = new ConcurrentHashMap<>();
 
@@ -45,13 +51,18 @@ class LeaderOnlyInterceptor {
   @AroundInvoke
   @Nullable Object call(InvocationContext context) throws Exception {
     return context.getMethod().getReturnType() == Uni.class
-        ? Uni.createFrom().deferred(() -> whenSubscribed(context))
+        ? Uni.createFrom().context(Unchecked.function(shared -> whenSubscribed(context, shared)))
         : method(context).call(context::proceed);
   }
 
-  private Uni<?> whenSubscribed(InvocationContext context) {
+  private Uni<?> whenSubscribed(InvocationContext context, Context shared) throws Exception {
     LeaderOnlyMethod method = method(context);
-    GuardedCall call = method.begin();
+    GuardedCall run = shared.<Optional<GuardedCall>>getOrElse(RUN, Optional::empty).orElse(null);
+    GuardedCall call = run == null ? method.begin() : run.include(method::begin);
+    if (run == null && call.isOfRun()) {
+      shared.put(RUN, Optional.of(call));
+      call.onEnd(() -> shared.delete(RUN));
+    }
     return begun(context, method, call).onTermination().invoke(call::end);
   }
 

@@ -163,6 +163,31 @@ class RecordedJobsTest {
       return Uni.createFrom().failure(new IllegalStateException("no paper"));
     }
 
+    @Scheduled(identity = "resumed", every = "24h")
+    @JobOptions(id = "resumed")
+    @LeaderOnly
+    void resumed(ScheduledExecution execution) {
+      note(execution);
+    }
+
+    @Scheduled(identity = "steps", every = "24h")
+    @JobOptions(id = "steps")
+    @LeaderOnly
+    Uni<Void> steps() {
+      return Uni.createFrom()
+          .voidItem()
+          .onItem()
+          .delayIt()
+          .by(Duration.ofMillis(50))
+          .chain(this::step);
+    }
+
+    @LeaderOnly
+    Uni<Void> step() {
+      events.add("step in " + LeaderCall.current().job());
+      return Uni.createFrom().voidItem();
+    }
+
     @Scheduled(identity = "loop", cron = EACH_SECOND)
     @NonBlocking
     @LeaderOnly("billing")
@@ -232,6 +257,7 @@ class RecordedJobsTest {
           .atMost(Duration.ofSeconds(60))
           .until(jobs.runs::isEmpty);
       scheduler.pause("paused");
+      scheduler.pause("resumed");
       scheduler.resume();
     }
   }
@@ -259,6 +285,26 @@ class RecordedJobsTest {
     eventually(() -> jobs.events.contains("unwanted skipped"));
 
     assertThat(jobs.runs).extracting(Run::id).doesNotContain("unwanted", "paused");
+  }
+
+  @Test
+  void pausedIntervalRunsWhenItIsResumed() {
+    eventually(() -> backend.record("yearly/3").nextDue().isAfter(backend.missed));
+    await()
+        .during(Duration.ofSeconds(1))
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> jobs.runs("resumed").isEmpty());
+
+    scheduler.resume("resumed");
+
+    eventually(() -> jobs.runs("resumed").size() == 1);
+  }
+
+  @Test
+  void guardedUniAfterAnAsynchronousStepBelongsToTheRun() {
+    eventually(() -> jobs.events.contains("steps done"));
+
+    assertThat(jobs.events).contains("step in Optional[orders/steps]");
   }
 
   @Test

@@ -159,7 +159,9 @@ final class LeaderJob implements JobTimer {
         }
         invoker.invoke(
             new DueExecution(scheduler.get().getScheduledJob(id), Instant.now(), Instant.now()));
-      } else if (wasSchedulerPaused || scheduler.get().isPaused(id)) {
+      } else if (!schedule.cron().isEmpty()
+          && (wasSchedulerPaused || scheduler.get().isPaused(id))) {
+        // An interval stays owed, since the scheduler itself would fire it when it is resumed.
         job.fireOnDemand().ifPresent(Firing::skip);
       }
     } catch (Exception failure) {
