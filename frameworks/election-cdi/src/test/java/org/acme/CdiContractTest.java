@@ -1,10 +1,12 @@
 package org.acme;
 
+import static io.election.fixtures.servers.LocalHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
 import io.election.api.Elections;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeadershipAcquired;
 import io.election.layers.ContractWork;
@@ -24,6 +26,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
@@ -63,6 +66,9 @@ class CdiContractTest extends FrameworkContract {
     @Asynchronous(runAt = @Schedule(cron = "* * * * * *"))
     @LeaderOnly(CRON)
     void cron() {
+      // A firing just before a full second counts as an early one of that second.
+      Instant due = LeaderCall.current().due().orElseThrow();
+      await(() -> !Instant.now().isBefore(due));
       onCron();
     }
 

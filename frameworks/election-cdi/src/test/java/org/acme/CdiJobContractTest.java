@@ -237,14 +237,17 @@ class CdiJobContractTest extends JobContract {
   }
 
   @Test
-  void createdTimersShareARecordAndDoNotSkipEachOther() {
+  void createdTimersHaveNoRecordAndDoNotSkipEachOther() {
+    Timer calendar = EjbServer.timer(new ScheduleExpression().second("*").minute("*").hour("*"));
     List<Synchronization> open =
-        List.of(run("created", EjbServer.timer(null)), run("created", EjbServer.timer(null)));
+        List.of(run("created", calendar), run("created", EjbServer.timer(null)));
     open.forEach(each -> each.afterCompletion(Status.STATUS_COMMITTED));
-    await(() -> record("created").lastSuccess() != null);
 
     assertThat(timeOut("created", NEW_YEAR)).as("a timeout from before this leadership").isEmpty();
-    assertThat(runs("created")).hasSize(2);
+    assertThat(runs("created")).hasSize(2).allMatch(run -> run.job().isEmpty());
+    assertThat(runs("created"))
+        .as("an interval timer makes a direct call")
+        .anyMatch(run -> run.due().isEmpty());
   }
 
   @Test

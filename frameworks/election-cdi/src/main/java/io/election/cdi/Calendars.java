@@ -7,6 +7,7 @@ import jakarta.enterprise.concurrent.Schedule;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -30,7 +31,7 @@ final class Calendars {
    */
   static Optional<JobSchedule.Cron> of(String cron, ZoneId zone, boolean statesHours) {
     try {
-      CronTrigger trigger = new CronTrigger(cron, statesHours ? ZoneOffset.UTC : zone);
+      CronTrigger trigger = probe(new CronTrigger(cron, statesHours ? ZoneOffset.UTC : zone));
       return Optional.of(
           new JobSchedule.Cron(cron + " " + zone, after -> next(trigger, after, zone)));
     } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
@@ -58,7 +59,7 @@ final class Calendars {
             each.cron().isEmpty()
                 ? Stream.of(fields).map(Calendars::field).collect(Collectors.joining(" "))
                 : each.cron();
-        triggers.add(new CronTrigger(cron, zone));
+        triggers.add(probe(new CronTrigger(cron, zone)));
         texts.add(cron + " " + zone);
       }
       return Optional.of(
@@ -71,6 +72,14 @@ final class Calendars {
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException wrong) {
       return Optional.empty();
     }
+  }
+
+  /** Early versions throw before the first stated hour of a matching day, so it asks for one. */
+  static CronTrigger probe(CronTrigger trigger) {
+    ZoneId zone = trigger.getZoneId();
+    next(trigger, Instant.EPOCH, zone)
+        .ifPresent(due -> next(trigger, due.atZone(zone).with(LocalTime.MIN).toInstant(), zone));
+    return trigger;
   }
 
   private static String field(Object array) {

@@ -240,10 +240,9 @@ final class CdiApplication {
             schedule,
             use.annotated().getAnnotation(JobOptions.class),
             key -> Optional.ofNullable(keys.value(key)));
-    // A local schedule stands for any number of timers, which must not skip each other.
     return new ServerJob(
         jobs(),
-        schedule instanceof JobSchedule.Local ? job.overlapping() : job,
+        job,
         election,
         container,
         schedule instanceof JobSchedule.Cron

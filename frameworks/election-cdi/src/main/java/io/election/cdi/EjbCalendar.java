@@ -1,7 +1,6 @@
 package io.election.cdi;
 
 import io.election.tasks.schedule.JobSchedule;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +20,10 @@ record EjbCalendar(
     String zone,
     String info) {
 
-  /** A timer that counts on a monotonic clock may fire a moment before the wall clock says so. */
-  private static final Duration EARLINESS = Duration.ofMillis(100);
-
+  /** The seconds alone count if the other fields cannot be read. */
   Instant lastDue(Instant now) {
-    return ServerJob.lastDue(times(), now.plus(EARLINESS));
+    return ServerJob.lastDue(
+        times().or(new EjbCalendar(second, "*", "*", "*", "*", "*", "*", "", "")::times), now);
   }
 
   /** Returns the times; empty if {@code CronTrigger} has no form for the days. */

@@ -110,20 +110,19 @@ final class MethodGuard {
                   + " is @LeaderOnly and has a persistent timer, which may fire on one replica only; a follower skips the firing, so create the timer with persistent = false on each replica");
     }
     Optional<EjbCalendar> calendar = EjbTimers.calendar(timer);
-    Instant next = EjbTimers.next(timer).orElse(null);
     ServerJob job = calendar.map(automatic::get).orElse(other);
-    // A single-action timer is no schedule, and the application may expect a follower to throw.
-    if (job == null || (calendar.isEmpty() && (next == null || !election.isLeader()))) {
+    // Interval and single-action timers have no due time on which the replicas agree.
+    if (job == null || calendar.isEmpty()) {
       callDirectly(context);
       return;
     }
-    Instant due = calendar.map(times -> times.lastDue(Instant.now())).orElseGet(Instant::now);
+    Instant due = calendar.get().lastDue(Instant.now());
     // The EJB specification promises a retry after a rollback, but the firing is claimed already.
     boolean isRetry = !job.equals(other) && due.equals(job.uncommitted);
     run(
         isRetry
             ? Optional.of(GuardedCall.ofFiring(election, method.description(), due))
-            : job.claim(due, next, method),
+            : job.claim(due, EjbTimers.next(timer).orElse(null), method),
         () -> {
           job.uncommitted = due;
           return proceedToCommit(context).thenRun(() -> job.uncommitted = null);

@@ -30,6 +30,7 @@ final class ServerJob implements JobTimer {
   private static final Duration LONGEST_LOOK_BACK = Duration.ofDays(16 * 366);
 
   private final String method;
+  private final boolean hasRecord;
   private final ServerContainer container;
   private final @Nullable Callable<?> businessCall;
   private final ScheduledJob job;
@@ -55,13 +56,22 @@ final class ServerJob implements JobTimer {
       ServerContainer container,
       @Nullable Callable<?> businessCall) {
     this.method = declaration.method();
+    this.hasRecord = !(declaration.schedule() instanceof JobSchedule.Local);
     this.container = container;
     this.businessCall = businessCall;
     this.job = guards.job(declaration, () -> election, this);
   }
 
-  /** Returns the latest of these times, since no API says when a firing was due. */
-  static Instant lastDue(Optional<JobSchedule.Cron> times, Instant limit) {
+  /**
+   * Returns the due time of a firing, which no API tells. A timer on a monotonic clock may be early
+   * by under a second. If the last time is under a second ago too, lateness is more likely.
+   */
+  static Instant lastDue(Optional<JobSchedule.Cron> times, Instant now) {
+    Instant last = latest(times, now.plusMillis(100));
+    return last.isAfter(now.minusSeconds(1)) ? last : latest(times, now.plusMillis(999));
+  }
+
+  private static Instant latest(Optional<JobSchedule.Cron> times, Instant limit) {
     for (long back = 1; times.isPresent() && back < LONGEST_LOOK_BACK.toSeconds(); back *= 2) {
       Instant first = times.get().next().apply(limit.minusSeconds(back)).orElse(Instant.MAX);
       if (!first.isAfter(limit)) {
@@ -95,6 +105,11 @@ final class ServerJob implements JobTimer {
   @Override
   public Instant nextFiring() {
     return Instant.now();
+  }
+
+  @Override
+  public boolean hasRecord() {
+    return hasRecord;
   }
 
   @Override

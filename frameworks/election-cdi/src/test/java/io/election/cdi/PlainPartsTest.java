@@ -1,8 +1,13 @@
 package io.election.cdi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIndexOutOfBoundsException;
 
+import jakarta.enterprise.concurrent.CronTrigger;
+import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -22,6 +27,12 @@ class PlainPartsTest {
           30;*;*;*;*        | 01-01T12:00:10     | 01-01T11:59:30 | true
           0;*;*;*;*         | 01-01T11:59:59.990 | 01-01T12:00:00 | true
           *;*;*;*;*         | 01-01T12:00:41.500 | 01-01T12:00:41 | true
+          *;*;*;*;*         | 01-01T12:00:41.850 | 01-01T12:00:41 | true
+          *;*;*;*;*         | 01-01T12:00:41.999 | 01-01T12:00:42 | true
+          0;0;3;*;*         | 01-02T01:59:59.999 | 01-02T02:00:00 | true
+          0;0;3;*;*         | 01-02T01:59:59.100 | 01-02T02:00:00 | true
+          0;0;3;*;*         | 01-02T01:59:59     | 01-01T02:00:00 | true
+          0;0;unread;*;*    | 01-01T12:00:41     | 01-01T12:00:00 | false
           */15;*;*;*;*      | 01-01T12:00:41.500 | 01-01T12:00:30 | true
           20/15;*;*;*;*     | 01-01T12:00:10     | 01-01T11:59:50 | true
           5-10;*;*;*;*      | 01-01T12:00:07.500 | 01-01T12:00:07 | true
@@ -69,6 +80,22 @@ class PlainPartsTest {
   })
   void versionsOfAnArchiveShareOneElection(String archive, String election) {
     assertThat(ServerResources.withoutVersion(archive)).isEqualTo(election);
+  }
+
+  @Test
+  void probeFindsATriggerThatThrowsBeforeItsFirstHour() {
+    CronTrigger early =
+        new CronTrigger("0 0 1 * * MON", ZoneOffset.UTC) {
+          @Override
+          protected ZonedDateTime next(ZonedDateTime from) {
+            if (from.getDayOfWeek() == DayOfWeek.MONDAY && from.getHour() < 1) {
+              throw new ArrayIndexOutOfBoundsException(-1);
+            }
+            return super.next(from);
+          }
+        };
+
+    assertThatIndexOutOfBoundsException().isThrownBy(() -> Calendars.probe(early));
   }
 
   @Test

@@ -19,6 +19,11 @@ public interface JobTimer {
     return true;
   }
 
+  /** Returns false if it stands for any number of timers, which one record cannot tell apart. */
+  default boolean hasRecord() {
+    return true;
+  }
+
   /** Returns whether it fires during an earlier run. That counts only without a store (rule J1). */
   default boolean overlaps() {
     return false;

@@ -163,7 +163,7 @@ public final class ScheduledJob implements AutoCloseable {
   private @Nullable DrivenJob recorded() {
     Election deciding = election.get();
     JobRecords records = guards.records(deciding).orElse(null);
-    if (records == null) {
+    if (records == null || !timer.hasRecord()) {
       return null;
     }
     DrivenJob job = records.driver().isPresent() ? bind(records, deciding) : null;
