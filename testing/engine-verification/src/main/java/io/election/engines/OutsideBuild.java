@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
@@ -20,19 +21,34 @@ import java.util.stream.Stream;
  */
 final class OutsideBuild {
 
-  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+  static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
   private final Path repository;
   private final String version;
 
-  /** Makes the repository in this directory. */
+  /**
+   * Makes the repository in this directory. Only the modules that this one depends on are sure to
+   * be built, and get a jar.
+   */
   OutsideBuild(Path directory) throws IOException {
+    this(
+        directory,
+        ROOT,
+        target -> System.getProperty("java.class.path").contains(target + File.separator));
+  }
+
+  /** The same with every compiled module of a checkout. */
+  OutsideBuild(Path directory, Path checkout) throws IOException {
+    this(directory, checkout, target -> true);
+  }
+
+  private OutsideBuild(Path directory, Path checkout, Predicate<Path> isBuilt) throws IOException {
     this.repository = directory.resolve("repository");
-    String parent = Files.readString(ROOT.resolve("pom.xml"));
+    String parent = Files.readString(checkout.resolve("pom.xml"));
     this.version = values(parent, "version").get(0);
-    publish(ROOT);
+    publish(checkout, isBuilt);
     for (String module : values(parent, "module")) {
-      publish(ROOT.resolve(module));
+      publish(checkout.resolve(module), isBuilt);
     }
     Path downloaded =
         Path.of(
@@ -58,15 +74,14 @@ final class OutsideBuild {
     return found.results().map(match -> match.group(1)).toList();
   }
 
-  /** Only the modules that this one depends on are sure to be built, and get a jar. */
-  private void publish(Path module) throws IOException {
+  private void publish(Path module, Predicate<Path> isBuilt) throws IOException {
     String pom = Files.readString(module.resolve("pom.xml"));
     String artifact = values(pom.replaceFirst("(?s)<parent>.*</parent>", ""), "artifactId").get(0);
     Path folder = repository.resolve(Path.of("io", "election", artifact, version));
     Files.createDirectories(folder);
     Files.writeString(folder.resolve(artifact + "-" + version + ".pom"), pom);
     Path target = module.resolve("target");
-    if (System.getProperty("java.class.path").contains(target + File.separator)) {
+    if (isBuilt.test(target)) {
       String jar = folder.resolve(artifact + "-" + version + ".jar").toString();
       String classes = target.resolve("classes").toString();
       ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();

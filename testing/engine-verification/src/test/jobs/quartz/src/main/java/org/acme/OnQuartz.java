@@ -1,0 +1,45 @@
+package org.acme;
+
+import org.acme.journal.Work;
+import org.quartz.CronScheduleBuilder;
+import org.quartz.DisallowConcurrentExecution;
+import org.quartz.Job;
+import org.quartz.JobBuilder;
+import org.quartz.JobDetail;
+import org.quartz.JobExecutionContext;
+import org.quartz.Trigger;
+import org.quartz.TriggerBuilder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration
+class OnQuartz {
+
+  @DisallowConcurrentExecution
+  public static class Report implements Job {
+    @Override
+    public void execute(JobExecutionContext context) {
+      // A recovery has the time of the firing that it repeats.
+      long due = context.getScheduledFireTime().getTime();
+      Work.run(due, due, due);
+    }
+  }
+
+  @Bean
+  JobDetail report() {
+    return JobBuilder.newJob(Report.class)
+        .withIdentity("report")
+        .storeDurably()
+        .requestRecovery()
+        .build();
+  }
+
+  @Bean
+  Trigger schedule(JobDetail report) {
+    return TriggerBuilder.newTrigger()
+        .forJob(report)
+        .withIdentity("report")
+        .withSchedule(CronScheduleBuilder.cronSchedule(Work.CRON))
+        .build();
+  }
+}
