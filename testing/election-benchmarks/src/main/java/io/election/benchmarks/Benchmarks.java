@@ -15,6 +15,8 @@ public final class Benchmarks {
         engines      fail-over of clients on each engine
         guest        many names on a distant server, and a locked row
         database     statements and row versions on PostgreSQL, and outages of all replicas
+        jobs         a cron job under faults, beside ShedLock, db-scheduler and Quartz
+        job-costs    statements for idle jobs, and writes for a run
       BENCHMARK --help lists its options with their defaults.
       """;
 
@@ -36,6 +38,8 @@ public final class Benchmarks {
         case "engines" -> new EnginesBenchmark(options).run();
         case "guest" -> new GuestBenchmark(options).run();
         case "database" -> new DatabaseBenchmark(options).run();
+        case "jobs" -> new JobsBenchmark(options).run();
+        case "job-costs" -> new JobCostsBenchmark(options).run();
         default -> throw new BenchmarkOptions.Unusable(USAGE.strip());
       }
     } catch (BenchmarkOptions.Unusable unusable) {
