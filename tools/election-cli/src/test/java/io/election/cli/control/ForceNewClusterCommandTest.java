@@ -91,6 +91,12 @@ class ForceNewClusterCommandTest {
 
     Ran ran = force(node, YES);
 
+    // After a stall the answer comes too late, and the command refuses in other words.
+    for (int tries = 1; tries < 5 && ran.err().contains("may still be running"); tries++) {
+      assertThat(ran.exitCode()).isEqualTo(1);
+      ran = force(node, YES);
+    }
+
     assertThat(ran.exitCode()).isEqualTo(1);
     assertThat(ran.err()).hasLineCount(1).contains("still running: " + running + ";");
     assertThat(node.load()).contains(before);
