@@ -4,7 +4,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Shows the meters of scheduled jobs. The job is the value of the tag {@code method}. */
-@FunctionalInterface
 public interface JobMetrics {
 
   /** Shows how many firings of a job will never run. */
