@@ -123,7 +123,11 @@ final class RecordingJobReplica extends JobReplica {
     isCalling = true;
     if (!isConnected() || (world.hasAllFaults() && world.random.nextInt(25) == 0)) {
       if (isConnected()) {
-        world.after(world.random.nextLong(600), request::get);
+        world.after(
+            world.random.nextLong(600),
+            () -> {
+              var unused = request.get();
+            });
       }
       deliver(
           world.random.nextLong(isConnected() ? 200 : 1_000),
