@@ -51,7 +51,7 @@ import java.util.function.LongSupplier;
  * time, {@link Election#isLeader} is false before anybody else leads, and its tasks are interrupted
  * before that. Its threads keep no process alive. Safe for use by any thread.
  */
-public final class LeasedElections implements BackendElections, JobDriver.Source, AutoCloseable {
+public final class LeasedElections implements BackendElections, AutoCloseable {
 
   /** In less, a leader that only pauses would be replaced all the time. */
   public static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
@@ -271,7 +271,7 @@ public final class LeasedElections implements BackendElections, JobDriver.Source
         : BackendElections.super.runOnce(id, due, task);
   }
 
-  @Override
+  /** Serves the framework layers. An application does not need it. */
   public Optional<JobDriver> jobDriver() {
     return jobs;
   }

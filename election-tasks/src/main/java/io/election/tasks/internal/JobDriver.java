@@ -33,13 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobDriver {
 
-  /** Elections that may have a job store. */
-  public interface Source {
-
-    /** Serves the framework layers. An application does not need it. */
-    Optional<JobDriver> jobDriver();
-  }
-
   private static final Logger LOG = QueuedLogger.create();
 
   /** All records are read at every fifth poll, so that an operator's change is seen. */
