@@ -33,10 +33,18 @@ public interface LeaderCall {
   }
 
   /**
-   * Returns whether a lease covers this call at this instant. A job with a record has a lease of
-   * its own, which outlasts a change of leader, and which it can resume until the run is abandoned.
+   * Returns whether a lease covers this call at this instant. It stays true during a drain, and a
+   * later leadership does not count. A job with a record has a lease of its own, which outlasts a
+   * change of leader, and which it can resume until the run is abandoned.
    */
   boolean mayWork();
+
+  /**
+   * Asks for an interrupt of the method's thread when its replica has lost the leadership and
+   * {@link #mayWork} is false. A drain does not interrupt it. It has no effect in {@link
+   * Elections#runOnce}.
+   */
+  default void interruptOnLoss() {}
 
   /** Returns the fencing token under which the call began. */
   long token();

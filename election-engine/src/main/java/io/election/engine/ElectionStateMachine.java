@@ -172,6 +172,13 @@ public final class ElectionStateMachine {
     return handOverRule.drainUntilNanos();
   }
 
+  /** The end of the lease that covers the work of a drain (rule R2), or {@link View#NO_LEASE}. */
+  public long drainLeaseUntilNanos() {
+    return drainUntilNanos() != null && node.role() instanceof HandingOverState draining
+        ? draining.leader().lease().untilNanos()
+        : View.NO_LEASE;
+  }
+
   private boolean hasOverslept() {
     return node.now() - node.timings.heartbeatNanos() > wakeUpAtNanos;
   }

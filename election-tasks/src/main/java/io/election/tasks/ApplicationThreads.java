@@ -26,6 +26,7 @@ public final class ApplicationThreads implements AutoCloseable {
   final Watch watch;
   final HangingListener hanging;
   final DrainLog drains;
+  final OutlastingCalls outlasting;
   final Worker events;
   private final Set<ApplicationWork> works = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -48,6 +49,8 @@ public final class ApplicationThreads implements AutoCloseable {
     drains = new DrainLog(owner, clock);
     watch.attend(hanging);
     watch.attend(drains);
+    outlasting = new OutlastingCalls(clock);
+    watch.attend(outlasting);
     watch.start();
   }
 

@@ -147,6 +147,7 @@ public final class ApplicationWork {
 
   /** A leadership began, and is shown. */
   public void leadershipBegan(LeadershipAcquired event) {
+    calls.decided();
     waits.leadershipBegan();
     tell(event);
   }
@@ -159,6 +160,8 @@ public final class ApplicationWork {
    *     not in any bounded time
    */
   public CompletionStage<Void> leadershipEnded(LeadershipLost event) {
+    threads.outlasting.add(calls.guarded());
+    threads.watch.look();
     return CompletableFuture.allOf(tell(event), tasks.ended(event.term()), calls.ended());
   }
 
@@ -205,6 +208,7 @@ public final class ApplicationWork {
 
   /** There will be no leadership any more. */
   public void stopWaiting() {
+    calls.decided();
     waits.stop();
   }
 
@@ -214,6 +218,7 @@ public final class ApplicationWork {
    * @return completes when no task is left; not in any bounded time
    */
   public CompletableFuture<Void> end() {
+    calls.decided();
     waits.stop();
     tasks.withdrawAll();
     CompletableFuture<Void> ended = tasks.ended(Long.MAX_VALUE);

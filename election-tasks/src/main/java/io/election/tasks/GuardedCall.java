@@ -38,7 +38,9 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   private final @Nullable ClaimedRun run;
 
   private final @Nullable Instant due;
+  private final boolean isInner;
   private volatile @Nullable Throwable failure;
+  private volatile boolean wantsInterrupt;
 
   private volatile @Nullable GuardedCall outer;
 
@@ -46,8 +48,13 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   private @Nullable Thread thread;
 
   private GuardedCall(
-      Election election, String description, @Nullable ClaimedRun run, @Nullable Instant due) {
+      Election election,
+      String description,
+      @Nullable ClaimedRun run,
+      @Nullable Instant due,
+      @Nullable GuardedCall around) {
     super(description);
+    this.isInner = around != null;
     this.run = run;
     this.due = due;
     this.election = election;
@@ -55,9 +62,10 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
     if (awaitedBy != null) {
       // Before the lease is read, so that no hand-over slips in between.
       awaitedBy.add(this);
-      this.leadership = election.leadership().orElse(null);
+      this.leadership = around != null ? around.leadership : election.leadership().orElse(null);
       // J5: a claimed firing runs even if a drain has begun.
-      this.leads = run != null ? run.mayWork() : leadership != null;
+      this.leads =
+          around != null ? around.mayWork() : run != null ? run.mayWork() : leadership != null;
     } else {
       // An application's test may stub isLeader() alone.
       this.leads = election.isLeader();
@@ -73,19 +81,19 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   public static GuardedCall begin(Election election, String description) {
     if (LeaderCall.find().orElse(null) instanceof GuardedCall around
         && around.election.equals(election)) {
-      return new GuardedCall(election, description, around.run, around.due);
+      return new GuardedCall(election, description, around.run, around.due, around);
     }
-    return new GuardedCall(election, description, null, null);
+    return new GuardedCall(election, description, null, null, null);
   }
 
   /** Begins the call of a firing that has no record. */
   public static GuardedCall ofFiring(Election election, String description, Instant due) {
-    return new GuardedCall(election, description, null, due);
+    return new GuardedCall(election, description, null, due, null);
   }
 
   /** Begins the call that carries out a run. The run ends with it. */
   public static GuardedCall ofRun(Election election, String description, ClaimedRun run) {
-    GuardedCall call = new GuardedCall(election, description, run, run.due().orElseThrow());
+    GuardedCall call = new GuardedCall(election, description, run, run.due().orElseThrow(), null);
     run.onAbandonment(call::interrupt);
     call.onEnd(() -> run.end(call.failure));
     return call;
@@ -151,15 +159,46 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
     return Optional.ofNullable(leadership);
   }
 
-  /** Returns whether it belongs to a run, which must not take a skipped call for done work. */
+  /** Returns whether it belongs to work that has begun, which must not take a skip for a result. */
   public boolean isOfRun() {
-    return run != null;
+    return run != null || isInner;
+  }
+
+  @Override
+  public void interruptOnLoss() {
+    wantsInterrupt = true;
+    if (!mayWork()) {
+      interrupt();
+    }
+  }
+
+  /**
+   * Reacts if the lease has ended before the call, and returns whether nothing is left to watch.
+   */
+  boolean checkLease() {
+    // In this order, since a drain releases the lease as soon as the call has ended.
+    boolean isLost = leads && !mayWork() && !end.isDone();
+    if (isLost && !isInner) {
+      LOG.log(
+          Level.WARNING,
+          description
+              + " still runs, but its lease with token "
+              + token()
+              + " has ended; another replica may do the same work");
+    }
+    if (isLost && wantsInterrupt) {
+      interrupt();
+    }
+    return isLost || end.isDone();
   }
 
   @Override
   public boolean mayWork() {
     if (run != null) {
       return run.mayWork();
+    }
+    if (leadership instanceof LeadershipView.LeasedLeadership leased) {
+      return leased.view().covers(leased.term());
     }
     return leadership != null ? !leadership.remaining().isZero() : leads && election.isLeader();
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,11 @@ public final class LeaderCalls {
     @Nullable LeaderCalls leaderCalls();
   }
 
+  private static final long FIRST_DECISION_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   final boolean areOfNode;
+  private final long enteredNanos = System.nanoTime();
+  private volatile boolean isDecided;
   private final Set<DrainHold> underWay = ConcurrentHashMap.newKeySet();
 
   /** Returns the calls for which an election waits; null if it waits for none. */
@@ -65,6 +70,24 @@ public final class LeaderCalls {
           underWay.remove(hold);
           hold.release();
         });
+  }
+
+  /**
+   * Returns whether this replica entered the election a moment ago, and has neither led nor left.
+   */
+  public boolean isNew() {
+    return !isDecided && System.nanoTime() - enteredNanos < FIRST_DECISION_NANOS;
+  }
+
+  void decided() {
+    isDecided = true;
+  }
+
+  List<GuardedCall> guarded() {
+    return underWay.stream()
+        .filter(GuardedCall.class::isInstance)
+        .map(GuardedCall.class::cast)
+        .toList();
   }
 
   /** Completes when those calls have ended that are under way now. */

@@ -34,6 +34,12 @@ public interface LeadershipView {
     return glance.leads() ? Optional.of(leadershipOf(glance.term())) : Optional.empty();
   }
 
+  /** Returns whether the lease of a term is valid, even if a drain hides it (rule R2). */
+  default boolean covers(long term) {
+    Glance glance = glance();
+    return glance.leads() && glance.term() == term;
+  }
+
   /** The leadership of a term, which may be over. */
   default Leadership leadershipOf(long term) {
     return new LeasedLeadership(this, term);

@@ -295,6 +295,7 @@ public final class MachineDriver {
     nowNanos = clock.getAsLong();
     List<Effect> effects = machine.step(nowNanos, input);
     View after = machine.view();
+    shown.drainLease(machine.drainLeaseUntilNanos());
     if (shown.publish(after)) {
       // D12: any other step would publish the lease again.
       forElection.addFirst(new Input.LeaseSeenOver(after.term()));

@@ -4,6 +4,7 @@ import io.election.api.Impediment;
 import io.election.api.Role;
 import io.election.engine.View;
 import io.election.tasks.LeadershipView;
+import io.election.tasks.LeadershipView.Glance;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,6 +28,7 @@ public final class PublishedView implements LeadershipView {
   private final AtomicReference<Snapshot> snapshot;
   private volatile @Nullable Impediment stall;
   private volatile boolean isDraining;
+  private volatile long drainLeaseUntilNanos = View.NO_LEASE;
 
   /** What the loop has put there; others put in its place only the same with its lease over. */
   private Snapshot published;
@@ -90,6 +92,7 @@ public final class PublishedView implements LeadershipView {
    * @param failure why; null if the node was told to stop
    */
   void withdraw(@Nullable String failure) {
+    drainLeaseUntilNanos = View.NO_LEASE;
     publish(published.view().withoutLeadership(failure == null ? null : stalledBy(failure)));
   }
 
@@ -105,6 +108,17 @@ public final class PublishedView implements LeadershipView {
   /** For the loop's thread, after each step. */
   void draining(boolean now) {
     isDraining = now;
+  }
+
+  /** Comes before {@link #publish}, so that work sees no gap when a drain begins. */
+  void drainLease(long untilNanos) {
+    drainLeaseUntilNanos = untilNanos;
+  }
+
+  @Override
+  public boolean covers(long term) {
+    return LeadershipView.super.covers(term)
+        || (drainLeaseUntilNanos > clock.getAsLong() && view().term() == term);
   }
 
   boolean isDraining() {

@@ -19,6 +19,7 @@ import io.election.tasks.ApplicationThreads;
 import io.election.tasks.ApplicationWork;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.LeadershipView;
+import io.election.tasks.LeadershipView.Glance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +76,11 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
   @Override
   public Glance glance() {
     return keeper.glance(this);
+  }
+
+  @Override
+  public boolean covers(long term) {
+    return keeper.heldToken(name) == term;
   }
 
   @Override

@@ -5,13 +5,19 @@ import io.election.api.Leader;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
+import io.election.api.log.QueuedLogger;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.LeaderCalls;
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderOnlyMethod {
 
+  private static final Duration LOOK = Duration.ofMillis(20);
+
+  private final AtomicBoolean hasSkipped = new AtomicBoolean();
   private final String description;
   private final Class<?> returned;
   private final boolean returnsStage;
@@ -50,7 +59,40 @@ public final class LeaderOnlyMethod {
    * @throws NotLeaderException on a follower, if the method is not skipped and returns no stage
    */
   public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
+    if (!returnsStage) {
+      awaitFirstDecision();
+    }
     return call(begin(), body);
+  }
+
+  /** Without this wait, the only replica would skip the calls that follow its start. */
+  private void awaitFirstDecision() {
+    LeaderCalls calls = LeaderCalls.of(election);
+    try {
+      while (calls != null && calls.isNew() && !isEventLoop() && !knowsLeader()) {
+        if (election.awaitLeadership(LOOK).isPresent()) {
+          return;
+        }
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (IllegalStateException mustNotWait) {
+      // The framework forbids this thread to wait.
+    }
+  }
+
+  /** A lookup may show this replica's own grant a moment before the grant arrives. */
+  private boolean knowsLeader() {
+    return election
+        .leader()
+        .filter(leader -> leader.since().isBefore(Instant.now().minusMillis(250)))
+        .isPresent();
+  }
+
+  /** Spring's container does not forbid a wait on Reactor's threads. */
+  private static boolean isEventLoop() {
+    return Stream.of(Thread.currentThread().getClass().getInterfaces())
+        .anyMatch(type -> type.getName().equals("reactor.core.scheduler.NonBlocking"));
   }
 
   /** The same within a call that has begun, which it ends. */
@@ -97,7 +139,16 @@ public final class LeaderOnlyMethod {
    * result, since only then work begins.
    */
   public GuardedCall begin() {
-    return GuardedCall.begin(election, description);
+    GuardedCall call = GuardedCall.begin(election, description);
+    if (!call.leads() && isSkipped && !call.isOfRun() && !hasSkipped.getAndSet(true)) {
+      QueuedLogger.create()
+          .log(
+              System.Logger.Level.INFO,
+              "a call of "
+                  + description
+                  + " is skipped, since this replica does not lead; later skips are not logged");
+    }
+    return call;
   }
 
   /** Returns the failure that a follower reports; empty if it skips the call. */

@@ -1,0 +1,135 @@
+package io.election.framework;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.LeaderCall;
+import io.election.api.LeaderOnly;
+import io.election.api.NotLeaderException;
+import io.election.fixtures.LogLines;
+import io.election.fixtures.servers.Ports;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.member.keys.KeySource;
+import io.election.tasks.GuardedCall;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A guarded call knows its own lease, on a backend and on a member. */
+@Timeout(120)
+class CallLeaseTest {
+
+  @TempDir private Path directory;
+
+  private ApplicationElections application;
+  private Election election;
+
+  private LeaderOnlyMethod start(boolean isMember, String drainTimeout) throws Exception {
+    Map<String, String> keys = new HashMap<>(Map.of("election.drain-timeout", drainTimeout));
+    if (isMember) {
+      keys.put("node.id", "1");
+      keys.put("election.members.1", "127.0.0.1:" + Ports.free());
+      keys.put("election.data-dir", directory.toString());
+      keys.put("election.timeout.min", "4s");
+      keys.put("election.timeout.max", "6s");
+    }
+    ElectionRuntime.Builder builder = ElectionRuntime.builder(KeySource.of(keys), "shop");
+    application = new ApplicationElections(() -> isMember ? builder : builder.inProcess());
+    application.start();
+    election = application.runtime().election();
+    return guard(election);
+  }
+
+  private LeaderOnlyMethod guard(Election deciding) throws NoSuchMethodException {
+    return application.guard(
+        Runnable.class.getMethod("run"),
+        LeaderOnly.OnFollower.SKIP,
+        "",
+        deciding,
+        new LeaderOnlyRules());
+  }
+
+  @AfterEach
+  void stop() {
+    application.stop();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void innerCallsProceedDuringADrain(boolean isMember) throws Exception {
+    LeaderOnlyMethod method = start(isMember, "1m");
+    long token = election.awaitLeadership(Duration.ofMinutes(1)).orElseThrow().term();
+    GuardedCall outer = method.begin();
+
+    application.beginStop();
+    while (election.isLeader()) {
+      assertThat(outer.mayWork()).isTrue();
+    }
+
+    assertThat(method.call(() -> "ran")).isNull();
+    assertThat(method.call(outer, () -> method.call(() -> LeaderCall.current().token())))
+        .isEqualTo(token);
+    application.stop();
+    assertThat(outer.mayWork()).isFalse();
+  }
+
+  @Test
+  void lostCallIsNamedAndInterruptedAndItsInnerCallsThrow() throws Exception {
+    start(false, "1ms");
+    Elections elections = application.runtime().elections();
+    Election billing = application.declared(elections, "billing");
+    LeaderOnlyMethod method = guard(billing);
+    assertThat(billing.awaitLeadership(Duration.ofMinutes(1))).isPresent();
+
+    try (LogLines log = LogLines.open()) {
+      Object mayWork =
+          method.call(
+              () -> {
+                LeaderCall.current().interruptOnLoss();
+                elections.leave("billing");
+                assertThatThrownBy(new CountDownLatch(1)::await)
+                    .isInstanceOf(InterruptedException.class);
+                assertThat(elections.election("billing").awaitLeadership(Duration.ofMinutes(1)))
+                    .isPresent();
+                assertThatThrownBy(() -> method.call(() -> "ran"))
+                    .isInstanceOf(NotLeaderException.class);
+                return LeaderCall.current().mayWork();
+              });
+
+      assertThat(mayWork).isEqualTo(false);
+      assertThat(log.told()).anyMatch(line -> line.contains(method.description() + " still runs"));
+    }
+  }
+
+  @Test
+  void callRightAfterTheEntryWaitsForTheDecision() throws Exception {
+    start(false, "1m");
+    for (int index = 0; index < 20; index++) {
+      assertThat(
+              guard(application.runtime().elections().election("name-" + index)).call(() -> "ran"))
+          .isEqualTo("ran");
+    }
+  }
+
+  @Test
+  void logsOnlyTheFirstSkippedCall() throws Exception {
+    LeaderOnlyMethod method = start(false, "1m");
+    application.stop();
+    try (LogLines log = LogLines.open()) {
+      method.call(() -> "ran");
+      method.call(() -> "ran");
+      assertThat(log.told()).filteredOn(line -> line.contains("is skipped")).hasSize(1);
+    }
+  }
+}
