@@ -9,6 +9,7 @@ import io.election.api.MembersControl;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.store.ElectionStoreFactory;
+import io.election.api.thread.DaemonThreads;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.client.ElectionClient;
 import io.election.engine.loop.Container;
@@ -22,6 +23,7 @@ import io.election.member.runtime.MemberElections;
 import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
 import io.election.member.runtime.Providers;
+import io.election.tasks.ApplicationWork;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +61,7 @@ public final class ElectionNode implements AutoCloseable {
   private final MemberElections named;
   private final @Nullable BooleanSupplier healthCheck;
   private boolean isStarted;
-  private boolean isClosed;
+  private @Nullable CompletableFuture<Void> closing;
 
   private ElectionNode(
       MemberRuntime runtime, MemberElections named, @Nullable BooleanSupplier healthCheck) {
@@ -81,7 +86,7 @@ public final class ElectionNode implements AutoCloseable {
    * @throws IllegalStateException if the node was started or closed before
    */
   public synchronized ElectionNode start() {
-    if (isStarted || isClosed) {
+    if (isStarted || closing != null) {
       throw new IllegalStateException("a node starts only once; build another one");
     }
     isStarted = true;
@@ -132,15 +137,41 @@ public final class ElectionNode implements AutoCloseable {
 
   /**
    * Leaves all named elections, stops the node, and releases its threads, its port and its data
-   * directory. A leader first waits for its work, for {@code election.drain-timeout} at most, and
-   * hands over. Closing twice does no harm.
+   * directory. A leader first waits for its work, for {@code election.drain-timeout} or the rest of
+   * its lease, and hands over. A second call waits for the first, and an interrupt does not end the
+   * wait.
+   *
+   * <p>A task, a listener or a {@code @LeaderOnly} call returns as soon as the node shows no
+   * leadership. The node stops when that work has ended.
    */
   @Override
-  public synchronized void close() {
-    if (isClosed) {
-      return;
+  public void close() {
+    CompletableFuture<Void> closed = beginClose();
+    if (ApplicationWork.isCalledByWork()) {
+      named.closeClient();
+      while (election().isLeader() && !closed.isDone()) {
+        LockSupport.parkNanos(1_000_000);
+      }
+    } else {
+      try {
+        closed.join();
+      } catch (CompletionException failure) {
+        throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+      }
     }
-    isClosed = true;
+  }
+
+  /** K4: the drain has a thread of its own, which is not work and which nobody interrupts. */
+  private synchronized CompletableFuture<Void> beginClose() {
+    if (closing == null) {
+      closing =
+          CompletableFuture.runAsync(
+              this::stop, stop -> DaemonThreads.named("election-stop", stop).start());
+    }
+    return closing;
+  }
+
+  private void stop() {
     try {
       named.drain();
     } finally {

@@ -26,12 +26,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several members in this JVM, with the real store and transport. */
 class ElectionNodeTest {
@@ -222,5 +225,53 @@ class ElectionNodeTest {
             });
 
     assertThat(leadsAfterClose).succeedsWithin(LIMIT).isEqualTo(false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"task", "task of a name", "interrupted thread", "thread and task"})
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void closeDrainsForEveryCaller(String caller) throws InterruptedException {
+    ElectionNode node = alone().start();
+    Election election =
+        caller.endsWith("name") ? node.elections().election("billing") : node.election();
+    CountDownLatch running = new CountDownLatch(1);
+    CountDownLatch stopping = new CountDownLatch(1);
+    Semaphore mayEnd = new Semaphore(0);
+    election.runAsLeader(
+        leadership -> {
+          running.countDown();
+          try {
+            if (caller.contains("thread")) {
+              new CountDownLatch(1).await();
+            }
+          } finally {
+            if (caller.contains("task")) {
+              node.close();
+            }
+            stopping.countDown();
+            mayEnd.acquireUninterruptibly();
+          }
+        });
+    (caller.contains("thread") ? running : stopping).await();
+    CompletableFuture<Boolean> keptInterrupt = new CompletableFuture<>();
+    Thread closer =
+        new Thread(
+            () -> {
+              if (caller.startsWith("interrupted")) {
+                Thread.currentThread().interrupt();
+              }
+              node.close();
+              keptInterrupt.complete(Thread.interrupted());
+            });
+
+    closer.start();
+    stopping.await();
+    // Time for a stop that comes too early.
+    closer.join(200);
+
+    assertThat(election.isLeader()).isFalse();
+    assertThat(keptInterrupt).isNotDone();
+    mayEnd.release();
+    assertThat(keptInterrupt.join()).isEqualTo(caller.startsWith("interrupted"));
   }
 }

@@ -85,22 +85,27 @@ public final class MemberElections {
    */
   public void drain() {
     node.stopWatchingHealth();
-    ElectionClient open;
-    synchronized (this) {
-      isClosed = true;
-      open = client;
-    }
+    ElectionClient open = lastClient();
     if (open != null) {
       CountDownLatch closed = new CountDownLatch(1);
       DaemonThreads.named("election-stop", () -> releaseUnless(closed)).start();
       try {
-        // On the caller's thread: the client must not wait for a task that closes it.
         open.close();
       } finally {
         closed.countDown();
       }
     }
     node.release();
+  }
+
+  /** Leaves all names. It does not wait if a task or a listener calls it (rule K4). */
+  public void closeClient() {
+    Optional.ofNullable(lastClient()).ifPresent(ElectionClient::close);
+  }
+
+  private synchronized @Nullable ElectionClient lastClient() {
+    isClosed = true;
+    return client;
   }
 
   private void releaseUnless(CountDownLatch closed) {
