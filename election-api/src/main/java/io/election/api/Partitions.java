@@ -1,5 +1,6 @@
 package io.election.api;
 
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -28,8 +29,9 @@ public interface Partitions extends AutoCloseable {
   /**
    * Runs a task for each partition that this worker owns, now or later, each on a thread of its
    * own. It is started and interrupted as by {@link Election#runAsLeader(LeaderTask)}, and run
-   * again after a pause if it throws. A partition that moves is released when its task has ended,
-   * or at the drain timeout.
+   * again after a pause if it throws. If it keeps {@linkplain #failing failing}, another worker
+   * gets the partition. A partition that moves is released when its task has ended, or at the drain
+   * timeout.
    *
    * @return ends the task for all partitions; the worker still owns them
    */
@@ -49,6 +51,15 @@ public interface Partitions extends AutoCloseable {
 
   /** The figures of the group as this worker sees it, for metrics and health checks. */
   PartitionStatus status();
+
+  /**
+   * The partitions whose task has failed three times in a row on this worker. A partition stays in
+   * the set until a run has lasted ten seconds longer than the last one that failed, and for a
+   * while after this worker has left it to the others.
+   */
+  default SortedSet<Integer> failing() {
+    return Collections.emptySortedSet();
+  }
 
   /**
    * Leaves the group: interrupts each task, and releases each partition when its task has ended, at

@@ -159,7 +159,8 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
     /**
      * How long a name is kept for work that has not stopped, after {@code close}, {@code leave}, a
      * transfer, or a task that fails with {@code OnFailure.RESIGN}. At this limit the client logs a
-     * warning and releases the name. 25 seconds unless this is called.
+     * warning and releases the name, but not before the lease that the work was shown has ended. 25
+     * seconds unless this is called.
      *
      * @throws IllegalArgumentException if it is negative
      */

@@ -78,6 +78,7 @@ public final class ApplicationWork {
         new EventDispatcher(
             first, threads.events, threads.failures, threads.hanging, threads.container);
     waits = new LeadershipWaits(shown, events);
+    ListenerFailures failures = isOfNode ? threads.failures : threads.failures.about(election);
     tasks =
         new LeaderTasks(
             shown,
@@ -88,7 +89,7 @@ public final class ApplicationWork {
                     threads.name,
                     task,
                     shown.leadershipOf(term),
-                    threads.failures,
+                    failures,
                     threads.container,
                     threads.watch::look),
             resign,
@@ -115,6 +116,11 @@ public final class ApplicationWork {
   /** See {@link io.election.api.Election#runAsLeader(LeaderTask, OnFailure)}. */
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
     return tasks.add(task, onFailure);
+  }
+
+  /** Whether a task runs, or will run again in this leadership. For any thread. */
+  public boolean hasUnfinishedTask() {
+    return tasks.hasUnfinished();
   }
 
   /** How many tasks the leader is without, since they failed or did not end. */

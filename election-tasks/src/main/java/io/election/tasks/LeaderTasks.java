@@ -73,6 +73,10 @@ final class LeaderTasks implements Watch.Duty {
     return tasks.stream().filter(SupervisedTask::isMissing).count();
   }
 
+  boolean hasUnfinished() {
+    return tasks.stream().anyMatch(task -> !task.hasReturned());
+  }
+
   /** Called by the loop's thread after each step. */
   void leaseMayHaveChanged() {
     if (!tasks.isEmpty()) {

@@ -15,13 +15,28 @@ public final class ListenerFailures implements LongSupplier {
   private static final Logger LOG = QueuedLogger.create();
 
   private final String owner;
-  private final AtomicLong count = new AtomicLong();
+  private final AtomicLong count;
 
   /**
    * @param owner whose application it is, like {@code node 3}
    */
   ListenerFailures(String owner) {
+    this(owner, new AtomicLong());
+  }
+
+  private ListenerFailures(String owner, AtomicLong count) {
     this.owner = owner;
+    this.count = count;
+  }
+
+  /** Shares this count, and names an election in each line. */
+  ListenerFailures about(String election) {
+    return new ListenerFailures(owner + ", " + election, count);
+  }
+
+  /** Logs a problem that is not the application's fault, and does not count it. */
+  void warn(String problem) {
+    LOG.log(Level.WARNING, owner + ": " + problem);
   }
 
   /**

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One task of the leader: at most one run of it at a time, and none again in a leadership in which
  * it returned. One that fails is run again, each time after twice the pause. Used by the watch's
- * thread alone, but for {@link #withdraw}, {@link #isMissing} and {@link #runUpTo}.
+ * thread alone, but for {@link #withdraw}, {@link #isMissing}, {@link #hasReturned} and {@link
+ * #runUpTo}.
  */
 final class SupervisedTask {
 
@@ -36,6 +37,12 @@ final class SupervisedTask {
   /** A task that resigns begins a new term by each failure, so its pause lasts across terms. */
   private boolean pausesInEveryTerm;
 
+  private boolean wasInterrupted;
+
+  /** The last term in which a restart after an interrupt was logged. */
+  private long reportedTerm = -1;
+
+  private volatile boolean hasReturned;
   private volatile boolean missing;
   private volatile boolean withdrawn;
 
@@ -79,7 +86,13 @@ final class SupervisedTask {
       missing = false;
       startedAtNanos = nowNanos;
       reportAtNanos = NEVER;
-      run = starter.start(task, term);
+      hasReturned = false;
+      TaskRun next = starter.start(task, term);
+      run = next;
+      if (wasInterrupted && term == lastTerm && term != reportedTerm) {
+        reportedTerm = term;
+        next.reportRestart();
+      }
       return NEVER;
     }
     missing = wanted && againAtNanos != NEVER;
@@ -107,7 +120,8 @@ final class SupervisedTask {
   private void ended(TaskRun last, long nowNanos) {
     lastTerm = last.term();
     pausesInEveryTerm = false;
-    if (last.wasInterrupted()) {
+    wasInterrupted = last.wasInterrupted();
+    if (wasInterrupted) {
       againAtNanos = nowNanos;
     } else if (last.hasFailed()) {
       if (nowNanos - startedAtNanos >= LONGEST_PAUSE.toNanos()) {
@@ -121,12 +135,17 @@ final class SupervisedTask {
       }
     } else {
       againAtNanos = NEVER;
+      hasReturned = true;
     }
   }
 
   /** Whether this node leads without it, since it failed or an earlier run does not end. */
   boolean isMissing() {
     return missing;
+  }
+
+  boolean hasReturned() {
+    return hasReturned;
   }
 
   /** Its run of this term or an earlier one; null if none goes on. */

@@ -147,6 +147,15 @@ final class TaskRun {
         place);
   }
 
+  /** Logs that the run before this one was interrupted although the leadership went on. */
+  void reportRestart() {
+    failures.warn(
+        description()
+            + " starts again in term "
+            + term()
+            + "; it was interrupted because the lease was renewed late");
+  }
+
   synchronized boolean hasFailed() {
     return failed;
   }

@@ -111,6 +111,7 @@ public final class LeaseSession implements Leases {
   }
 
   /** How long a lease is that was just renewed. */
+  @Override
   public long leaseNanos() {
     return leaseNanos;
   }
@@ -162,6 +163,7 @@ public final class LeaseSession implements Leases {
   }
 
   /** When its leadership of this name ends, if it has one and nothing is heard until then. */
+  @Override
   public long leaseEndNanos(String name) {
     Desire desire = desires.get(name);
     return desire == null ? Long.MIN_VALUE : desire.leaseEndNanos;

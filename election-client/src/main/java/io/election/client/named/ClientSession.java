@@ -119,9 +119,15 @@ public final class ClientSession implements Leases {
   }
 
   /** When its leadership of this name ends, if it has one and nothing is heard until then. */
+  @Override
   public long leaseEndNanos(String name) {
     Desire desire = desires.get(name);
     return desire == null ? Long.MIN_VALUE : leaseEnd(desire);
+  }
+
+  @Override
+  public long leaseNanos() {
+    return leaseNanos;
   }
 
   /** What is new since this was last asked, in order. */

@@ -34,6 +34,9 @@ public sealed interface ClientEffect<E> {
   /** The server refuses this election for now. The client asks again later. */
   record Refused<E>(E election, String reason) implements ClientEffect<E> {}
 
+  /** The client gives this name up for a while, because its renewals keep coming late. */
+  record TooSlow<E>(E election) implements ClientEffect<E> {}
+
   /** The client is closed and keeps no lease for any work: the session may end. */
   record Closed<E>() implements ClientEffect<E> {}
 }

@@ -1,6 +1,7 @@
 package io.election.client.participation;
 
 import io.election.api.LossReason;
+import io.election.tasks.Draining;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a client stands for a name, shows a leadership, and releases the name (rules K1 to
- * K4, R2 to R4). The session below it only acquires and renews leases.
+ * K4, K15, R2 to R4). The session below it only acquires and renews leases.
  *
  * <p>The driver passes on the application's calls, and calls {@link #advance} after each of them,
  * after each input of the session, and at {@link #wakeUpAtNanos}. All times are nanoseconds of the
@@ -32,6 +34,7 @@ public final class ClientStates<E> {
 
   private final Leases leases;
   private final long drainNanos;
+  private final Predicate<E> hasRunningTask;
   private final Map<String, Seat> seats = new LinkedHashMap<>();
   private final Leases.Listener listener = new SessionListener();
   private List<ClientEffect<E>> effects = new ArrayList<>();
@@ -53,9 +56,19 @@ public final class ClientStates<E> {
   }
 
   /**
-   * @param drainTimeout the longest that a name is kept for work that does not stop
+   * @param drainTimeout how long a name is kept for work that does not stop (rule R3)
    */
   public ClientStates(Leases leases, Duration drainTimeout) {
+    this(leases, drainTimeout, election -> false);
+  }
+
+  /**
+   * Also gives up a name whose tasks are interrupted again and again (rule K15).
+   *
+   * @param hasRunningTask whether a late renewal interrupts work of an election
+   */
+  public ClientStates(Leases leases, Duration drainTimeout, Predicate<E> hasRunningTask) {
+    this.hasRunningTask = hasRunningTask;
     this.leases = leases;
     this.drainNanos = TimeUnit.NANOSECONDS.convert(drainTimeout);
   }
@@ -127,6 +140,7 @@ public final class ClientStates<E> {
    */
   public List<ClientEffect<E>> advance(long now) {
     catchUp(now);
+    seats.values().forEach(Seat::watchLease);
     seats.values().stream().filter(seat -> now >= seat.dueNanos).toList().forEach(Seat::timeOut);
     if (isClosing && !isClosed && seats.values().stream().noneMatch(Seat::protectsWork)) {
       isClosed = true;
@@ -206,6 +220,11 @@ public final class ClientStates<E> {
     /** When the state ends by itself. K3: a name has this one timer, and each state sets it. */
     private long dueNanos = NEVER;
 
+    /** The end of the longest lease that the present leadership has shown. */
+    private long shownUntilNanos;
+
+    private final LateRenewals lateRenewals = new LateRenewals();
+    private boolean isTooSlow;
     private boolean isHeld;
     private long token;
     private long revokedToken;
@@ -234,6 +253,7 @@ public final class ClientStates<E> {
     }
 
     private void stand() {
+      isTooSlow = false;
       become(State.STANDING, NEVER);
       leases.want(name, nowNanos);
     }
@@ -243,7 +263,28 @@ public final class ClientStates<E> {
         become(State.LEADING, NEVER);
         isHeld = true;
         token = granted;
+        shownUntilNanos = leases.leaseEndNanos(name);
         effects.add(new ClientEffect.Began<>(election, token));
+      }
+    }
+
+    private void watchLease() {
+      if (state == State.LEADING && leases.leaseEndNanos(name) > shownUntilNanos) {
+        long leftNanos = shownUntilNanos - nowNanos;
+        shownUntilNanos = leases.leaseEndNanos(name);
+        if (leftNanos <= leases.leaseNanos() / Draining.PART_TO_END_IN
+            && hasRunningTask.test(election)) {
+          renewalWasLate();
+        }
+      }
+    }
+
+    /** K15: another client may have a better connection to the server. */
+    private void renewalWasLate() {
+      if (lateRenewals.add(leases.leaseNanos(), nowNanos)) {
+        isTooSlow = true;
+        effects.add(new ClientEffect.TooSlow<>(election));
+        drain(LossReason.RESIGNED);
       }
     }
 
@@ -257,6 +298,9 @@ public final class ClientStates<E> {
         isHeld = false;
         endLeadership(reason);
         become(State.STANDING, NEVER);
+        if (reason == LossReason.LOST_MAJORITY) {
+          renewalWasLate();
+        }
       } else {
         // R4: the session would acquire the name again, for an election that does not want it.
         release(false);
@@ -279,6 +323,8 @@ public final class ClientStates<E> {
     private void drain(LossReason reason) {
       become(State.DRAINING, after(drainNanos));
       if (isHeld) {
+        // R3: the work may rely on the lease that it was shown.
+        dueNanos = Math.max(dueNanos, Math.max(shownUntilNanos, leases.leaseEndNanos(name)));
         // R2: the session keeps the name, so it renews it, also at a new leader of the cluster.
         endLeadership(reason);
         effects.add(new ClientEffect.DrainBegan<>(election, dueNanos));
@@ -314,7 +360,7 @@ public final class ClientStates<E> {
       if (next == null) {
         seats.remove(name);
       } else if (next.equals(election)) {
-        become(State.RESTING, after(REST_NANOS));
+        become(State.RESTING, after(isTooSlow ? leases.leaseNanos() : REST_NANOS));
       } else {
         election = next;
         stand();

@@ -11,6 +11,12 @@ public interface Leases {
   /** Releases this name if it is held, and stops asking for it. */
   void leave(String name, long nowNanos);
 
+  /** The length of a lease that was just renewed. */
+  long leaseNanos();
+
+  /** When the lease of a held name ends, unless it is renewed. */
+  long leaseEndNanos(String name);
+
   /** Reports the changes since the last report, in order. */
   void report(Listener listener);
 

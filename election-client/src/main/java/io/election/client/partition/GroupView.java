@@ -32,15 +32,21 @@ final class GroupView {
   /** The partitions without a holder, in ascending order. */
   final List<Integer> free;
 
+  private final PartitionGroup group;
+  private final Map<String, Leader> holders;
+  private final Set<Client> working = new HashSet<>();
   private final int count;
 
   GroupView(PartitionGroup group, Map<String, Leader> holders) {
+    this.group = group;
+    this.holders = holders;
     count = group.count();
     holders.forEach(
         (name, holder) -> {
           OptionalInt partition = group.partitionOf(name);
           if (partition.isPresent()) {
             owners.put(partition.getAsInt(), holder);
+            working.add(identity(holder));
           } else {
             Slot.parse(name)
                 .filter(slot -> slot.group().equals(group.name()))
@@ -80,6 +86,36 @@ final class GroupView {
           }
         });
     return owners.values().stream().anyMatch(owner -> agreeing.contains(identity(owner)));
+  }
+
+  /** Whether the worker of this slot owns a partition. */
+  boolean isWorking(int slot) {
+    Leader worker = workers.get(slot);
+    return worker != null && working.contains(identity(worker));
+  }
+
+  private boolean has(WorkerMark mark, int slot) {
+    return holders.containsKey(mark.election(group, slot));
+  }
+
+  /** Q8: whether another worker may be able to run the tasks. */
+  boolean hasHealthyPeer(int ownSlot) {
+    return workers.keySet().stream()
+        .anyMatch(slot -> slot != ownSlot && !has(WorkerMark.FAILING, slot));
+  }
+
+  boolean hasProbation() {
+    return workers.keySet().stream().anyMatch(slot -> has(WorkerMark.PROBATION, slot));
+  }
+
+  /** Q11: the group without the newcomers that have to wait. */
+  GroupView withoutWaiting() {
+    if (!hasProbation()) {
+      return this;
+    }
+    GroupView sharing = new GroupView(group, holders);
+    sharing.workers.keySet().removeIf(slot -> !isWorking(slot) && !has(WorkerMark.PROBATION, slot));
+    return sharing;
   }
 
   int rank(int slot) {

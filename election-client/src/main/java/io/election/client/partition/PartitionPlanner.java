@@ -2,14 +2,15 @@ package io.election.client.partition;
 
 import io.election.api.Leader;
 import io.election.api.named.PartitionGroup;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which names of a group one worker stands for (rules Q1 to Q5, Q7). The leases below it
- * exclude a second owner, so a wrong plan costs time and never safety.
+ * Decides which names of a group one worker stands for (rules Q1 to Q5, Q7 to Q12). The leases
+ * below it exclude a second owner, so a wrong plan costs time and never safety.
  *
  * <p>The driver calls {@link #advance} after each input of the session. From {@link #listAtNanos}
  * on it may {@linkplain #beginList begin a list}, and then reports its result once. All times are
@@ -18,11 +19,15 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionPlanner {
 
   private static final long NEVER = Long.MAX_VALUE;
+  private static final String WAITING =
+      "this worker waits for its share, because an earlier one left soon after it got partitions";
 
   private final PartitionGroup group;
   private final Rivalry rivalry;
   private final WorkerSlot slot;
   private final WorkerShare share;
+  private final WorkerHealth health;
+  private final Probation probation = new Probation();
   private final RandomGenerator random;
   private PlanTimings timings;
   private GroupView view;
@@ -31,6 +36,7 @@ public final class PartitionPlanner {
   private long answeredAtNanos;
   private @Nullable String failure;
   private boolean isBlind;
+  private boolean isWaiting;
   private boolean isClosed;
 
   /**
@@ -48,11 +54,29 @@ public final class PartitionPlanner {
       Candidacies candidacies,
       RandomGenerator random,
       long now) {
+    this(group, 0, worker, ttlNanos, pollNanos, candidacies, random, now);
+  }
+
+  /**
+   * Plans one of several groups of a client.
+   *
+   * @param ordinal how many groups the client had open before this one (rule Q12)
+   */
+  public PartitionPlanner(
+      PartitionGroup group,
+      int ordinal,
+      String worker,
+      long ttlNanos,
+      long pollNanos,
+      Candidacies candidacies,
+      RandomGenerator random,
+      long now) {
     this.group = group;
     this.random = random;
     this.rivalry = new Rivalry(worker, candidacies);
-    this.slot = new WorkerSlot(group, candidacies, rivalry, random);
+    this.slot = new WorkerSlot(group, ordinal, candidacies, rivalry, random);
     this.share = new WorkerShare(group, candidacies, rivalry);
+    this.health = new WorkerHealth(slot, share);
     this.timings = new PlanTimings(ttlNanos, pollNanos, 0);
     this.view = new GroupView(group, Map.of());
     this.listAtNanos = now;
@@ -107,12 +131,46 @@ public final class PartitionPlanner {
   private void plan(long now) {
     advance();
     rivalry.nextList();
+    isWaiting = false;
+    if (health.rests(view, now)) {
+      return;
+    }
     slot.plan(view, share.ownsAny());
     if (slot.isAdmitted() && slot.isIn(view)) {
-      share.plan(view, view.rank(slot.number()), timings, now);
+      planShare(now);
+      health.plan(view, timings, now);
     } else {
       share.interrupt();
     }
+  }
+
+  private void planShare(long now) {
+    boolean isProbation = probation.watch(view, timings.patienceNanos(), now);
+    slot.mark(WorkerMark.PROBATION, isProbation);
+    GroupView sharing = view.withoutWaiting();
+    // Q11: the list may show the partitions of a crashed process under this worker's name.
+    boolean isNewcomer = !isProbation && !share.ownsAny();
+    isWaiting = !slot.isIn(sharing) || (isNewcomer && view.hasProbation());
+    if (isWaiting) {
+      share.interrupt();
+    } else {
+      share.plan(sharing, sharing.rank(slot.number()), isProbation, timings, now);
+    }
+  }
+
+  /** A run of a partition's task has begun. */
+  public void taskStarted(int partition, long now) {
+    health.failures.started(partition, now);
+  }
+
+  /** A run has failed after this time, while the worker still owned the partition. */
+  public void taskFailed(int partition, long ranNanos, long now) {
+    health.failures.failed(partition, ranNanos, now);
+  }
+
+  /** See {@link io.election.api.Partitions#failing}. */
+  public List<Integer> failing() {
+    return health.failures.failing();
   }
 
   /** The server has not answered, and will not. */
@@ -139,6 +197,7 @@ public final class PartitionPlanner {
   public void advance() {
     if (!slot.isAdmitted()) {
       share.suspend();
+      probation.forgetWorkers();
     }
   }
 
@@ -159,8 +218,11 @@ public final class PartitionPlanner {
     return isBlind ? 0 : view.workers.size();
   }
 
-  /** The reason why this worker takes no partitions, in one line. */
+  /** The reason why this worker takes no partitions or cannot work on some, in one line. */
   public Optional<String> trouble() {
-    return Optional.ofNullable(failure).or(slot::objection);
+    return Optional.ofNullable(failure)
+        .or(slot::objection)
+        .or(health::trouble)
+        .or(() -> isWaiting ? Optional.of(WAITING) : Optional.empty());
   }
 }

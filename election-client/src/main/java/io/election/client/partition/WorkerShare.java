@@ -2,6 +2,7 @@ package io.election.client.partition;
 
 import io.election.api.named.Numbered;
 import io.election.api.named.PartitionGroup;
+import io.election.client.participation.GrowingWait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,15 +10,19 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
-/** Decides which partitions a worker stands for (rules Q3 to Q5). */
+/** Decides which partitions a worker stands for (rules Q3 to Q5, Q10). */
 final class WorkerShare {
 
   /** For so many times the patience, an adopted partition is kept at first. */
   private static final long FIRST_KEEP = 12;
 
   private static final long LONGEST_KEEP = FIRST_KEEP << 6;
+
+  /** For so many times the patience, a failing partition is left to the others. */
+  private static final long OFFER = 10;
 
   private final PartitionGroup group;
   private final Candidacies candidacies;
@@ -31,6 +36,11 @@ final class WorkerShare {
 
   /** The partitions that were lost together with the slot. */
   private final Set<Integer> former = new LinkedHashSet<>();
+
+  /** The failing partitions that are left to the others, each with the end of that offer. */
+  private final Map<Integer, Long> offered = new HashMap<>();
+
+  private final Map<Integer, GrowingWait> nextOffers = new HashMap<>();
 
   private Map<Integer, Long> freeSinceNanos = Map.of();
   private Map<Integer, Long> membership = Map.of();
@@ -47,6 +57,27 @@ final class WorkerShare {
 
   boolean ownsAny() {
     return wanted.stream().anyMatch(this::owns);
+  }
+
+  List<Integer> owned() {
+    return wanted.stream().filter(this::owns).toList();
+  }
+
+  /**
+   * Q10: releases a failing partition. The quotas stay, so another worker adopts it by Q5.
+   *
+   * @return the end of the offer; empty if the last offer is too recent, and the partition stays
+   */
+  OptionalLong offer(int partition, long patienceNanos, long now) {
+    GrowingWait next = nextOffers.computeIfAbsent(partition, first -> new GrowingWait());
+    if (next.lasts(now)) {
+      return OptionalLong.empty();
+    }
+    long nanos = OFFER * patienceNanos;
+    next.begin(nanos, now);
+    offered.put(partition, now + nanos);
+    leave(partition);
+    return OptionalLong.of(now + nanos);
   }
 
   private boolean owns(int partition) {
@@ -70,7 +101,8 @@ final class WorkerShare {
     }
   }
 
-  void plan(GroupView view, int rank, PlanTimings timings, long now) {
+  void plan(GroupView view, int rank, boolean keepsSurplus, PlanTimings timings, long now) {
+    offered.values().removeIf(untilNanos -> now >= untilNanos);
     watchWorkers(view, now);
     for (int partition : List.copyOf(wanted)) {
       if (rivalry.isLost(group.partition(partition), view.owners.get(partition))) {
@@ -88,7 +120,7 @@ final class WorkerShare {
       take(view.share(rank), quota);
       adopt(view, rank, timings.patienceNanos(), now);
     }
-    giveUp(quota, now - stableSinceNanos >= timings.settleNanos());
+    giveUp(quota, !keepsSurplus && now - stableSinceNanos >= timings.settleNanos());
     // The application may have left one of these names by itself.
     wanted.forEach(partition -> candidacies.enter(group.partition(partition)));
   }
@@ -100,6 +132,8 @@ final class WorkerShare {
       stableSinceNanos = now;
       adopted.clear();
       keep = FIRST_KEEP;
+      offered.clear();
+      nextOffers.clear();
     }
     stableSinceNanos = Math.min(stableSinceNanos, now);
     if (!adopted.isEmpty() && now >= keepUntilNanos) {
@@ -112,7 +146,7 @@ final class WorkerShare {
   /** Q3: only free partitions, and only up to the quota. */
   private void take(List<Integer> free, int quota) {
     for (int partition : free) {
-      if (wanted.size() - adopted.size() < quota) {
+      if (wanted.size() - adopted.size() < quota && !offered.containsKey(partition)) {
         wanted.add(partition);
       }
     }
@@ -125,7 +159,11 @@ final class WorkerShare {
       long sinceNanos = freeSinceNanos.getOrDefault(partition, now);
       since.put(partition, sinceNanos);
       long turn = (now - sinceNanos) / patienceNanos;
-      if (turn > 0 && (partition + turn) % view.workers.size() == rank && wanted.add(partition)) {
+      // Q10: it takes a failing partition back only after each of the others has had its turn.
+      long firstTurn = offered.containsKey(partition) ? view.workers.size() : 1;
+      if (turn >= firstTurn
+          && (partition + turn) % view.workers.size() == rank
+          && wanted.add(partition)) {
         adopted.add(partition);
         keepUntilNanos = now + keep * patienceNanos;
       }

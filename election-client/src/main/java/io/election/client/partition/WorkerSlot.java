@@ -3,8 +3,11 @@ package io.election.client.partition;
 import io.election.api.Leader;
 import io.election.api.named.Numbered;
 import io.election.api.named.PartitionGroup;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +27,12 @@ final class WorkerSlot {
   private final Rivalry rivalry;
   private final RandomGenerator random;
 
+  private final int ordinal;
+  private final Set<WorkerMark> marks = EnumSet.noneOf(WorkerMark.class);
   private int number = NONE;
   private int formerNumber = NONE;
 
-  /** Among how many of the lowest free slots it draws. Grows with each lost race. */
+  /** Among how many of the first free slots it draws. Grows with each lost race. */
   private int choice = 1;
 
   /** The token of the slot with which the worker was admitted. */
@@ -36,8 +41,13 @@ final class WorkerSlot {
   private @Nullable String objection;
 
   WorkerSlot(
-      PartitionGroup group, Candidacies candidacies, Rivalry rivalry, RandomGenerator random) {
+      PartitionGroup group,
+      int ordinal,
+      Candidacies candidacies,
+      Rivalry rivalry,
+      RandomGenerator random) {
     this.group = group;
+    this.ordinal = ordinal;
     this.candidacies = candidacies;
     this.rivalry = rivalry;
     this.random = random;
@@ -107,7 +117,8 @@ final class WorkerSlot {
         + view.rivals.firstEntry().getValue().firstEntry().getValue().id()
         + " expects "
         + count
-        + "; this worker takes none until all workers with that count have stopped";
+        + "; this worker takes none until all workers with that count have stopped"
+        + " (to add partitions in a rolling update, put them into a second group)";
   }
 
   private void stand(GroupView view) {
@@ -122,6 +133,8 @@ final class WorkerSlot {
           formerNumber != NONE && !view.workers.containsKey(formerNumber)
               ? formerNumber
               : IntStream.iterate(0, slot -> slot + 1)
+                  // Q12: each group ranks the workers in another order.
+                  .map(slot -> slot ^ ordinal)
                   .filter(slot -> !view.workers.containsKey(slot))
                   .skip(random.nextInt(choice))
                   .findFirst()
@@ -133,7 +146,17 @@ final class WorkerSlot {
     }
   }
 
+  void mark(WorkerMark mark, boolean isSet) {
+    if (isSet) {
+      marks.add(mark);
+      candidacies.enter(mark.election(group, number));
+    } else if (marks.remove(mark)) {
+      candidacies.leave(mark.election(group, number));
+    }
+  }
+
   void leave() {
+    List.copyOf(marks).forEach(mark -> mark(mark, false));
     if (number != NONE) {
       candidacies.leave(group.slot(number));
       formerNumber = number;

@@ -11,6 +11,7 @@ final class PartitionMeters {
 
   private static final String OWNED = "election.partitions.owned";
   private static final String UNOWNED = "election.partitions.unowned";
+  private static final String FAILING = "election.partitions.failing";
   private static final String MOVED = "election.partitions.moved";
   private static final String GROUP = "group";
 
@@ -18,7 +19,7 @@ final class PartitionMeters {
 
   static void register(MeterRegistry registry, Partitions group) {
     // The registry would go on reading a closed group of the same name.
-    for (String name : List.of(OWNED, UNOWNED, MOVED)) {
+    for (String name : List.of(OWNED, UNOWNED, FAILING, MOVED)) {
       registry.find(name).tag(GROUP, group.name()).meters().forEach(registry::remove);
     }
     Gauge.builder(OWNED, () -> group.status().owned())
@@ -27,6 +28,10 @@ final class PartitionMeters {
         .register(registry);
     Gauge.builder(UNOWNED, () -> group.status().unowned())
         .description("Partitions for which this worker knows no owner")
+        .tag(GROUP, group.name())
+        .register(registry);
+    Gauge.builder(FAILING, () -> group.failing().size())
+        .description("Partitions whose task keeps failing on this worker")
         .tag(GROUP, group.name())
         .register(registry);
     // The registry holds the first argument weakly, and the function strongly.

@@ -10,7 +10,9 @@ import io.election.api.Registration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class PartitionMetersTest {
@@ -42,6 +44,11 @@ class PartitionMetersTest {
     }
 
     @Override
+    public SortedSet<Integer> failing() {
+      return new TreeSet<>(Set.of(7));
+    }
+
+    @Override
     public void close() {}
   }
 
@@ -53,7 +60,9 @@ class PartitionMetersTest {
 
     PartitionMeters.register(registry, new Group("orders", 3, 2, 5));
 
-    assertThat(registry.getMeters()).hasSize(6);
+    assertThat(registry.getMeters()).hasSize(8);
+    assertThat(registry.get("election.partitions.failing").tag("group", "orders").gauge().value())
+        .isEqualTo(1);
     assertThat(registry.get("election.partitions.owned").tag("group", "orders").gauge().value())
         .isEqualTo(3);
     assertThat(registry.get("election.partitions.unowned").tag("group", "orders").gauge().value())

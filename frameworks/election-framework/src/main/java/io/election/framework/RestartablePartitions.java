@@ -91,6 +91,12 @@ final class RestartablePartitions implements Partitions {
   }
 
   @Override
+  public SortedSet<Integer> failing() {
+    Partitions present = real;
+    return present == null ? Collections.emptySortedSet() : present.failing();
+  }
+
+  @Override
   public void close() {
     // First, so that no start joins it again.
     whenClosed.accept(this);

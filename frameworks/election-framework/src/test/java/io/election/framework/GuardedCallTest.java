@@ -30,11 +30,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class GuardedCallTest {
 
-  private final ApplicationElections application = started();
+  private final ApplicationElections application = started("1m");
 
-  private static ApplicationElections started() {
+  private static ApplicationElections started(String ttl) {
     KeySource keys =
-        KeySource.of(Map.of("election.drain-timeout", "100ms", "election.client.ttl", "1m"));
+        KeySource.of(Map.of("election.drain-timeout", "100ms", "election.client.ttl", ttl));
     ApplicationElections made =
         new ApplicationElections(() -> ElectionRuntime.builder(keys, "shop").inProcess());
     made.start();
@@ -84,6 +84,8 @@ class GuardedCallTest {
         });
 
     assertThat(GuardedCall.ofThisThread()).isEmpty();
+    inner.end();
+    outer.end();
   }
 
   @Test
@@ -93,6 +95,7 @@ class GuardedCallTest {
 
     application.runtime().elections().leave("billing");
     application.runtime().elections().election("billing");
+    call.end();
 
     assertThat(call.election().awaitLeadership(Duration.ofMinutes(1)).orElseThrow().term())
         .isGreaterThan(token);
@@ -101,7 +104,8 @@ class GuardedCallTest {
 
   @Test
   void stopInterruptsACallWhoseNameWasLeftAndNoneOfAnotherApplication() throws Exception {
-    ApplicationElections stopping = started();
+    // R3: its stop lasts for the lease that the call was shown.
+    ApplicationElections stopping = started("5s");
     CountDownLatch end = new CountDownLatch(1);
     Future<Object> own = blocked(leading(stopping, "billing"), end);
     Future<Object> other = blocked(leading(application, "billing"), end);

@@ -90,13 +90,17 @@ class ElectionClientTest {
   }
 
   @Test
-  void closeReleasesAtTheDrainTimeoutThoughACallNeverEnds() throws Exception {
-    ElectionClient client = open(Duration.ofMillis(50));
+  void closeReleasesAfterTheShownLeaseThoughACallNeverEnds() throws Exception {
+    ElectionClient client = cluster.client().drainTimeout(Duration.ofMillis(50)).open();
     CompletableFuture<Void> call =
         ((LeaderCalls.Awaited) lead(client, "billing")).leaderCalls().begin();
+    long shownUntilNanos =
+        System.nanoTime()
+            + client.election("billing").leadership().orElseThrow().remaining().toNanos();
 
     client.close();
 
+    assertThat(System.nanoTime()).as("rule R3").isGreaterThanOrEqualTo(shownUntilNanos);
     awaitFree("billing");
     assertThat(call).isNotDone();
   }

@@ -18,6 +18,7 @@ import io.election.api.named.NamedResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -127,7 +128,8 @@ class LeasedPartitionsTest {
     assertThat(troubles.take())
         .isEqualTo(
             "partitions of orders: this worker expects 4 partitions, but ada expects 2; this worker"
-                + " takes none until all workers with that count have stopped");
+                + " takes none until all workers with that count have stopped"
+                + " (to add partitions in a rolling update, put them into a second group)");
     assertThat(grown.status().trouble()).isPresent();
     assertThat(grown.mine()).isEmpty();
     assertThat(old.status()).isEqualTo(new PartitionStatus(1, 2, 0, 2, Optional.empty()));
@@ -221,5 +223,53 @@ class LeasedPartitionsTest {
     assertThatExceptionOfType(UnsupportedOperationException.class)
         .isThrownBy(() -> older.partitions("orders", 4))
         .withMessageContaining("does not implement Elections.partitions");
+  }
+
+  @Test
+  void partitionThatReturnsWaitsForItsStuckRun() throws Exception {
+    ElectionClient client = cluster.client().drainTimeout(Duration.ZERO).open();
+    clients.add(client);
+    Partitions orders = client.partitions("orders", 1);
+    AtomicInteger runs = new AtomicInteger();
+    CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+    orders.run(
+        (partition, ownership) -> {
+          runs.incrementAndGet();
+          mayEnd.join();
+        });
+    await(() -> runs.get() == 1);
+
+    client.leave("orders/0");
+
+    await(() -> runs.get() > 1 || orders.failing().contains(0));
+    assertThat(runs).hasValue(1);
+    mayEnd.complete(null);
+    await(() -> runs.get() > 1);
+  }
+
+  @Test
+  void loneWorkerReportsAFailingPartitionAndKeepsIt() throws Exception {
+    Partitions orders = open("ada").partitions("orders", 2);
+
+    orders.run((partition, ownership) -> Objects.checkIndex(partition, 1));
+
+    assertThat(troubles.take())
+        .isEqualTo("partitions of orders: the task keeps failing on partition 1");
+    assertThat(orders.failing()).containsExactly(1);
+    assertThat(orders.status().trouble()).isPresent();
+    assertThat(orders.mine()).containsExactly(0, 1);
+  }
+
+  @Test
+  void secondGroupAddsPartitionsBesideAnOlderWorker() {
+    Partitions old = open("ada").partitions("orders", 1);
+    await(() -> old.mine().size() == 1);
+
+    ElectionClient bob = open("bob");
+    Partitions kept = bob.partitions("orders", 1);
+    Partitions added = bob.partitions("orders-2", 1);
+
+    await(() -> kept.status().workers() == 2 && added.mine().size() == 1);
+    assertThat(cluster.isHeld("orders-2/workers/1/1")).as("rule Q12").isTrue();
   }
 }

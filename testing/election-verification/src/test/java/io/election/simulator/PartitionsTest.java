@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.engine.Timings;
 import io.election.simulator.SimulatedGroup.Server;
 import java.time.Duration;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Groups of partitions in virtual time, on a cluster and on a server of records. */
 class PartitionsTest {
@@ -132,5 +134,22 @@ class PartitionsTest {
     assertThat(group.moves).isEqualTo(moves);
     assertThat(group.isEven(1_000)).isTrue();
     assertThat(readASecond).as("rule Q7").isLessThan(40_000);
+  }
+
+  static Set<String> scenarios() {
+    return WorkersTrial.SCENARIOS.keySet();
+  }
+
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  void workGoesToWorkersThatCanDoIt(String scenario) {
+    assertThat(new WorkersTrial.Seeds(scenario).call()).as(scenario).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  @Tag("long")
+  void workGoesToWorkersThatCanDoItInManySeeds(String scenario) {
+    assertThat(new WorkersTrial.Seeds(scenario, 100).call()).as(scenario).isEmpty();
   }
 }

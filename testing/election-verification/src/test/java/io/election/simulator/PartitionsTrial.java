@@ -10,6 +10,7 @@ import io.election.simulator.invariant.Violation;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -167,6 +168,11 @@ public final class PartitionsTrial {
         group.shares().getSum(),
         count);
     require(group.isEven(count), "Q2: after %s, the shares are %s", event, group.shares());
+    // The next step begins without a probation, which lasts 32 times the patience at most.
+    BooleanSupplier isOpen =
+        () -> group.running().stream().noneMatch(SimulatedWorker::makesNewcomersWait);
+    group.runUntil(isOpen, 32 * ttlNanos);
+    require(isOpen.getAsBoolean(), "Q11: after %s, the probation does not end", event);
   }
 
   private void settle(String event) {

@@ -38,11 +38,15 @@ final class SimulatedGroup {
   long moves;
 
   long entriesRead;
+  long drainNanos;
+
+  /** How many groups each worker has opened before this one. */
+  int ordinal;
 
   private final SplittableRandom random;
   private final @Nullable LeaseRecords records;
   private final List<SimulatedWorker> workers = new ArrayList<>();
-  private final Map<String, Long> tokens = new HashMap<>();
+  final Map<String, Long> tokens = new HashMap<>();
   private int started;
 
   SimulatedGroup(Server server, SimulatedCluster cluster, long ttlNanos, SplittableRandom random) {
@@ -50,6 +54,7 @@ final class SimulatedGroup {
     this.agenda = cluster.agenda();
     this.network = new ClientNetwork(cluster, random.split(), SECOND / 1_000);
     this.ttlNanos = ttlNanos;
+    this.drainNanos = 3 * ttlNanos;
     this.random = random;
     this.records = server == Server.RECORDS ? new RecordsInMemory() : null;
     if (server == Server.CLUSTER) {
@@ -59,10 +64,6 @@ final class SimulatedGroup {
 
   boolean hasCluster() {
     return records == null;
-  }
-
-  long drainNanos() {
-    return 3 * ttlNanos;
   }
 
   private double maxClockDrift() {

@@ -1,9 +1,13 @@
 package io.election.simulator;
 
+import static io.election.simulator.SimulatedGroup.SECOND;
+
+import io.election.api.Leader;
 import io.election.api.named.PartitionGroup;
 import io.election.client.participation.ClientEffect;
 import io.election.client.participation.ClientStates;
 import io.election.client.partition.Candidacies;
+import io.election.client.partition.HolderList;
 import io.election.client.partition.PartitionPlanner;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +18,7 @@ import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One process that shares partitions, with the planner, states and session of a real one. */
@@ -34,6 +39,18 @@ final class SimulatedWorker implements Candidacies {
 
   /** Nothing reaches it or leaves it. */
   boolean isCutOff;
+
+  /** Like a worker of 0.2.0, it neither sets nor reads marks, and keeps failing partitions. */
+  boolean ignoresMarks;
+
+  /** The partitions on which its task throws. */
+  IntPredicate fails = partition -> false;
+
+  /** Runs whenever it gets a partition. */
+  Runnable onWork = () -> {};
+
+  /** How long each call waits for a connection. */
+  long delayNanos;
 
   private final SimulatedGroup world;
   private final WorkerLink link;
@@ -68,8 +85,13 @@ final class SimulatedWorker implements Candidacies {
     this.ttlNanos = world.ttlNanos;
     this.clock = new SimulatedClock(world.agenda, random.nextLong(1L << 50));
     this.link = world.link(this);
-    this.states = new ClientStates<>(link.session(), Duration.ofNanos(world.drainNanos()));
-    this.planner = new PartitionPlanner(group, name, ttlNanos, 0, this, random, now());
+    this.states =
+        new ClientStates<>(
+            link.session(),
+            Duration.ofNanos(world.drainNanos),
+            entry -> !entry.name.startsWith(group.prefix()));
+    this.planner =
+        new PartitionPlanner(group, world.ordinal, name, ttlNanos, 0, this, random, now());
   }
 
   long now() {
@@ -78,6 +100,9 @@ final class SimulatedWorker implements Candidacies {
 
   @Override
   public void enter(String election) {
+    if (isIgnored(election)) {
+      return;
+    }
     if (!isStuck || group.partitionOf(election).isEmpty()) {
       entries.put(election, states.enter(election, () -> new Entry(election), now()));
     }
@@ -107,6 +132,40 @@ final class SimulatedWorker implements Candidacies {
   /** The partitions that its application sees. */
   List<String> mine() {
     return acquired.stream().filter(election -> !isGone && token(election) != 0).toList();
+  }
+
+  private boolean isIgnored(String election) {
+    return ignoresMarks
+        && group.partitionOf(election).isEmpty()
+        && PartitionGroup.Slot.parse(election).isEmpty();
+  }
+
+  /** The number of its partitions on which the task works. */
+  long reading() {
+    return mine().stream()
+        .filter(each -> !fails.test(group.partitionOf(each).orElseThrow()))
+        .count();
+  }
+
+  /** A task throws within a second of a fault, and runs again after a pause that doubles. */
+  private void runTask(int partition, long token, long pauseNanos) {
+    if (token(group.partition(partition)) != token) {
+      return;
+    }
+    if (pauseNanos > 0) {
+      planner.taskStarted(partition, now());
+    }
+    if (fails.test(partition) && !ignoresMarks) {
+      happen(() -> planner.taskFailed(partition, 0, now()));
+      long nanos = Math.min(60 * SECOND, Math.max(SECOND, 2 * pauseNanos));
+      world.agenda.after(nanos, () -> runTask(partition, token, nanos));
+    } else if (!isGone) {
+      world.agenda.after(SECOND, () -> runTask(partition, token, 0));
+    }
+  }
+
+  boolean makesNewcomersWait() {
+    return entries.keySet().stream().anyMatch(election -> election.contains("/probation-"));
   }
 
   boolean isRunning() {
@@ -143,6 +202,14 @@ final class SimulatedWorker implements Candidacies {
 
   /** Sends a request through the network. The asker gets null if no answer comes in time. */
   <T> void call(Consumer<Consumer<T>> server, Consumer<@Nullable T> asker) {
+    if (delayNanos == 0) {
+      send(server, asker);
+    } else {
+      world.agenda.after(delayNanos, () -> send(server, asker));
+    }
+  }
+
+  private <T> void send(Consumer<Consumer<T>> server, Consumer<@Nullable T> asker) {
     boolean[] isOver = {false};
     Consumer<@Nullable T> once =
         answer -> {
@@ -207,7 +274,9 @@ final class SimulatedWorker implements Candidacies {
             planner.listFailed("no answer", now());
           } else {
             world.entriesRead += holders.holders().size();
-            planner.listed(holders, now());
+            Map<String, Leader> known = new HashMap<>(holders.holders());
+            known.keySet().removeIf(this::isIgnored);
+            planner.listed(new HolderList(known, holders.isComplete()), now());
           }
         });
   }
@@ -220,6 +289,10 @@ final class SimulatedWorker implements Candidacies {
         if (group.partitionOf(election).isPresent() && holds(election)) {
           acquired.add(election);
           world.began(this, election, began.token());
+          int partition = group.partitionOf(election).orElseThrow();
+          planner.taskStarted(partition, now());
+          world.agenda.after(0, () -> runTask(partition, began.token(), 0));
+          onWork.run();
         }
       } else if (effect instanceof ClientEffect.Ended<Entry> ended) {
         String election = ended.election().name;

@@ -80,12 +80,13 @@ public final class ClientElections {
     lookalikes.check(name);
     return keeper.partitions.open(
         asked,
-        group ->
+        ordinal ->
             new LeasedPartitions(
-                group,
+                asked,
+                ordinal,
                 client.name(),
                 keeper,
-                new PartitionElections(group, keeper, this::enter),
+                new PartitionElections(asked, keeper, this::enter),
                 this::awaitDrain));
   }
 
@@ -93,10 +94,15 @@ public final class ClientElections {
     if (mayWait()) {
       // If a listener for trouble blocks the keeper, the leases run out.
       CompletableFuture<?> ended = CompletableFuture.anyOf(drained, closed);
-      if (!endsWithin(ended, TimeUnit.NANOSECONDS.convert(drainTimeout))) {
+      if (!endsWithin(ended, longestDrainNanos())) {
         endsWithin(ended, PATIENCE_WHEN_CLOSING.toNanos());
       }
     }
+  }
+
+  /** R3: a drain lasts for the lease that was shown, if that is longer than the timeout. */
+  private long longestDrainNanos() {
+    return Math.max(TimeUnit.NANOSECONDS.convert(drainTimeout), keeper.leaseNanos());
   }
 
   /** K4: a drain waits for work and for the keeper, so they must not wait for it. */
@@ -127,8 +133,7 @@ public final class ClientElections {
     long patienceNanos = PATIENCE_WHEN_CLOSING.toNanos();
     try (threads) {
       // The keeper decides the deadline. If a listener for trouble blocks it, the leases run out.
-      if (endsWithin(drained, TimeUnit.NANOSECONDS.convert(drainTimeout))
-          || endsWithin(drained, patienceNanos)) {
+      if (endsWithin(drained, longestDrainNanos()) || endsWithin(drained, patienceNanos)) {
         endsWithin(release.get(), patienceNanos);
       }
     } finally {

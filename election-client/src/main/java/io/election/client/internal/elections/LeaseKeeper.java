@@ -76,7 +76,7 @@ abstract class LeaseKeeper {
   LeaseKeeper(
       Leases session, Duration drainTimeout, Client client, LongSupplier clock, Executor asking) {
     this.session = session;
-    this.participation = new ClientStates<>(session, drainTimeout);
+    this.participation = new ClientStates<>(session, drainTimeout, LeasedElection::hasOwnTask);
     this.client = client;
     this.clock = clock;
     this.asking = asking;
@@ -317,6 +317,12 @@ abstract class LeaseKeeper {
       if (refusals.add(refusal)) {
         warn(refusal);
       }
+    } else if (effect instanceof ClientEffect.TooSlow<LeasedElection> slow) {
+      warn(
+          "offers "
+              + ElectionName.shown(slow.election().name())
+              + " to other replicas, because its renewals keep coming too late; check the"
+              + " connection to the server, or raise the ttl (election.client.ttl)");
     } else if (effect instanceof ClientEffect.Closed) {
       drained.complete(null);
     }

@@ -46,6 +46,7 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
   private final ApplicationWork work;
 
   private volatile boolean isObserved;
+  private volatile boolean isPartition;
   private volatile Runnable onAcquired = () -> {};
   private volatile @Nullable Leader other;
   private volatile long lookedUpNanos = System.nanoTime() - KNOWLEDGE_NANOS;
@@ -121,6 +122,15 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
   /** Sets what runs on the keeper's thread when a leadership begins. */
   void onAcquired(Runnable listener) {
     onAcquired = listener;
+  }
+
+  void markAsPartition() {
+    isPartition = true;
+  }
+
+  /** K15: whether a late renewal interrupts a task. A partition follows rule Q8 instead. */
+  boolean hasOwnTask() {
+    return !isPartition && work.hasUnfinishedTask();
   }
 
   /** From now on it knows who leads before anybody asks. For any thread. */

@@ -13,11 +13,13 @@ import io.election.client.partition.PartitionPlanner;
 import java.lang.System.Logger.Level;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -51,6 +53,7 @@ final class LeasedPartitions implements Partitions {
    */
   LeasedPartitions(
       PartitionGroup group,
+      int ordinal,
       String worker,
       LeaseKeeper keeper,
       PartitionElections elections,
@@ -62,6 +65,7 @@ final class LeasedPartitions implements Partitions {
     this.planner =
         new PartitionPlanner(
             group,
+            ordinal,
             worker,
             keeper.leaseNanos(),
             keeper.pollNanos(),
@@ -84,7 +88,8 @@ final class LeasedPartitions implements Partitions {
   public Registration run(PartitionTask task) {
     Registration registration;
     synchronized (planner) {
-      registration = elections.run(Objects.requireNonNull(task));
+      registration =
+          elections.run(new WatchedPartitionTask(Objects.requireNonNull(task), planner, keeper));
     }
     return () -> {
       synchronized (planner) {
@@ -123,6 +128,14 @@ final class LeasedPartitions implements Partitions {
               .count();
       return new PartitionStatus(
           planner.workers(), mine.size(), (int) unowned, elections.arrivals(), planner.trouble());
+    }
+  }
+
+  @Override
+  public SortedSet<Integer> failing() {
+    synchronized (planner) {
+      return Collections.unmodifiableSortedSet(
+          new TreeSet<>(isOpen ? planner.failing() : List.<Integer>of()));
     }
   }
 
@@ -204,6 +217,7 @@ final class LeasedPartitions implements Partitions {
       if (!isOpen) {
         return;
       }
+      elections.reportStuckRuns();
       input.run();
       trouble = planner.trouble().map(NodeJson::printable);
       if (trouble.equals(reported)) {

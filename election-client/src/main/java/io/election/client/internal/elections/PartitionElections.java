@@ -4,7 +4,6 @@ import io.election.api.Leader;
 import io.election.api.LeaderTask;
 import io.election.api.Leadership;
 import io.election.api.Ownership;
-import io.election.api.PartitionTask;
 import io.election.api.Registration;
 import io.election.api.named.Numbered;
 import io.election.api.named.PartitionGroup;
@@ -46,6 +45,7 @@ final class PartitionElections implements Candidacies {
   public void enter(String name) {
     LeasedElection election = entrance.apply(name);
     if (!election.equals(entered.put(name, election)) && group.partitionOf(name).isPresent()) {
+      election.markAsPartition();
       election.onAcquired(arrivals::incrementAndGet);
       tasks.forEach(task -> task.start(election));
     }
@@ -88,12 +88,17 @@ final class PartitionElections implements Candidacies {
     return arrivals.get();
   }
 
-  Registration run(PartitionTask task) {
+  void reportStuckRuns() {
+    tasks.forEach(runs -> runs.task.reportStuckRuns(each -> token(group.partition(each))));
+  }
+
+  Registration run(WatchedPartitionTask task) {
     Runs runs = new Runs(task);
     tasks.add(runs);
     entered.values().forEach(runs::start);
     return () -> {
       tasks.remove(runs);
+      task.withdraw();
       runs.registrations.values().forEach(Registration::close);
     };
   }
@@ -101,10 +106,10 @@ final class PartitionElections implements Candidacies {
   /** One task in all partitions. */
   private final class Runs {
 
-    private final PartitionTask task;
+    private final WatchedPartitionTask task;
     private final Map<String, Registration> registrations = new HashMap<>();
 
-    private Runs(PartitionTask task) {
+    private Runs(WatchedPartitionTask task) {
       this.task = task;
     }
 

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /**
  * The groups of partitions of one client. They plan on the keeper's thread, and share a bounded
@@ -38,8 +38,12 @@ final class PartitionGroups {
     this.keeper = keeper;
   }
 
-  /** See {@link io.election.api.Elections#partitions}. */
-  Partitions open(PartitionGroup group, Function<PartitionGroup, LeasedPartitions> fresh) {
+  /**
+   * See {@link io.election.api.Elections#partitions}.
+   *
+   * @param fresh gets the number of groups that are open
+   */
+  Partitions open(PartitionGroup group, IntFunction<LeasedPartitions> fresh) {
     LeasedPartitions opened;
     List<Consumer<? super Partitions>> told;
     synchronized (this) {
@@ -52,7 +56,7 @@ final class PartitionGroups {
           return present;
         }
       }
-      opened = fresh.apply(group);
+      opened = fresh.apply((int) groups.stream().filter(LeasedPartitions::isOpen).count());
       groups.add(opened);
       told = List.copyOf(observers);
     }

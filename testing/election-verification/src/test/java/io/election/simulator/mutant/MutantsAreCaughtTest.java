@@ -9,6 +9,7 @@ import io.election.simulator.ScheduleTrial;
 import io.election.simulator.SimulationHarness;
 import io.election.simulator.TestedCommit;
 import io.election.simulator.TokenFloorHarness;
+import io.election.simulator.WorkersTrial;
 import io.election.simulator.invariant.Invariants;
 import io.election.simulator.invariant.WatchedCluster;
 import io.election.simulator.jobs.JobsTrial;
@@ -37,6 +38,7 @@ class MutantsAreCaughtTest {
   /** A build tries one in so many, drawn from the commit; {@code .ci/long mutants} tries all. */
   private static final int ONE_IN = Integer.getInteger("mutants.one.in", 6);
 
+  private static final String WORKERS = "WorkersTrial ";
   private static final String TRANSCRIPT = "transcript ";
   private static final String JOBS = "JobsTrial ";
   private static final String RECORDS = "RecordsTrial ";
@@ -78,6 +80,9 @@ class MutantsAreCaughtTest {
     }
     if (judge.startsWith(JOBS)) {
       return world.run(JobsTrial.Seeds.class, judge.substring(JOBS.length()));
+    }
+    if (judge.startsWith(WORKERS)) {
+      return world.run(WorkersTrial.Seeds.class, judge.substring(WORKERS.length()));
     }
     if (judge.equals(LEASES)) {
       return world.run(LeaseHarness.class);
