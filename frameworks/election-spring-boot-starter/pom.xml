@@ -15,8 +15,8 @@
 
   <properties>
     <module.name>election.spring.boot.starter</module.name>
-    <slow.tests>DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,MembersTest,SchedulingTest,TestSupportTest</slow.tests>
-    <smoke.tests>SpringContractTest</smoke.tests>
+    <slow.tests>DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,MembersTest,MessageListenersTest,SchedulingTest,TestSupportTest</slow.tests>
+    <smoke.tests>SpringContractTest,MessageListenersTest</smoke.tests>
     <!-- The jar is compiled against the older line, and runs on both. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
@@ -134,6 +134,18 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jms</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>activemq-broker</artifactId>
+      <version>6.1.8</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -34,6 +34,9 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   private final @Nullable Leadership leadership;
   private final boolean leads;
 
+  /** Whether it handles a message that a consumer has taken, or is a part of such a call. */
+  private final boolean isOfDelivery;
+
   /** The run of a job that this call carries out or is a part of. Its lease counts (rule J13). */
   private final @Nullable ClaimedRun run;
 
@@ -53,8 +56,27 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
       @Nullable ClaimedRun run,
       @Nullable Instant due,
       @Nullable GuardedCall around) {
+    this(
+        election,
+        description,
+        run,
+        due,
+        around != null,
+        around != null && around.isOfDelivery,
+        around != null ? around.leadership : null);
+  }
+
+  private GuardedCall(
+      Election election,
+      String description,
+      @Nullable ClaimedRun run,
+      @Nullable Instant due,
+      boolean isInner,
+      boolean isOfDelivery,
+      @Nullable Leadership inherited) {
     super(description);
-    this.isInner = around != null;
+    this.isOfDelivery = isOfDelivery;
+    this.isInner = isInner;
     this.run = run;
     this.due = due;
     this.election = election;
@@ -62,14 +84,14 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
     if (awaitedBy != null) {
       // Before the lease is read, so that no hand-over slips in between.
       awaitedBy.add(this);
-      this.leadership = around != null ? around.leadership : election.leadership().orElse(null);
+      this.leadership = isInner || isOfDelivery ? inherited : election.leadership().orElse(null);
       // J5: a claimed firing runs even if a drain has begun.
       this.leads =
-          around != null ? around.mayWork() : run != null ? run.mayWork() : leadership != null;
+          run != null ? run.mayWork() : leadership != null && (!isInner || lasts(leadership));
     } else {
       // An application's test may stub isLeader() alone.
       this.leads = election.isLeader();
-      this.leadership = null;
+      this.leadership = inherited;
     }
   }
 
@@ -84,6 +106,18 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
       return new GuardedCall(election, description, around.run, around.due, around);
     }
     return new GuardedCall(election, description, null, null, null);
+  }
+
+  /**
+   * Begins the call that handles a message. It runs even without a lease, and so do its inner calls
+   * of this election, since the message is acknowledged afterwards.
+   *
+   * @param latest the leadership that started the consumer; it gives the token if there is no lease
+   */
+  public static GuardedCall ofDelivery(
+      Election election, String description, @Nullable Leadership latest) {
+    return new GuardedCall(
+        election, description, null, null, false, true, election.leadership().orElse(latest));
   }
 
   /** Begins the call of a firing that has no record. */
@@ -148,7 +182,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
 
   /** Returns whether this replica led when the call began, so that the method may run. */
   public boolean leads() {
-    return leads;
+    return leads || isOfDelivery;
   }
 
   /**
@@ -197,10 +231,13 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
     if (run != null) {
       return run.mayWork();
     }
-    if (leadership instanceof LeadershipView.LeasedLeadership leased) {
-      return leased.view().covers(leased.term());
-    }
-    return leadership != null ? !leadership.remaining().isZero() : leads && election.isLeader();
+    return leadership != null ? lasts(leadership) : leads && election.isLeader();
+  }
+
+  private static boolean lasts(Leadership leadership) {
+    return leadership instanceof LeadershipView.LeasedLeadership leased
+        ? leased.view().covers(leased.term())
+        : !leadership.remaining().isZero();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.election.cdi;
 
+import static io.election.framework.calls.MessageRules.supertypes;
+
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
@@ -181,13 +183,5 @@ final class CdiRules {
       // A library's class may name types of optional dependencies.
       return Stream.empty();
     }
-  }
-
-  /** Includes the type itself. */
-  private static Stream<Class<?>> supertypes(Class<?> type) {
-    return Stream.concat(
-        Stream.of(type),
-        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-            .flatMap(CdiRules::supertypes));
   }
 }

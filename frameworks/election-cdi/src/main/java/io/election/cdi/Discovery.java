@@ -3,6 +3,7 @@ package io.election.cdi;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.framework.calls.MessageRules;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -36,6 +37,9 @@ final class Discovery {
 
   private final Set<String> problems = new TreeSet<>();
 
+  /** All bean classes, also the unguarded and the message-driven ones. */
+  private final Map<Class<?>, List<GuardedUse>> classes = new HashMap<>();
+
   /** The names of elections as they are written, each with a place where it stands. */
   private final Map<String, String> names = new TreeMap<>();
 
@@ -60,6 +64,7 @@ final class Discovery {
       return;
     }
     List<GuardedUse> ofClass = GuardedUse.allOf(type, beans);
+    classes.put(type.getJavaClass(), ofClass);
     problems.addAll(CdiRules.problems(type, ofClass));
     if (!ofClass.isEmpty()) {
       uses.put(type.getJavaClass(), ofClass);
@@ -72,6 +77,10 @@ final class Discovery {
         names.putIfAbsent(use.annotation().value(), use.description());
       }
     }
+  }
+
+  synchronized void addMessageDriven(AnnotatedType<?> type, BeanManager beans) {
+    classes.put(type.getJavaClass(), GuardedUse.allOf(type, beans));
   }
 
   synchronized void addProducer(AnnotatedMethod<?> producer) {
@@ -106,6 +115,11 @@ final class Discovery {
   }
 
   synchronized List<String> problems() {
+    classes.values().stream()
+        .flatMap(List::stream)
+        .filter(use -> MessageRules.wouldDrop(use.annotation()))
+        .flatMap(use -> MessageRules.problem(use.bean(), use.method(), classes.keySet()).stream())
+        .forEach(problems::add);
     return List.copyOf(problems);
   }
 

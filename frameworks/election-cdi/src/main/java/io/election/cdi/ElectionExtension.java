@@ -2,6 +2,7 @@ package io.election.cdi;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
+import io.election.framework.calls.MessageRules;
 import io.election.member.keys.StartRefusedException;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -13,6 +14,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
@@ -49,6 +51,13 @@ public class ElectionExtension implements Extension {
     event.addAnnotatedType(GuardInterceptor.class, "election-interceptor");
     if (OptionalApis.HEALTH) {
       event.addAnnotatedType(ElectionReadiness.class, "election-readiness");
+    }
+  }
+
+  /** A message-driven bean is not a CDI bean. */
+  void noteType(@Observes ProcessAnnotatedType<?> event, BeanManager beans) {
+    if (MessageRules.isMessageDriven(event.getAnnotatedType().getJavaClass())) {
+      found.addMessageDriven(event.getAnnotatedType(), beans);
     }
   }
 

@@ -24,6 +24,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -131,6 +132,13 @@ public class ElectionAutoConfiguration {
   static LeaderOnlyCheck leaderOnlyCheck(
       GuardedMethods methods, ConfigurableListableBeanFactory beans) {
     return new LeaderOnlyCheck(methods, beans);
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static LeaderConsumers electionConsumers(
+      GuardedMethods methods, ConfigurableApplicationContext context) {
+    return new LeaderConsumers(methods, context);
   }
 
   /** Boot registers a proxy creator, too, but not under {@code spring.aop.auto=false}. */

@@ -38,6 +38,11 @@ final class BootBuild {
     WORKLOAD,
     FLYWAY,
     LIQUIBASE,
+    /** A database, a message listener and ActiveMQ's broker. */
+    JMS,
+    RABBIT,
+    /** On Boot 3 it also contains Kafka's broker. */
+    KAFKA,
     /** No database: it is a member or a client. */
     BARE,
     /** No database, but the backends for etcd and Kubernetes. */
@@ -86,8 +91,14 @@ final class BootBuild {
         switch (variant.kind()) {
           case BASELINE -> "UnguardedJob.java";
           case WORKLOAD -> "Workload.java";
+          case JMS -> "listeners/JmsReceiver.java";
+          case RABBIT -> "listeners/RabbitReceiver.java";
+          case KAFKA -> "listeners/KafkaReceiver.java";
           default -> "Job.java";
         };
+    if (job.endsWith("Receiver.java")) {
+      copy(SOURCES.resolve("listeners/Ledger.java"), project.resolve("src/main/java/org/acme"));
+    }
     copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
     if (variant.kind() == Kind.TESTS) {
       copyTestsOfStarter("org/acme", project);
@@ -153,6 +164,12 @@ final class BootBuild {
                   "org.flywaydb:flyway-mysql");
           case LIQUIBASE ->
               List.of(isBoot3 ? "org.liquibase:liquibase-core" : starter + "-liquibase");
+          case JMS -> List.of(starter + "-activemq", "org.apache.activemq:activemq-broker");
+          case RABBIT -> List.of(starter + (isBoot3 ? "-amqp" : "-rabbitmq"));
+          case KAFKA ->
+              isBoot3
+                  ? List.of("org.springframework.kafka:spring-kafka", "org.apache.kafka:kafka_2.13")
+                  : List.of(starter + "-kafka");
           case BACKENDS -> List.of("io.election:engine-etcd", "io.election:engine-kubernetes");
           case TESTS ->
               List.of(
@@ -160,6 +177,8 @@ final class BootBuild {
                   starter + "-actuator",
                   "io.election:election-test",
                   "io.projectreactor:reactor-core",
+                  "org.springframework:spring-jms",
+                  "org.apache.activemq:activemq-broker",
                   "com.h2database:h2");
         });
 

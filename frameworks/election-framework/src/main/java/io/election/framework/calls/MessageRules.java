@@ -1,0 +1,174 @@
+package io.election.framework.calls;
+
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes the methods that receive messages from outside the process. A follower must not skip
+ * them, because that acknowledges the message. Types go by name, since their libraries are
+ * optional.
+ */
+public final class MessageRules {
+
+  private static final Pattern LISTENER_INTERFACE =
+      Pattern.compile(
+          "(jakarta\\.jms|org\\.springframework\\.(jms|amqp|rabbit|kafka|pulsar|data\\.redis\\.stream)|org\\.apache\\.(pulsar|rocketmq)|io\\.awspring)\\..*(Message|Stream|RocketMQ)Listener");
+  private static final Pattern IN_PROCESS_ENDPOINT =
+      Pattern.compile("(direct|seda|disruptor|timer|scheduler|quartz|cron):.*");
+  private static final String MESSAGE_DRIVEN = "jakarta.ejb.MessageDriven";
+  private static final String MESSAGING = "org.eclipse.microprofile.reactive.messaging.";
+
+  private MessageRules() {}
+
+  /** Returns whether a follower would skip a message that no other replica gets. */
+  public static boolean wouldDrop(LeaderOnly annotation) {
+    return annotation.onFollower() == OnFollower.SKIP && !annotation.broadcast();
+  }
+
+  /** Returns the line that refuses a listener. The reason ends with a remedy. */
+  public static String refusal(Class<?> bean, Method method, String reason) {
+    return LeaderOnlyRules.refusal(
+        LeaderOnlyRules.describe(bean, method),
+        "a follower would drop its messages, because "
+            + reason
+            + ", or write @LeaderOnly(broadcast = true) if each replica gets its own copy");
+  }
+
+  /** The same for a kind of consumer that does not follow the leadership. */
+  public static String refusal(Class<?> bean, Method method) {
+    return refusal(
+        bean,
+        method,
+        "Election cannot stop this consumer; remove @LeaderOnly and run the consumer inside Election.runAsLeader");
+  }
+
+  /** Returns whether it implements a broker's listener interface, or consumes a Camel endpoint. */
+  public static boolean isListener(Class<?> bean, Method method) {
+    return values(method, "org.apache.camel.Consume", "value")
+            .anyMatch(IN_PROCESS_ENDPOINT.asMatchPredicate().negate())
+        || (!method.isDefault()
+            && List.of("onMessage", "onMessageBatch", "received").contains(method.getName())
+            && supertypes(bean)
+                .map(Class::getName)
+                .anyMatch(LISTENER_INTERFACE.asMatchPredicate()));
+  }
+
+  /** Returns whether a resource adapter delivers to this class. */
+  public static boolean isMessageDriven(Class<?> bean) {
+    return Stream.of(MESSAGE_DRIVEN, "io.quarkiverse.ironjacamar.ResourceEndpoint")
+        .anyMatch(name -> annotations(bean, name).findAny().isPresent());
+  }
+
+  /**
+   * Returns the line that refuses a guarded method in Quarkus or Jakarta EE, which have no common
+   * way to stop a consumer.
+   *
+   * @param beans the classes of all beans, which may feed the method's channel
+   */
+  public static Optional<String> problem(Class<?> bean, Method method, Collection<Class<?>> beans) {
+    boolean isConsumer =
+        isMessageDriven(bean)
+            ? isOfListenerInterface(bean, method) && !hasOwnSubscription(bean)
+            : isListener(bean, method)
+                || values(method, "io.quarkus.vertx.ConsumeEvent", "local")
+                    .anyMatch("false"::equals)
+                || readsConnector(method, beans, new HashSet<>());
+    return isConsumer ? Optional.of(refusal(bean, method)) : Optional.empty();
+  }
+
+  /** An adapter whose interface has no methods may call any method that is not a timer. */
+  private static boolean isOfListenerInterface(Class<?> bean, Method method) {
+    return supertypes(bean).map(Class::getName).anyMatch(LISTENER_INTERFACE.asMatchPredicate())
+        ? isListener(bean, method)
+        : Stream.of("jakarta.ejb.Schedule", "jakarta.ejb.Timeout")
+            .allMatch(timer -> annotations(method, timer).findAny().isEmpty());
+  }
+
+  /** Each replica gets all messages of a topic if the subscription has no name. */
+  private static boolean hasOwnSubscription(Class<?> bean) {
+    String config = annotations(bean, MESSAGE_DRIVEN).toList().toString();
+    return config.contains("jms.Topic\"")
+        && Stream.of("\"Durable\"", "\"subscriptionName\"").noneMatch(config::contains);
+  }
+
+  /**
+   * A channel that no bean feeds is a connector's. A processor passes acknowledgements upstream.
+   */
+  private static boolean readsConnector(
+      AnnotatedElement reader, Collection<Class<?>> beans, Set<String> seen) {
+    for (String channel : values(reader, MESSAGING + "Incoming", "value").toList()) {
+      List<AnnotatedElement> sources =
+          beans.stream()
+              .flatMap(MessageRules::supertypes)
+              .flatMap(MessageRules::members)
+              .filter(member -> feeds(member, channel))
+              .toList();
+      if (sources.isEmpty()
+          || (seen.add(channel)
+              && sources.stream().anyMatch(source -> readsConnector(source, beans, seen)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean feeds(AnnotatedElement member, String channel) {
+    // The text of a field or parameter contains its type. A @Channel of another type reads.
+    return values(member, MESSAGING + "Outgoing", "value").anyMatch(channel::equals)
+        || (values(member, MESSAGING + "Channel", "value").anyMatch(channel::equals)
+            && member.toString().matches(".*(Emitter|KafkaTransactions)[ <].*"));
+  }
+
+  private static Stream<AnnotatedElement> members(Class<?> type) {
+    try {
+      return Stream.concat(
+          Stream.of(type.getDeclaredFields()),
+          Stream.concat(
+                  Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredConstructors()))
+              .flatMap(code -> Stream.concat(Stream.of(code), Stream.of(code.getParameters()))));
+    } catch (NoClassDefFoundError optionalDependency) {
+      return Stream.empty();
+    }
+  }
+
+  /** Returns a type with its superclasses and interfaces. */
+  public static Stream<Class<?>> supertypes(Class<?> type) {
+    return Stream.concat(
+        Stream.of(type),
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+            .flatMap(MessageRules::supertypes));
+  }
+
+  private static Stream<String> values(AnnotatedElement element, String type, String member) {
+    return annotations(element, type).flatMap(found -> value(found, member)).map(String::valueOf);
+  }
+
+  /** Includes repeated annotations. */
+  private static Stream<Annotation> annotations(AnnotatedElement element, String type) {
+    return Stream.of(element.getAnnotations())
+        .flatMap(
+            each ->
+                value(each, "value").findAny().orElse(each) instanceof Annotation[] repeated
+                    ? Stream.of(repeated)
+                    : Stream.of(each))
+        .filter(each -> each.annotationType().getName().equals(type));
+  }
+
+  private static Stream<Object> value(Annotation annotation, String member) {
+    try {
+      return Stream.of(annotation.annotationType().getMethod(member).invoke(annotation));
+    } catch (ReflectiveOperationException absent) {
+      return Stream.empty();
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.election.spring;
+
+import io.election.api.Election;
+import io.election.api.LeaderTask;
+import io.election.api.Leadership;
+import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
+import io.election.tasks.GuardedCall;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs one listener container as a leader task, so a drain waits until the container has stopped
+ * (rule R2). A message that has reached the method is always handled: a skip would acknowledge it,
+ * and after an exception the application's error handler or the broker might discard it.
+ */
+final class LeaderConsumer implements LeaderTask {
+
+  private static final System.Logger LOG = QueuedLogger.create();
+  private static final Duration POLL = Duration.ofMillis(5);
+
+  /** A delivery waits so long for the stop to begin, which may need an answer from the broker. */
+  private static final Duration TIME_TO_BEGIN_STOP = Duration.ofSeconds(5);
+
+  final Election election;
+  private final ListenerContainer container;
+  private final SmartLifecycle lifecycle;
+  private final String description;
+  private final Duration drainTimeout;
+  private final boolean isAutoStartup;
+
+  private volatile @Nullable Leadership latest;
+  private volatile boolean isTaskRunning;
+
+  /** Whether the application had started the container when it was last stopped here. */
+  private volatile boolean wasRunning;
+
+  LeaderConsumer(
+      ListenerContainer container, Election election, String description, Duration drainTimeout) {
+    this.container = container;
+    this.lifecycle = container.lifecycle();
+    this.election = election;
+    this.description = description;
+    this.drainTimeout = drainTimeout;
+    this.isAutoStartup = lifecycle.isAutoStartup();
+    container.prepare(drainTimeout);
+  }
+
+  @Override
+  public void run(Leadership leadership) throws InterruptedException {
+    try {
+      start(leadership);
+      new CountDownLatch(1).await();
+    } finally {
+      // A broker's client refuses the calls of an interrupted thread.
+      Thread.interrupted();
+      try {
+        stop();
+      } finally {
+        isTaskRunning = false;
+      }
+    }
+  }
+
+  private synchronized void start(Leadership leadership) {
+    latest = leadership;
+    isTaskRunning = true;
+    if (isAutoStartup || wasRunning) {
+      LOG.log(Level.INFO, "this replica leads, so it starts the consumer of " + description);
+      lifecycle.start();
+    }
+  }
+
+  private synchronized void stop() {
+    wasRunning = lifecycle.isRunning();
+    if (wasRunning) {
+      LOG.log(Level.INFO, "stopping the consumer of " + description);
+      AtomicBoolean stopped = new AtomicBoolean();
+      lifecycle.stop(() -> stopped.set(true));
+      await(drainTimeout, () -> stopped.get() || container.hasStoppedSilently());
+    }
+  }
+
+  /** Postpones a start by the application, or by a restart of the context, until this one leads. */
+  synchronized void stopOnFollower() {
+    if (!isTaskRunning && lifecycle.isRunning()) {
+      stop();
+    }
+  }
+
+  /** Handles one message, on a thread of the container. */
+  @Nullable Object deliver(Callable<@Nullable Object> handler) throws Exception {
+    GuardedCall call = GuardedCall.ofDelivery(election, description, latest);
+    try {
+      if (!isTaskRunning && runsOnFollower()) {
+        LOG.log(
+            Level.WARNING,
+            description
+                + " handles a message on a follower, because its container was started there; leave the start to Election");
+        DaemonThreads.named("election-consumer-stop", this::stopOnFollower).start();
+      }
+      return call.proceed(handler);
+    } finally {
+      // Otherwise this thread could take many more messages before the task has noticed the loss.
+      await(TIME_TO_BEGIN_STOP, () -> !runsOnFollower());
+      call.end();
+    }
+  }
+
+  private boolean runsOnFollower() {
+    return !election.isLeader() && lifecycle.isRunning();
+  }
+
+  private static void await(Duration limit, BooleanSupplier condition) {
+    long beganNanos = System.nanoTime();
+    boolean isInterrupted = false;
+    while (!condition.getAsBoolean()
+        && limit.compareTo(Duration.ofNanos(System.nanoTime() - beganNanos)) > 0) {
+      isInterrupted |= Thread.interrupted();
+      LockSupport.parkNanos(POLL.toNanos());
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

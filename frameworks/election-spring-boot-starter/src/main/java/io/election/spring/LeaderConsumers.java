@@ -1,0 +1,210 @@
+package io.election.spring;
+
+import io.election.api.Registration;
+import io.election.api.log.QueuedLogger;
+import io.election.framework.calls.MessageRules;
+import io.election.member.keys.StartRefusedException;
+import io.election.spring.GuardedMethods.Use;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.core.Ordered;
+
+/**
+ * Gives each listener container of a guarded method to a {@link LeaderConsumer}, and refuses the
+ * guarded listeners that remain. It acts in the first phase of the start, when all containers exist
+ * and none runs.
+ */
+final class LeaderConsumers
+    implements BeanPostProcessor,
+        Ordered,
+        SmartLifecycle,
+        ApplicationListener<ApplicationContextEvent>,
+        AutoCloseable {
+
+  private final GuardedMethods methods;
+  private final ConfigurableApplicationContext context;
+
+  /** Each guarded method with the name of its bean, until the start has found its container. */
+  private final Map<Use, String> unmatched = new ConcurrentHashMap<>();
+
+  private final List<LeaderConsumer> consumers = new ArrayList<>();
+  private final List<Registration> tasks = new ArrayList<>();
+  private volatile boolean hasStarted;
+
+  LeaderConsumers(GuardedMethods methods, ConfigurableApplicationContext context) {
+    this.methods = methods;
+    this.context = context;
+  }
+
+  /** After the proxy is made, and before a container is made for the bean. */
+  @Override
+  public int getOrder() {
+    return Ordered.LOWEST_PRECEDENCE - 1;
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
+      if (!hasStarted) {
+        unmatched.put(use, name);
+      } else if (ListenerMethods.isListener(use, name, context)) {
+        refuse(
+            use,
+            MessageRules.refusal(
+                use.bean(),
+                use.method(),
+                "its bean is made after the start; make it a singleton with @Lazy(false)"));
+      }
+    }
+    return bean;
+  }
+
+  @Override
+  public int getPhase() {
+    return Integer.MIN_VALUE;
+  }
+
+  @Override
+  public void start() {
+    if (!unmatched.isEmpty()) {
+      takeContainers();
+    }
+    hasStarted = true;
+    unmatched.forEach(
+        (use, name) -> {
+          if (ListenerMethods.isListener(use, name, context)
+              && !TestContexts.isMock(context.getBean(name))) {
+            refuse(use, MessageRules.refusal(use.bean(), use.method()));
+          }
+        });
+  }
+
+  private void takeContainers() {
+    List<ListenerContainer> all = new ArrayList<>();
+    context
+        .getBeansOfType(SmartLifecycle.class, false, false)
+        .forEach(
+            (name, bean) ->
+                ListenerContainer.allOf(bean)
+                    .filter(each -> !uses(each).isEmpty())
+                    .forEach(
+                        each -> {
+                          all.add(each);
+                          // Spring does not start a registry in which one container runs already.
+                          context.getBeanFactory().registerDependentBean(name, "electionCampaign");
+                        }));
+    // A delivery does not tell its container, so all containers of a method are treated alike.
+    Set<Use> competing = new HashSet<>();
+    all.stream().filter(each -> !each.isBroadcast()).map(this::uses).forEach(competing::addAll);
+    competing.removeIf(use -> ListenerMethods.annotation(use).broadcast());
+    for (ListenerContainer container : all) {
+      List<Use> uses = uses(container);
+      uses.forEach(unmatched::remove);
+      if (uses.stream().anyMatch(competing::contains)) {
+        problem(container, uses)
+            .ifPresentOrElse(
+                reason ->
+                    uses.forEach(
+                        use -> refuse(use, MessageRules.refusal(use.bean(), use.method(), reason))),
+                () -> control(container, uses));
+      }
+    }
+  }
+
+  private static Optional<String> problem(ListenerContainer container, List<Use> uses) {
+    if (uses.size() < container.handlers().size()
+        || uses.stream().map(Use::election).distinct().count() > 1) {
+      return Optional.of(
+          "its container also calls other handlers; give all of them the same @LeaderOnly");
+    }
+    return container
+        .whyNotStoppable()
+        .or(
+            () ->
+                uses.stream()
+                    .flatMap(use -> ListenerMethods.whyDetached(use).stream())
+                    .findFirst());
+  }
+
+  private void control(ListenerContainer container, List<Use> uses) {
+    LeaderConsumer consumer =
+        new LeaderConsumer(
+            container,
+            context.getBean(LeaderOnlyAdvisor.class).election(uses.get(0)),
+            uses.get(0).description(),
+            context.getBean(RuntimeHolder.class).drainTimeout());
+    consumers.add(consumer);
+    Advised bean = container.handlers().get(0).bean();
+    MethodInterceptor delivery =
+        call ->
+            use(bean, call.getMethod()).anyMatch(uses::contains) && ListenerContainer.isDelivering()
+                ? consumer.deliver(() -> LeaderOnlyAdvisor.proceed(call))
+                : call.proceed();
+    bean.addAdvice(0, delivery);
+  }
+
+  private List<Use> uses(ListenerContainer container) {
+    return container.handlers().stream().flatMap(each -> use(each.bean(), each.method())).toList();
+  }
+
+  private Stream<Use> use(Advised bean, Method method) {
+    return Stream.ofNullable(methods.find(method, AopProxyUtils.ultimateTargetClass(bean)));
+  }
+
+  /** An exception leaves the message to the application's error handling, which may keep it. */
+  private static void refuse(Use use, String line) {
+    if (MessageRules.wouldDrop(ListenerMethods.annotation(use))) {
+      throw new StartRefusedException("%s", line);
+    } else if (!ListenerMethods.annotation(use).broadcast()) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              use.description()
+                  + " also receives messages on followers, and throws there; make sure that such a message is delivered again");
+    }
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationContextEvent event) {
+    if (event instanceof ContextRefreshedEvent && event.getSource().equals(context)) {
+      consumers.forEach(consumer -> tasks.add(consumer.election.runAsLeader(consumer)));
+    } else if (event instanceof ContextStartedEvent) {
+      // After the first start, Spring ignores autoStartup.
+      consumers.forEach(LeaderConsumer::stopOnFollower);
+    }
+  }
+
+  /** The tasks stay registered, and follow the election through a restart of the context. */
+  @Override
+  public void stop() {}
+
+  @Override
+  public boolean isRunning() {
+    return hasStarted;
+  }
+
+  @Override
+  public void close() {
+    // A mock of Election returns no registration.
+    tasks.stream().filter(Objects::nonNull).forEach(Registration::close);
+  }
+}

@@ -1,0 +1,193 @@
+package io.election.spring;
+
+import io.election.framework.calls.MessageRules;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A listener container of Spring JMS, AMQP or Kafka. This class uses reflection, because these
+ * libraries are optional, and none of them has an API that tells which method a container calls.
+ */
+record ListenerContainer(SmartLifecycle lifecycle) {
+
+  private static final String JMS = "org.springframework.jms.listener.";
+  private static final String RABBIT = "org.springframework.amqp.rabbit.listener.";
+  private static final String KAFKA = "org.springframework.kafka.listener.";
+  private static final String BASE = "AbstractMessageListenerContainer";
+
+  /** These fields lead from a container through its adapters to the application's methods. */
+  private static final List<String> PATH =
+      List.of(
+          "containerProperties",
+          "messageListener",
+          "delegate",
+          "handlerMethod",
+          "handlerAdapter",
+          "invokerHandlerMethod",
+          "delegatingHandler",
+          "handlers");
+
+  /** A method of a proxied bean that the container calls. */
+  record Handler(Advised bean, Method method) {}
+
+  /** Returns the containers of a registry, or the bean itself if it is a container. */
+  static Stream<ListenerContainer> allOf(SmartLifecycle bean) {
+    Collection<?> all =
+        field(bean, "listenerContainers") instanceof Map<?, ?> registered
+            ? registered.values()
+            : List.of(bean);
+    return all.stream()
+        .filter(SmartLifecycle.class::isInstance)
+        .map(each -> new ListenerContainer((SmartLifecycle) each))
+        .filter(each -> each.is(JMS + BASE) || each.is(RABBIT + BASE) || each.is(KAFKA + BASE));
+  }
+
+  /** Returns whether a container is among the callers of this thread. */
+  static boolean isDelivering() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .anyMatch(
+                        name ->
+                            name.startsWith(JMS)
+                                || name.startsWith(RABBIT)
+                                || name.startsWith(KAFKA)));
+  }
+
+  List<Handler> handlers() {
+    return handlers(lifecycle, lifecycle).toList();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // An adapter without a delegate names itself.
+  private static Stream<Handler> handlers(Object node, Object owner) {
+    if (node instanceof Advised bean) {
+      List<Object> names = new ArrayList<>();
+      Optional.ofNullable(field(owner, "defaultListenerMethod")).ifPresent(names::add);
+      if (field(owner, "queueOrTagToMethodName") instanceof Map<?, ?> byQueue) {
+        names.addAll(byQueue.values());
+      }
+      Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+      return Stream.of(type.getMethods())
+          .filter(
+              method -> names.contains(method.getName()) || MessageRules.isListener(type, method))
+          .map(method -> new Handler(bean, method));
+    }
+    if (field(node, "bean") instanceof Advised bean
+        && field(node, "method") instanceof Method method) {
+      return Stream.of(new Handler(bean, method));
+    }
+    // A listener of the application may decide for itself what it calls.
+    boolean isOfSpring =
+        node == owner
+            || MessageRules.supertypes(node.getClass())
+                .anyMatch(
+                    type ->
+                        !type.isInterface() && type.getName().startsWith("org.springframework."));
+    Stream<?> next =
+        node instanceof List<?> list
+            ? list.stream()
+            : isOfSpring
+                ? PATH.stream().flatMap(name -> Stream.ofNullable(field(node, name)))
+                : Stream.empty();
+    return next.filter(each -> each != node).flatMap(each -> handlers(each, node));
+  }
+
+  /** Returns whether each replica certainly has a subscription of its own. */
+  boolean isBroadcast() {
+    if (is(JMS + BASE)) {
+      return isOn("pubSubDomain") && !isOn("subscriptionDurable") && !isOn("subscriptionShared");
+    }
+    return is(RABBIT + BASE)
+        && get("queueNames") instanceof String[] queues
+        && queues.length > 0
+        && Stream.of(queues).allMatch(queue -> queue.matches("|(spring|amq)\\.gen-.*"));
+  }
+
+  /** Returns the reason and the remedy if a stop would lose or withhold messages. */
+  Optional<String> whyNotStoppable() {
+    if (is(JMS + BASE) && !is(JMS + "DefaultMessageListenerContainer")) {
+      return Optional.of(
+          "its container keeps its consumers when it stops; use a DefaultMessageListenerContainer");
+    }
+    if (is(RABBIT + BASE) && "NONE".equals(String.valueOf(get("acknowledgeMode")))) {
+      return Optional.of(
+          "the broker forgets them at once in the acknowledge mode NONE; use AUTO or MANUAL");
+    }
+    if (is(KAFKA + BASE) && commitsAutomatically()) {
+      return Optional.of(
+          "the consumer also commits records that it has not handled; turn off enable.auto.commit");
+    }
+    return Optional.empty();
+  }
+
+  private boolean commitsAutomatically() {
+    Object value = get("containerProperties.kafkaConsumerProperties[enable.auto.commit]");
+    Object factory = field(lifecycle, "consumerFactory");
+    if (value == null && factory != null) {
+      value =
+          new BeanWrapperImpl(factory)
+              .getPropertyValue("configurationProperties[enable.auto.commit]");
+    }
+    return Boolean.parseBoolean(String.valueOf(value));
+  }
+
+  /** Keeps Spring from starting it, and makes a stop finish the current message and no other. */
+  void prepare(Duration drainTimeout) {
+    set("autoStartup", false);
+    if (is(JMS + BASE)) {
+      // A rejection would count as a delivery attempt, or lose an acknowledged message.
+      set("acceptMessagesWhileStopping", true);
+    } else if (is(KAFKA + BASE)) {
+      set("containerProperties.stopImmediate", true);
+    } else {
+      // With forceStop, an idle direct container would wait for its whole timeout.
+      set("forceStop", is(RABBIT + "SimpleMessageListenerContainer"));
+      if (field(lifecycle, "shutdownTimeout") instanceof Long millis) {
+        set("shutdownTimeout", Math.max(millis, drainTimeout.toMillis()));
+      }
+    }
+  }
+
+  /** A JMS container does not report a stop that comes before its threads have woken up. */
+  boolean hasStoppedSilently() {
+    return is(JMS + BASE) && Integer.valueOf(0).equals(get("activeConsumerCount"));
+  }
+
+  private boolean is(String type) {
+    return MessageRules.supertypes(lifecycle.getClass()).map(Class::getName).anyMatch(type::equals);
+  }
+
+  private boolean isOn(String property) {
+    return Boolean.TRUE.equals(get(property));
+  }
+
+  private @Nullable Object get(String property) {
+    return new BeanWrapperImpl(lifecycle).getPropertyValue(property);
+  }
+
+  private void set(String property, Object value) {
+    new BeanWrapperImpl(lifecycle).setPropertyValue(property, value);
+  }
+
+  private static @Nullable Object field(Object owner, String name) {
+    Field field = ReflectionUtils.findField(owner.getClass(), name);
+    return field != null && field.trySetAccessible()
+        ? ReflectionUtils.getField(field, owner)
+        : null;
+  }
+}

@@ -1,0 +1,99 @@
+package io.election.spring;
+
+import io.election.api.LeaderOnly;
+import io.election.framework.calls.MessageRules;
+import io.election.spring.GuardedMethods.Use;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Async;
+
+/** Adds Spring's ways to deliver a message to the {@link MessageRules}. */
+final class ListenerMethods {
+
+  private static final Pattern WITH_REGISTRY =
+      Pattern.compile("(Jms|Rabbit|Kafka)(Listener|Handler)");
+  private static final Pattern OTHER =
+      Pattern.compile(
+          "(Amqp|Pulsar|ReactivePulsar|Sqs|ServiceBus|EventHubs)(Listener|Handler|Reader)");
+  private static final Pattern INTEGRATION =
+      Pattern.compile("ServiceActivator|Transformer|Filter|Router|Splitter|Aggregator");
+
+  private ListenerMethods() {}
+
+  static LeaderOnly annotation(Use use) {
+    LeaderOnly own = AnnotatedElementUtils.findMergedAnnotation(use.method(), LeaderOnly.class);
+    return own != null
+        ? own
+        : Objects.requireNonNull(
+            AnnotatedElementUtils.findMergedAnnotation(use.bean(), LeaderOnly.class));
+  }
+
+  /** Returns whether messages from outside the process reach this method of the named bean. */
+  static boolean isListener(Use use, String name, ApplicationContext context) {
+    boolean isEndpoint =
+        overrides(use, "org.springframework.messaging.MessageHandler", "handleMessage");
+    for (var annotation : MergedAnnotations.from(use.method(), SearchStrategy.TYPE_HIERARCHY)) {
+      String type = annotation.getType().getSimpleName();
+      Matcher known = WITH_REGISTRY.matcher(type);
+      // Without its registry, as in a test slice, the annotation has no effect.
+      if (OTHER.matcher(type).matches()
+          || (known.matches() && has(context, known.group(1) + "ListenerEndpointRegistry"))) {
+        return true;
+      }
+      isEndpoint |= INTEGRATION.matcher(type).matches();
+    }
+    return MessageRules.isListener(use.bean(), use.method())
+        || (isEndpoint && hasInboundAdapter(context))
+        || (overrides(use, "java.util.function.Consumer", "accept") && isBound(name, context));
+  }
+
+  /** Without such an adapter, the channels of Spring Integration carry only local messages. */
+  private static boolean hasInboundAdapter(ApplicationContext context) {
+    return has(
+        context,
+        "(Jms|Amqp|Kafka|Mqtt|RabbitStream|PubSub|Sqs|Kinesis|ServiceBus|EventHubs|RedisQueue)\\w*(MessageDriven\\w+|Inbound(ChannelAdapter|Gateway)|(Message|Polling)Source)|Abstract(Jms|Amqp|Kafka)Channel");
+  }
+
+  /** Spring Cloud Stream binds the listed functions, or else the only one. */
+  private static boolean isBound(String name, ApplicationContext context) {
+    String functions =
+        context.getEnvironment().getProperty("spring.cloud.function.definition", name);
+    return List.of(functions.split("[;|,\\s]+")).contains(name)
+        && has(context, "BindableFunctionProxyFactory");
+  }
+
+  private static boolean overrides(Use use, String type, String method) {
+    return use.method().getName().equals(method)
+        && MessageRules.supertypes(use.bean()).map(Class::getName).anyMatch(type::equals);
+  }
+
+  private static boolean has(ApplicationContext context, String simpleName) {
+    return Stream.of(context.getBeanNamesForType(Object.class, true, false))
+        .flatMap(name -> Stream.of(name, "&" + name))
+        .flatMap(name -> Stream.ofNullable(context.getType(name, false)))
+        .flatMap(MessageRules::supertypes)
+        .map(Class::getSimpleName)
+        .anyMatch(Pattern.compile(simpleName).asMatchPredicate());
+  }
+
+  /** Returns the reason and the remedy if the method's work begins outside the delivery. */
+  static Optional<String> whyDetached(Use use) {
+    boolean isDetached =
+        Stream.of(use.method(), use.bean())
+                .anyMatch(place -> AnnotatedElementUtils.hasAnnotation(place, Async.class))
+            || List.of(SpringRules.MONO, SpringRules.FLUX)
+                .contains(use.method().getReturnType().getName());
+    return isDetached
+        ? Optional.of(
+            "its work begins after the container's call has returned; let it block, without @Async, Mono or Flux")
+        : Optional.empty();
+  }
+}

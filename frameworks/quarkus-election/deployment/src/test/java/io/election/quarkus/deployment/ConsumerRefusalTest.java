@@ -1,0 +1,82 @@
+package io.election.quarkus.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.quarkus.test.QuarkusUnitTest;
+import io.quarkus.vertx.ConsumeEvent;
+import jakarta.enterprise.inject.Stereotype;
+import jakarta.inject.Singleton;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.regex.Pattern;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The build fails if a follower would acknowledge a message that no other replica gets. */
+class ConsumerRefusalTest {
+
+  private static final Pattern REFUSED =
+      Pattern.compile("(\\w+)\\(\\) cannot be @LeaderOnly: a follower would drop its messages");
+
+  @RegisterExtension
+  static final QuarkusUnitTest APPLICATION =
+      new QuarkusUnitTest()
+          .withApplicationRoot(
+              classes -> classes.addClasses(Exclusive.class, Orders.class, Ticks.class))
+          .assertException(
+              refusal ->
+                  assertThat(
+                          REFUSED
+                              .matcher(refusal.toString())
+                              .results()
+                              .map(found -> found.group(1)))
+                      .as(refusal.toString())
+                      .containsOnly("ofConnector", "ofCluster"));
+
+  @Stereotype
+  @LeaderOnly
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Exclusive {}
+
+  @Singleton
+  @Exclusive
+  static class Orders {
+    @Incoming("orders")
+    void ofConnector(String text) {}
+
+    @ConsumeEvent(value = "cluster", local = false)
+    void ofCluster(String text) {}
+
+    @ConsumeEvent("local")
+    void localEvent(String text) {}
+
+    @Incoming("ticks")
+    void localChannel(String text) {}
+
+    @Incoming("prices")
+    @LeaderOnly(broadcast = true)
+    void copy(String text) {}
+
+    @Incoming("retried")
+    @LeaderOnly(onFollower = OnFollower.THROW)
+    void throwing(String text) {}
+  }
+
+  @Singleton
+  static class Ticks {
+    @Outgoing("ticks")
+    String next() {
+      return "tick";
+    }
+  }
+
+  @Test
+  void isNotBuilt() {
+    fail("it was built");
+  }
+}
