@@ -157,9 +157,14 @@
     <Class name="io.election.api.transport.MemberCertificate"/>
     <Bug pattern="LDAP_INJECTION"/>
   </Match>
+  <!-- The JNDI name comes from the application's keys. -->
+  <Match>
+    <Class name="io.election.cdi.CdiFences"/>
+    <Bug pattern="LDAP_INJECTION"/>
+  </Match>
   <!-- Statements are made of constants, quoted identifiers and the pool's initial SQL. All values are parameters. -->
   <Match>
-    <Class name="~io\.election\.jdbc\.(AutoCommit|DatabaseCall|\w*Dialect|TableSetup)"/>
+    <Class name="~io\.election\.jdbc\.(AutoCommit|DatabaseCall|RowFence|\w*Dialect|TableSetup)"/>
     <Bug pattern="SQL_INJECTION_JDBC,SQL_PREPARED_STATEMENT_GENERATED_FROM_NONCONSTANT_STRING"/>
   </Match>
   <!-- It reads the locations that the operator names, as Quarkus would. -->

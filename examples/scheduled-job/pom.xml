@@ -19,7 +19,7 @@
       <groupId>io.election</groupId>
       <artifactId>quarkus-election</artifactId>
     </dependency>
-    <!-- With election.engine=jdbc its database decides who leads, and there are no nodes. -->
+    <!-- It has the fence. With election.engine=jdbc the database also decides who leads. -->
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>engine-jdbc</artifactId>
@@ -54,6 +54,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-test</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>

@@ -1,2 +1,1 @@
-create table if not exists invoices (id int primary key, issued bigint not null, token bigint not null)
-  as select 1, 0, 0;
+create table if not exists invoice (id bigint generated always as identity primary key, token bigint not null);

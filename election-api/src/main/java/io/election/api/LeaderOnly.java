@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
  *
  * <p>On a class it stands for all its business methods. The method is not interrupted when
  * leadership ends while it runs: long work belongs into {@link Election#runAsLeader}, and what is
- * written should carry the term. A voluntary hand-over waits for running calls, for up to {@code
+ * written should be {@link Fenced}. A voluntary hand-over waits for running calls, for up to {@code
  * election.drain-timeout}. Only a stop of the application interrupts the calls that remain then.
  */
 @Documented

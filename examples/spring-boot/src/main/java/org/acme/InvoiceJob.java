@@ -1,5 +1,6 @@
 package org.acme;
 
+import io.election.api.Fenced;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import org.slf4j.Logger;
@@ -7,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Issues an invoice each second, on one replica at a time. */
 @Component
@@ -20,17 +22,14 @@ public class InvoiceJob {
     this.database = database;
   }
 
+  /** If this replica freezes here and another one takes over, the transaction rolls back. */
   @Scheduled(fixedRate = 1000)
   @LeaderOnly
+  @Fenced
+  @Transactional
   void issue() {
-    write(LeaderCall.current().token());
-  }
-
-  /** The database refuses a replica that was frozen while a later leader wrote. */
-  private void write(long token) {
-    int written =
-        database.update(
-            "update invoices set issued = issued + 1, token = ? where token <= ?", token, token);
-    LOG.info(written == 1 ? "issued an invoice with token {}" : "token {} was REFUSED", token);
+    long token = LeaderCall.current().token();
+    database.update("insert into invoice (token) values (?)", token);
+    LOG.info("issued an invoice with token {}", token);
   }
 }

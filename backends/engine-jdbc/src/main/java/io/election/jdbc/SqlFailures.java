@@ -217,6 +217,10 @@ final class SqlFailures {
         null);
   }
 
+  static boolean isOverdueStatement(LeaseException failure) {
+    return String.valueOf(failure.getMessage()).startsWith(NO_ANSWER + "a statement was cancelled");
+  }
+
   static LeaseException overdueConnection(Duration limit, @Nullable SQLException refusal) {
     if (refusal != null && isOfConnection(refusal)) {
       return new LeaseException(NO_ANSWER + words(innermost(refusal)), refusal);

@@ -55,6 +55,7 @@ final class KeyTable {
                   entry("election.client.certificate-authority", ""),
                   entry("election.client.certificate", ""),
                   entry("election.client.private-key", ""),
+                  entry("election.fence.datasource", ""),
                   entry("election.jdbc.datasource", ""),
                   entry("election.jdbc.schema", ""),
                   entry("election.jdbc.table", ""),

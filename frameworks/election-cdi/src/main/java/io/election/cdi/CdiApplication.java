@@ -3,6 +3,7 @@ package io.election.cdi;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.Registration;
 import io.election.api.log.LogQueue;
@@ -213,6 +214,16 @@ final class CdiApplication {
               expanded(written),
               election,
               CdiRules.SHARED);
+      if (use.annotated().isAnnotationPresent(Fenced.class)) {
+        method.wrap(
+            application
+                .fences()
+                .around(
+                    use.method(),
+                    expanded(written),
+                    CdiRules.SHARED,
+                    found.fences.hooking(use, Settings.unchecked(keys))));
+      }
       guard =
           new MethodGuard(
               use, election, method, (number, schedule) -> job(use, election, number, schedule));

@@ -2,11 +2,13 @@ package io.election.cdi;
 
 import static io.election.framework.calls.MessageRules.supertypes;
 
+import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.SelfCalls;
+import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.JobDeclaration;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
@@ -20,6 +22,7 @@ import jakarta.enterprise.inject.spi.AnnotatedParameter;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.InterceptionFactory;
 import jakarta.inject.Inject;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -78,6 +81,19 @@ final class CdiRules {
             method ->
                 problems.add(JobDeclaration.misplaced(bean.getName() + "#" + method.getName())));
     selfCall(type, uses).ifPresent(problems::add);
+    supertypes(bean)
+        .flatMap(each -> annotatedMethods(each, Fenced.class))
+        .filter(
+            method ->
+                uses.stream()
+                    .noneMatch(
+                        use ->
+                            (Modifier.isAbstract(method.getModifiers())
+                                    ? hasSameName(use, method)
+                                    : use.matches(method))
+                                && use.annotated().isAnnotationPresent(Fenced.class)))
+        .map(method -> ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method)).reason())
+        .forEach(problems::add);
     return problems;
   }
 
@@ -174,11 +190,15 @@ final class CdiRules {
   }
 
   private static Stream<Method> annotatedMethods(Class<?> type) {
-    boolean hasAll = type.getDeclaredAnnotation(LeaderOnly.class) != null;
+    return annotatedMethods(type, LeaderOnly.class);
+  }
+
+  private static Stream<Method> annotatedMethods(Class<?> type, Class<? extends Annotation> kind) {
+    boolean hasAll = type.getDeclaredAnnotation(kind) != null;
     try {
       return Stream.of(type.getDeclaredMethods())
           .filter(method -> !method.isSynthetic())
-          .filter(method -> hasAll || method.isAnnotationPresent(LeaderOnly.class));
+          .filter(method -> hasAll || method.isAnnotationPresent(kind));
     } catch (NoClassDefFoundError ofLibrary) {
       // A library's class may name types of optional dependencies.
       return Stream.empty();

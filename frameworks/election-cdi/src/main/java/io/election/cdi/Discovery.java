@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  */
 final class Discovery {
 
+  final CdiFences fences = new CdiFences();
+
   private final Map<Class<?>, List<GuardedUse>> uses = new HashMap<>();
 
   /** The beans that have their own class as a type. On Payara, our bean manager finds no EJB. */

@@ -2,6 +2,7 @@ package io.election.cdi;
 
 import io.election.api.Election;
 import io.election.api.ElectionEvent;
+import io.election.api.Fenced;
 import io.election.framework.calls.MessageRules;
 import io.election.member.keys.StartRefusedException;
 import jakarta.annotation.Priority;
@@ -10,6 +11,7 @@ import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
+import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
@@ -20,6 +22,8 @@ import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessProducerMethod;
+import jakarta.enterprise.inject.spi.WithAnnotations;
+import java.lang.annotation.Retention;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -55,10 +59,21 @@ public class ElectionExtension implements Extension {
   }
 
   /** A message-driven bean is not a CDI bean. */
-  void noteType(@Observes ProcessAnnotatedType<?> event, BeanManager beans) {
+  void noteMessageDriven(@Observes ProcessAnnotatedType<?> event, BeanManager beans) {
     if (MessageRules.isMessageDriven(event.getAnnotatedType().getJavaClass())) {
       found.addMessageDriven(event.getAnnotatedType(), beans);
     }
+  }
+
+  /** Every annotation has a retention; those of EJB cannot be named, since they may be absent. */
+  void noteType(
+      @Observes @Priority(LAST) @WithAnnotations({Fenced.class, Retention.class})
+          ProcessAnnotatedType<?> event) {
+    found.fences.noteType(event);
+  }
+
+  void addInterceptors(@Observes AfterTypeDiscovery event) {
+    found.fences.addInterceptors(event);
   }
 
   void noteBean(@Observes ProcessBean<?> event, BeanManager beans) {

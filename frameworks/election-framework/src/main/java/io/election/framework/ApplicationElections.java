@@ -7,6 +7,7 @@ import io.election.api.internal.ReenterableElections;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.JobRecords;
 import io.election.member.keys.Settings;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationElections {
 
   private final Supplier<ElectionRuntime.Builder> description;
+  private final ApplicationFences fences;
   private final Map<String, Election> declared = new ConcurrentHashMap<>();
   private final List<JobGuards> jobs = new CopyOnWriteArrayList<>();
   private final Set<Election> guarding = ConcurrentHashMap.newKeySet();
@@ -43,6 +45,12 @@ public final class ApplicationElections {
   /** Asks for the description of the runtime only when that is needed. */
   public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
     this.description = description;
+    this.fences = new ApplicationFences(() -> description.get().surroundings());
+  }
+
+  /** Returns the fences, which need no runtime. */
+  public ApplicationFences fences() {
+    return fences;
   }
 
   /** Returns the runtime, which runs if the application does. */
@@ -140,6 +148,7 @@ public final class ApplicationElections {
 
   /** Starts the runtime, now or when it is made. */
   public void start() {
+    fences.requireTable();
     setRunning(true).ifPresent(ElectionRuntime::start);
   }
 
@@ -151,6 +160,7 @@ public final class ApplicationElections {
   /** See {@link ElectionRuntime#stop}. */
   public void stop() {
     setRunning(false).ifPresent(ElectionRuntime::stop);
+    fences.close();
   }
 
   private synchronized Optional<ElectionRuntime> setRunning(boolean runs) {

@@ -8,6 +8,7 @@ import io.election.api.lease.ApplicationResources;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.engine.loop.Container;
+import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.NodeHost;
 import io.election.framework.jobs.JobRecords;
@@ -343,6 +344,11 @@ public final class ElectionRuntime {
             case MEMBER -> openings.asMember(keys, metrics, healthCheck);
           };
       return new ElectionRuntime(this, openings, mode, opening);
+    }
+
+    ApplicationFences.Surroundings surroundings() {
+      return new ApplicationFences.Surroundings(
+          ClientKeys.electionOf(application), Settings.unchecked(keys), resources, loader);
     }
 
     private ElectionRuntime hosted(NodeHost host, Settings settings, Openings openings) {

@@ -164,6 +164,8 @@ public interface ElectionKeys {
 
   Jdbc jdbc();
 
+  Fence fence();
+
   Etcd etcd();
 
   Security security();
@@ -266,6 +268,16 @@ public interface ElectionKeys {
 
     /** A PEM file with the key of that certificate. */
     ConfigValue privateKey();
+  }
+
+  /** The keys {@code election.fence.*}. */
+  interface Fence {
+
+    /**
+     * The data source that fenced methods write to. It is required if the application has several
+     * such beans; by default as {@code election.jdbc.datasource}.
+     */
+    ConfigValue datasource();
   }
 
   /** The keys {@code election.jdbc.*}. */

@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
@@ -7,6 +8,7 @@ import io.election.api.named.ElectionName;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.SelfCalls;
+import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.schedule.JobSchedule;
@@ -52,7 +54,8 @@ final class GuardedMethods {
    *
    * @param election the expanded name; empty for the default election
    */
-  record Use(Class<?> bean, Method method, OnFollower onFollower, String election) {
+  record Use(
+      Class<?> bean, Method method, OnFollower onFollower, boolean isFenced, String election) {
 
     String description() {
       return LeaderOnlyRules.describe(bean, method);
@@ -77,6 +80,10 @@ final class GuardedMethods {
       }
     }
     return false;
+  }
+
+  private static boolean isFenced(Method method) {
+    return AnnotatedElementUtils.hasAnnotation(method, Fenced.class);
   }
 
   static boolean isScheduled(Method method) {
@@ -125,7 +132,13 @@ final class GuardedMethods {
         MethodIntrospector.selectMethods(
             bean,
             (MethodIntrospector.MetadataLookup<LeaderOnly>)
-                method -> annotation(bean, method, ofClass));
+                method -> {
+                  LeaderOnly found = annotation(bean, method, ofClass);
+                  if (found == null && isFenced(method)) {
+                    throw ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method));
+                  }
+                  return found;
+                });
     Map<Method, Use> uses = new LinkedHashMap<>();
     annotated.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(Comparator.comparing(Method::toString)))
@@ -134,7 +147,8 @@ final class GuardedMethods {
     uses.values().forEach(use -> declaration(use, "", new JobSchedule.Local(true)));
     Map<Method, String> elections = new LinkedHashMap<>();
     uses.forEach((method, use) -> elections.put(method, use.election()));
-    Optional<String> selfCall = SelfCalls.problem(bean, elections, List.of());
+    Optional<String> selfCall =
+        SelfCalls.problem(bean, elections, List.of(), GuardedMethods::isFenced);
     if (selfCall.isPresent()) {
       throw new StartRefusedException("%s", selfCall.get());
     }
@@ -170,7 +184,11 @@ final class GuardedMethods {
     try {
       String name = NameTemplate.expand(written, this::key);
       return new Use(
-          bean, method, annotation.onFollower(), name.isEmpty() ? "" : ElectionName.check(name));
+          bean,
+          method,
+          annotation.onFollower(),
+          isFenced(method),
+          name.isEmpty() ? "" : ElectionName.check(name));
     } catch (IllegalArgumentException unusable) {
       throw new StartRefusedException(
           unusable,

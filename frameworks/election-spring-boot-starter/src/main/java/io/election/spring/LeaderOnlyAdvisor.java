@@ -10,6 +10,7 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -21,6 +22,7 @@ import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.core.Ordered;
+import org.springframework.util.ClassUtils;
 
 /**
  * Keeps {@code @LeaderOnly} methods from running where this replica does not lead. It stands inside
@@ -37,6 +39,10 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
   private static final String TRANSACTIONS =
       "org.springframework.transaction.config.internalTransactionAdvisor";
+
+  private static final boolean HAS_JDBC =
+      ClassUtils.isPresent(
+          "org.springframework.jdbc.core.JdbcTemplate", LeaderOnlyAdvisor.class.getClassLoader());
 
   private final transient GuardedMethods methods;
   private final transient BeanFactory beans;
@@ -117,6 +123,19 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
                   use.election(),
                   election(use),
                   SpringRules.of(use.bean(), use.method()));
+      if (use.isFenced()) {
+        guard.wrap(
+            application()
+                .fences()
+                .around(
+                    use.method(),
+                    use.election(),
+                    SpringRules.of(use.bean(), use.method()),
+                    (resources, database) ->
+                        HAS_JDBC
+                            ? SpringTransactionHook.install(beans, database)
+                            : Optional.empty()));
+      }
       guards.put(use, guard);
     }
     return guard;

@@ -99,6 +99,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     }
     LeaderOnlyAdvisor advisor = beans.getBean(LeaderOnlyAdvisor.class);
     uses.forEach(advisor::election);
+    uses.stream().filter(Use::isFenced).forEach(advisor::guard);
     warnWithoutScheduling(uses);
   }
 

@@ -114,8 +114,8 @@ final class JakartaServer extends LoggedProcess {
     }
   }
 
-  /** Starts Payara Micro with this database under a JNDI name. */
-  static JakartaServer payara(Path war, String database) throws IOException {
+  /** Starts Payara Micro with this database under a JNDI name, and further admin commands. */
+  static JakartaServer payara(Path war, String database, String... commands) throws IOException {
     Path target = war.getParent();
     Path root = target.resolve("payara");
     Path folder = Files.createDirectories(root.resolve("autodeploy"));
@@ -124,7 +124,8 @@ final class JakartaServer extends LoggedProcess {
             target.resolve("database.txt"),
             "create-jdbc-connection-pool --idletimeout 0 --datasourceclassname org.h2.jdbcx.JdbcDataSource --restype javax.sql.DataSource --property user=sa:password=sa:URL="
                 + database.replace(":", "\\:")
-                + " orders\ncreate-jdbc-resource --connectionpoolid orders jdbc/orders\n");
+                + " orders\ncreate-jdbc-resource --connectionpoolid orders jdbc/orders\n"
+                + String.join("\n", commands));
     int port = Ports.free();
     return new JakartaServer(
         List.of(

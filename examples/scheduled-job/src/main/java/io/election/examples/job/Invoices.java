@@ -1,55 +1,49 @@
 package io.election.examples.job;
 
+import io.election.api.Fenced;
+import io.election.api.LeaderCall;
+import io.election.api.LeaderOnly;
+import io.election.api.NotLeaderException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import javax.sql.DataSource;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** The invoices in the database, which takes them from the latest leader only. */
 @ApplicationScoped
 class Invoices {
 
   private final DataSource database;
+  private final Duration work;
 
-  Invoices(DataSource database) {
+  Invoices(DataSource database, @ConfigProperty(name = "job.work") Duration work) {
     this.database = database;
+    this.work = work;
   }
 
   /**
-   * Issues the next invoice, unless a later leader has issued one.
+   * Issues the next invoice, and returns its number.
    *
-   * @param term the leadership in which the work on it began
-   * @return its number, or empty if the write was refused
+   * @throws NotLeaderException if a later leader has begun; the transaction is then rolled back
    */
+  @LeaderOnly(onFollower = LeaderOnly.OnFollower.THROW)
+  @Fenced
   @Transactional
-  OptionalLong issue(long term, int node) {
+  long issue(int node) throws InterruptedException {
+    // This stands for slow work, such as adding up the orders.
+    Thread.sleep(work.toMillis());
     try (Connection connection = database.getConnection()) {
-      return passFence(connection, term)
-          ? OptionalLong.of(insert(connection, term, node))
-          : OptionalLong.empty();
+      return insert(connection, LeaderCall.current().token(), node);
     } catch (SQLException failure) {
       throw new DatabaseException(failure);
-    }
-  }
-
-  /**
-   * Raises the fence to this term, and locks it until the transaction ends: whoever comes at the
-   * same time waits, and is then judged by what this transaction has left.
-   */
-  private static boolean passFence(Connection connection, long term) throws SQLException {
-    try (PreparedStatement update =
-        connection.prepareStatement(
-            "update fence set term = ? where resource = 'invoices' and term <= ?")) {
-      update.setLong(1, term);
-      update.setLong(2, term);
-      return update.executeUpdate() == 1;
     }
   }
 

@@ -20,7 +20,7 @@ class JobRuns {
   enum Outcome {
     /** It issued its invoice. */
     ISSUED,
-    /** It came too late: a later leader had written already. */
+    /** It came too late: a later leader had begun already. */
     REFUSED,
     /** Something broke. */
     FAILED

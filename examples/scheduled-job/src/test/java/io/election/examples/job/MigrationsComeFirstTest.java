@@ -67,7 +67,7 @@ class MigrationsComeFirstTest {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement();
         ResultSet row =
-            statement.executeQuery("SELECT name, (SELECT COUNT(*) FROM fence) FROM leaders")) {
+            statement.executeQuery("SELECT name, (SELECT COUNT(*) FROM invoice) FROM leaders")) {
       assertThat(row.next()).isTrue();
       assertThat(row.getString(1)).isEqualTo("events/replicas");
     }

@@ -82,9 +82,10 @@ class ScheduledJobIT {
 
       example.signal("CONT", stale.node());
 
-      // It may have been frozen after its write, or while it held the lock.
-      if (books.awaitEnd(stale).outcome().equals("refused")) {
-        assertThat(example.output()).contains("node " + stale.node() + " was REFUSED");
+      // It may have been frozen before the fenced call, or after its check.
+      if (books.awaitEnd(stale).outcome().equals("refused")
+          && example.output().contains("refuses the token " + stale.term() + ",")) {
+        assertThat(example.output()).contains("node " + stale.node() + " was REFUSED: the fence");
         return;
       }
       invoicesAreNumberedWithoutAGapAndTheirTermsNeverFall();

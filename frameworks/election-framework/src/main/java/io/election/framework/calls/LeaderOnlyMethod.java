@@ -2,6 +2,7 @@ package io.election.framework.calls;
 
 import io.election.api.Election;
 import io.election.api.Leader;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
@@ -35,6 +36,13 @@ public final class LeaderOnlyMethod {
   private final boolean isSkipped;
   private final String name;
   private final Election election;
+  private volatile Around around = (call, body) -> body.call();
+
+  /** Runs the body of a call that leads, as a fence does. */
+  public interface Around {
+    /** Returns the result of the body. */
+    @Nullable Object run(LeaderCall call, Callable<@Nullable Object> body) throws Exception;
+  }
 
   /**
    * Describes a method that has passed the rules.
@@ -99,7 +107,10 @@ public final class LeaderOnlyMethod {
   public @Nullable Object call(GuardedCall call, Callable<@Nullable Object> body) throws Exception {
     Object result = null;
     try {
-      result = call.leads() ? call.proceed(body) : onFollower(isSkipped && !call.isOfRun());
+      result =
+          call.leads()
+              ? call.proceed(() -> around.run(call, body))
+              : onFollower(isSkipped && !call.isOfRun());
       return result;
     } catch (Exception | Error failure) {
       call.fail(failure);
@@ -159,6 +170,11 @@ public final class LeaderOnlyMethod {
   /** The same for a call that does not lead. A part of a run is never skipped (rule J13). */
   public Optional<NotLeaderException> refusal(GuardedCall call) {
     return call.isOfRun() ? Optional.of(notLeader()) : refusal();
+  }
+
+  /** Wraps the body of each {@link #call}. It must be set before the first one. */
+  public void wrap(Around wrapper) {
+    around = wrapper;
   }
 
   /** Names the method in the log. */

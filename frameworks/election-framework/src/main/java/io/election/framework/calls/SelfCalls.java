@@ -1,5 +1,6 @@
 package io.election.framework.calls;
 
+import io.election.api.Fenced;
 import io.election.framework.calls.ThisCallReader.Call;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +30,7 @@ public final class SelfCalls {
   private static final int BRIDGE = 0x40;
   private static final int SYNTHETIC = 0x1000;
 
-  private record Use(String description, String election) {}
+  private record Use(String description, String election, boolean isFenced) {}
 
   /**
    * The code of one method.
@@ -51,7 +53,7 @@ public final class SelfCalls {
   private final Map<String, Use> guarded = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
 
-  private SelfCalls(Class<?> bean, Map<Method, String> elections) {
+  private SelfCalls(Class<?> bean, Map<Method, String> elections, Predicate<Method> isFenced) {
     this.types = hierarchy(bean);
     for (Class<?> type : types) {
       bodies.addAll(read(type, internalName(type)));
@@ -59,7 +61,8 @@ public final class SelfCalls {
     elections.forEach(
         (method, election) ->
             guarded.put(
-                signature(method), new Use(LeaderOnlyRules.describe(bean, method), election)));
+                signature(method),
+                new Use(LeaderOnlyRules.describe(bean, method), election, isFenced.test(method))));
     // The proxy treats a bridge like the method behind it.
     for (Body body : bodies) {
       if ((body.access() & BRIDGE) != 0) {
@@ -78,10 +81,19 @@ public final class SelfCalls {
    */
   public static Optional<String> problem(
       Class<?> bean, Map<Method, String> elections, Collection<Method> callbacks) {
+    return problem(bean, elections, callbacks, method -> method.isAnnotationPresent(Fenced.class));
+  }
+
+  /** The same for a framework in which a method can inherit {@link Fenced}. */
+  public static Optional<String> problem(
+      Class<?> bean,
+      Map<Method, String> elections,
+      Collection<Method> callbacks,
+      Predicate<Method> isFenced) {
     if (elections.isEmpty()) {
       return Optional.empty();
     }
-    SelfCalls found = new SelfCalls(bean, elections);
+    SelfCalls found = new SelfCalls(bean, elections, isFenced);
     Set<String> called = callbacks.stream().map(SelfCalls::signature).collect(Collectors.toSet());
     Set<String> overridden = new HashSet<>();
     for (Body body : found.bodies) {
@@ -175,6 +187,12 @@ public final class SelfCalls {
               use.description(),
               (name.equals("<init>") ? "the constructor" : name + "()")
                   + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean"));
+    } else if (use != null && ofEntry != null && use.isFenced() && !ofEntry.isFenced()) {
+      problems.add(
+          use.description()
+              + " cannot be fenced: "
+              + ofEntry.description()
+              + " calls it on the same object, past the proxy; add @Fenced to the caller");
     }
   }
 

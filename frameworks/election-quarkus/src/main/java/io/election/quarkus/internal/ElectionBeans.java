@@ -2,6 +2,7 @@ package io.election.quarkus.internal;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
 import io.election.api.internal.ReenterableElections;
 import io.election.framework.ApplicationElections;
@@ -9,6 +10,8 @@ import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
+import io.election.framework.fence.ApplicationFences;
+import io.election.framework.fence.JtaHook;
 import io.election.framework.jobs.JobGuards;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
@@ -73,8 +76,17 @@ public class ElectionBeans {
   /** Guards a method that has passed the rules. */
   public LeaderOnlyMethod guard(Method method, LeaderOnly annotation, LeaderOnlyRules rules) {
     String written = annotation.value();
-    return application.guard(
-        method, annotation.onFollower(), name(written), election(written), rules);
+    LeaderOnlyMethod guard =
+        application.guard(method, annotation.onFollower(), name(written), election(written), rules);
+    if (method.isAnnotationPresent(Fenced.class)) {
+      guard.wrap(fences().around(method, name(written), rules, JtaHook::of));
+    }
+    return guard;
+  }
+
+  /** Returns the fences of guarded methods. */
+  public ApplicationFences fences() {
+    return application.fences();
   }
 
   /** Returns the name of an annotation's election, with its expressions expanded. */

@@ -1,0 +1,198 @@
+package io.election.jdbc;
+
+import io.election.api.Fence;
+import io.election.api.NotLeaderException;
+import io.election.api.internal.Digests;
+import io.election.api.internal.FenceStore;
+import io.election.api.lease.LeaseException;
+import io.election.api.log.QueuedLogger;
+import io.election.jdbc.TableSetup.Table;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import javax.sql.DataSource;
+
+/** The table {@code election_fence}, with the highest token of each job or election (rule X1). */
+final class FenceTable implements FenceStore {
+
+  static final TableKind KIND =
+      new TableKind(
+          "fence",
+          "fences",
+          dialect -> "token BIGINT NOT NULL",
+          "the fences",
+          "no fenced transaction commits until it is back");
+
+  /** No lease depends on these calls, so a statement gets 2 s and a connection 8 s. */
+  private static final JdbcTimeouts TIMEOUTS = JdbcTimeouts.of(Duration.ofSeconds(16));
+
+  private static final Duration RESTORE_WAIT = Duration.ofSeconds(5);
+  private static final long RETRY_NANOS = 20_000_000;
+  private static final int LONGEST_NAME = 255;
+  private static final int MOST_REMEMBERED = 100_000;
+
+  private final DatabaseThreads threads;
+  private final TableSetup setup;
+  private final Map<String, Long> raised = new ConcurrentHashMap<>();
+
+  /** It is public for {@link java.util.ServiceLoader} alone. */
+  public static final class Service implements FenceStore.Provider {
+    @Override
+    public FenceStore openFences(DataSource database, Function<String, Optional<String>> keys) {
+      return new FenceTable(database, JdbcBackendProvider.options(keys));
+    }
+  }
+
+  FenceTable(DataSource database, JdbcOptions options) {
+    threads = new DatabaseThreads(database, TIMEOUTS);
+    setup = new TableSetup(KIND, threads, options, MigrationWait.byClassPath(), RESTORE_WAIT);
+  }
+
+  @Override
+  public Optional<String> refusal() {
+    try {
+      stored(setup.table(), "any");
+      return Optional.empty();
+    } catch (LeaseException failure) {
+      return failure.isPermanent() || failure.getCause() instanceof Dialect.Unsupported
+          ? Optional.ofNullable(failure.getMessage())
+          : Optional.empty();
+    }
+  }
+
+  @Override
+  public Fence raise(String name, long token, BooleanSupplier mayWait) throws SQLException {
+    try {
+      RowFence fence = new RowFence(this, setup.table(), fitted(name), token);
+      if (!Objects.equals(raised.get(fence.name()), token)) {
+        awaitRaised(fence, mayWait);
+        if (raised.size() >= MOST_REMEMBERED) {
+          raised.clear();
+        }
+        raised.merge(fence.name(), token, Math::max);
+      }
+      return fence;
+    } catch (LeaseException failure) {
+      throw new SQLException(
+          "the fence of " + name + " cannot be raised: " + failure.getMessage(), failure);
+    }
+  }
+
+  private static String fitted(String name) {
+    return name.length() <= LONGEST_NAME
+        ? name
+        : HexFormat.of().formatHex(Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private void awaitRaised(RowFence fence, BooleanSupplier mayWait) throws LeaseException {
+    long warnAt = System.nanoTime() + TIMEOUTS.statement().toNanos();
+    boolean hasWarned = false;
+    while (!tryRaise(fence, hasWarned)) {
+      fence.requireLatest(stored(fence.table(), fence.name()));
+      if (!mayWait.getAsBoolean()) {
+        throw new NotLeaderException(
+            "the lease ended while the fence of " + fence.name() + " was locked");
+      }
+      if (!hasWarned && System.nanoTime() - warnAt > 0) {
+        hasWarned = true;
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                "the work of "
+                    + fence.name()
+                    + " waits for a transaction that has locked its row in "
+                    + fence.table().shown()
+                    + "; if a former leader is frozen, end its process or its database session");
+      }
+      LockSupport.parkNanos(hasWarned ? 10 * RETRY_NANOS : RETRY_NANOS);
+    }
+  }
+
+  private boolean tryRaise(RowFence fence, boolean isLongLocked) throws LeaseException {
+    try {
+      return call(fence.table(), call -> tryRaise(call, fence, isLongLocked));
+    } catch (LeaseException failure) {
+      if (SqlFailures.isOverdueStatement(failure)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  /**
+   * Returns false if the row is higher or locked. It is written once for each token, since a second
+   * write would fail that leader's own snapshots. The write need not be durable: any commit that
+   * relies on it comes later in the server's log.
+   */
+  private static boolean tryRaise(DatabaseCall call, RowFence fence, boolean isLongLocked)
+      throws SQLException {
+    Table table = fence.table();
+    Optional<Long> stored = read(call, table, fence.name(), "");
+    if (stored.isPresent() && stored.get() >= fence.token()) {
+      return stored.get() == fence.token();
+    }
+    try {
+      if (stored.isEmpty()) {
+        TableSetup.requireKey(call, table);
+        return call.update(
+                "INSERT INTO " + table.sql() + " (name, token) VALUES (?, ?)",
+                List.of(fence.name(), fence.token()))
+            == 1;
+      }
+      // A row that stays locked must not occupy the threads that other rows need.
+      if (isLongLocked
+          && !(table.dialect() instanceof H2Dialect)
+          && read(call, table, fence.name(), " FOR UPDATE SKIP LOCKED").isEmpty()) {
+        return false;
+      }
+      return call.update(
+              "UPDATE " + table.sql() + " SET token = ? WHERE name = ? AND token < ?",
+              List.of(fence.token(), fence.name(), fence.token()))
+          == 1;
+    } catch (SQLException failure) {
+      if (SqlFailures.isOfRace(failure)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  /** Reads the committed token, whatever the snapshot of the caller's transaction shows. */
+  Optional<Long> stored(Table table, String name) throws LeaseException {
+    return call(table, call -> read(call, table, name, ""));
+  }
+
+  private static Optional<Long> read(DatabaseCall call, Table table, String name, String lock)
+      throws SQLException {
+    String sql = "SELECT token FROM " + table.sql() + " WHERE name = ?" + lock;
+    return table.dialect().query(call, sql, List.of(name), RowFence::highest);
+  }
+
+  private <T> T call(Table table, DatabaseCall.Work<T> work) throws LeaseException {
+    try {
+      return threads.call(work);
+    } catch (SQLException failure) {
+      throw setup.failure(table, failure);
+    }
+  }
+
+  /** Makes the next call look at the row again, which may have been deleted or restored. */
+  void forget(String name) {
+    raised.remove(name);
+  }
+
+  @Override
+  public void close() {
+    threads.close();
+  }
+}

@@ -1,0 +1,81 @@
+package io.election.jdbc;
+
+import io.election.api.Fence;
+import io.election.api.LeaderCall;
+import io.election.api.internal.FenceStore;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
+
+/**
+ * Fences the transactions of tasks, partitions and {@code runOnce}, whichever engine elects. Keep
+ * one for each database. Safe for use by any thread.
+ *
+ * <pre>{@code
+ * Fence fence = fences.raise("billing", leadership.term());
+ * // … write with a connection that is not in auto-commit mode
+ * fence.commit(connection);
+ * }</pre>
+ */
+public final class JdbcFences implements AutoCloseable {
+
+  private final FenceTable table;
+
+  private JdbcFences(FenceTable table) {
+    this.table = table;
+  }
+
+  /**
+   * Uses the table {@code election_fence}, which the first call creates.
+   *
+   * @param database that the transactions write to: PostgreSQL, MySQL, MariaDB or H2
+   */
+  public static JdbcFences on(DataSource database) {
+    return on(database, JdbcOptions.defaults());
+  }
+
+  /** The same with options. For a lease table {@code leaders}, it uses {@code leaders_fence}. */
+  public static JdbcFences on(DataSource database, JdbcOptions options) {
+    return new JdbcFences(
+        new FenceTable(
+            Objects.requireNonNull(database, "database"),
+            Objects.requireNonNull(options, "options")));
+  }
+
+  /**
+   * Refuses all lower tokens of a name from now on. Call it before the work reads or writes. The
+   * first call for a token borrows a connection, and waits until each transaction that has passed
+   * the old fence has ended.
+   *
+   * @param name of the election or partition that gave the token, such as {@code orders/17}
+   * @throws NotLeaderException if a successor has begun
+   * @throws SQLException also if the thread is interrupted
+   */
+  public Fence raise(String name, long token) throws SQLException {
+    if (name.isBlank()) {
+      throw new IllegalArgumentException("the name of a fence must not be blank");
+    }
+    return table.raise(name, token, () -> true);
+  }
+
+  /**
+   * The same for the run of a job, such as {@link LeaderCall#current} inside {@code runOnce}.
+   *
+   * @throws IllegalArgumentException if the call has no {@linkplain LeaderCall#job job record}
+   */
+  public Fence raise(LeaderCall run) throws SQLException {
+    String row =
+        FenceStore.rowOfJob(run)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "this call has no job record; pass the name of its election and its token"));
+    return table.raise(row, run.token(), run::mayWork);
+  }
+
+  /** Ends its threads. The data source stays open. */
+  @Override
+  public void close() {
+    table.close();
+  }
+}

@@ -1,0 +1,6 @@
+-- One row for each fenced job or election, in the database that its transactions write to.
+CREATE TABLE IF NOT EXISTS election_fence (
+  name VARCHAR_CASESENSITIVE(255) NOT NULL PRIMARY KEY,
+  -- The highest token under which work has begun. No other token can commit.
+  token BIGINT NOT NULL
+);

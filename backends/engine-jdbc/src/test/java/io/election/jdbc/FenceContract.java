@@ -1,0 +1,158 @@
+package io.election.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.Fence;
+import io.election.api.NotLeaderException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A leader is frozen by not using its connection, which is all that the database can see. */
+abstract class FenceContract extends DatabaseTestBase {
+
+  String url;
+  JdbcFences ada;
+  JdbcFences ben;
+
+  abstract String newDatabase() throws Exception;
+
+  abstract String product();
+
+  @BeforeEach
+  void open() throws Exception {
+    url = newDatabase();
+    Servers.execute(url, "CREATE TABLE entry (token BIGINT)");
+    DataSource database = pool(Pool.HIKARI, url, 3, true);
+    ada = closedLater(JdbcFences.on(database));
+    ben = closedLater(JdbcFences.on(database));
+  }
+
+  static void write(Connection connection, long token) throws SQLException {
+    Servers.execute(connection, "INSERT INTO entry VALUES (" + token + ")");
+  }
+
+  List<String> entries() throws SQLException {
+    return column(url, "SELECT token FROM entry ORDER BY token");
+  }
+
+  FutureTask<Fence> benTakesOver(long token) {
+    FutureTask<Fence> raising = new FutureTask<>(() -> ben.raise("billing", token));
+    new Thread(raising).start();
+    return raising;
+  }
+
+  @Test
+  void onlyTheFencePreventsStaleCommitsAtEachIsolationLevel() throws Exception {
+    for (int level :
+        List.of(
+            Connection.TRANSACTION_READ_UNCOMMITTED,
+            Connection.TRANSACTION_READ_COMMITTED,
+            Connection.TRANSACTION_REPEATABLE_READ,
+            Connection.TRANSACTION_SERIALIZABLE)) {
+      assertThat(staleCommits(level, true, 50)).as("fenced, level %d", level).isZero();
+      assertThat(staleCommits(level, false, 5)).as("not fenced, level %d", level).isPositive();
+    }
+  }
+
+  /** A refusal of the successor fails the test. */
+  private int staleCommits(int level, boolean isFenced, int freezes) throws Exception {
+    Random random = new Random(level);
+    String name = level + " " + isFenced;
+    Servers.execute(url, "DELETE FROM entry");
+    Connection frozen = uncommitted(url);
+    Connection successor = uncommitted(url);
+    frozen.setTransactionIsolation(level);
+    successor.setTransactionIsolation(level);
+    for (long token = 1; token < 2L * freezes; token += 2) {
+      Fence fence = ada.raise(name, token);
+      int point = random.nextInt(3);
+      for (int step = 0; step < 3; step++) {
+        if (step == point) {
+          Fence next = ben.raise(name, token + 1);
+          write(successor, token + 1);
+          next.commit(successor);
+        }
+        if (step < 2) {
+          write(frozen, token);
+        }
+      }
+      if (isFenced) {
+        assertThatThrownBy(() -> fence.commit(frozen)).isInstanceOf(NotLeaderException.class);
+      }
+      frozen.commit();
+    }
+    assertThat(column(url, "SELECT token FROM entry WHERE MOD(token, 2) = 0")).hasSize(freezes);
+    return column(url, "SELECT DISTINCT token FROM entry WHERE MOD(token, 2) = 1").size();
+  }
+
+  @Test
+  void successorWaitsForACheckedTransactionAndSaysSo() throws Exception {
+    Fence fence = ada.raise("billing", 1);
+    Connection frozen = uncommitted(url, "INSERT INTO entry VALUES (1)");
+    fence.check(frozen);
+    FutureTask<Fence> raising = benTakesOver(2);
+    eventually(() -> raising.isDone() || logged().toString().contains("waits for a transaction"));
+    assertThat(raising).isNotDone();
+    ben.raise("other", 2).commit(uncommitted(url));
+    frozen.commit();
+    raising.get().commit(uncommitted(url, "INSERT INTO entry VALUES (2)"));
+    assertThat(entries()).containsExactly("1", "2");
+  }
+
+  @Test
+  void transactionCostsOneStatement() throws Exception {
+    Spy spy = new Spy(pool(Pool.HIKARI, url, 2, false));
+    JdbcFences fences = closedLater(JdbcFences.on(spy.source()));
+    fences.raise("billing", 1);
+    List<String> statements = new CopyOnWriteArrayList<>();
+    spy.listen(statements::add);
+    fences.raise("billing", 1).commit(closedLater(spy.source().getConnection()));
+    assertThat(statements).hasSize(1);
+  }
+
+  @Test
+  void rowNeverFallsAndReturnsAfterADeletion() throws Exception {
+    String name = "€".repeat(300);
+    Fence fence = ben.raise(name, 2);
+    assertThatThrownBy(() -> ada.raise(name, 1)).isInstanceOf(NotLeaderException.class);
+    Servers.execute(url, "DELETE FROM election_fence");
+    assertThatThrownBy(() -> fence.commit(uncommitted(url, "INSERT INTO entry VALUES (2)")))
+        .hasMessageContaining("was reset");
+    ben.raise(name, 2).commit(uncommitted(url, "INSERT INTO entry VALUES (2)"));
+    assertThat(entries()).containsExactly("2");
+  }
+
+  @Test
+  void autoCommitIsRefusedAndReadingIsNot() throws Exception {
+    Fence fence = ada.raise("billing", 1);
+    Connection connection = closedLater(DriverManager.getConnection(url));
+    assertThatThrownBy(() -> fence.check(connection)).hasMessageContaining("auto-commit");
+    connection.setAutoCommit(false);
+    connection.setReadOnly(true);
+    assertThat(column(connection, "SELECT token FROM entry")).isEmpty();
+    fence.commit(connection);
+  }
+
+  @Test
+  void shippedScriptIsTheTable() throws Exception {
+    FenceTable table =
+        new FenceTable(pool(Pool.HIKARI, url, 2, true), JdbcOptions.defaults().createTable(false));
+    closedLater(table::close);
+    assertThat(table.refusal().orElseThrow()).contains(product() + "-fence.sql");
+    String script = script("schema/" + product() + "-fence.sql");
+    Servers.execute(url, script);
+    assertThat(table.refusal()).isEmpty();
+    RowFence fence = (RowFence) table.raise("billing", 1, () -> true);
+    assertThat(FenceTable.KIND.definition(fence.table().dialect(), "election_fence"))
+        .isEqualTo(script);
+  }
+}

@@ -1,0 +1,39 @@
+package io.election.api;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Keeps the transactions of one leader from committing once its successor has begun. {@code
+ * JdbcFences} in {@code engine-jdbc} makes one. Safe for use by any thread.
+ */
+public interface Fence {
+
+  /**
+   * Checks the token with one statement and commits, or else rolls the transaction back.
+   *
+   * @throws NotLeaderException if a successor has begun
+   */
+  default void commit(Connection connection) throws SQLException {
+    try {
+      check(connection);
+    } catch (SQLException | RuntimeException refused) {
+      try {
+        connection.rollback();
+      } catch (SQLException broken) {
+        refused.addSuppressed(broken);
+      }
+      throw refused;
+    }
+    connection.commit();
+  }
+
+  /**
+   * Checks the token in a transaction that a framework commits. Call it last, since a successor
+   * waits from now until the transaction ends. After an exception the transaction must roll back.
+   *
+   * @throws NotLeaderException if a successor has begun
+   * @throws SQLException also if the connection is in auto-commit mode
+   */
+  void check(Connection connection) throws SQLException;
+}

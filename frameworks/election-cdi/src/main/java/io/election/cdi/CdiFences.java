@@ -1,0 +1,100 @@
+package io.election.cdi;
+
+import io.election.api.Fenced;
+import io.election.framework.fence.ApplicationFences;
+import io.election.framework.fence.JtaHook;
+import io.election.member.keys.Settings;
+import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/** Enables the {@link FenceInterceptor}s, and refuses the fenced methods that they cannot cover. */
+final class CdiFences {
+
+  private static final Set<String> SESSION_BEANS =
+      Set.of("jakarta.ejb.Stateless", "jakarta.ejb.Stateful", "jakarta.ejb.Singleton");
+
+  private volatile boolean isNeeded;
+
+  /** The binding has no effect while its interceptor is not enabled. */
+  void noteType(ProcessAnnotatedType<?> event) {
+    AnnotatedType<?> type = event.getAnnotatedType();
+    if (type.getMethods().stream().anyMatch(method -> method.isAnnotationPresent(Fenced.class))) {
+      isNeeded = true;
+    }
+    if (type.getAnnotations().stream()
+        .anyMatch(annotation -> SESSION_BEANS.contains(annotation.annotationType().getName()))) {
+      event
+          .configureAnnotatedType()
+          .add(
+              FenceInterceptor.OfSessionBean.class.getAnnotation(
+                  FenceInterceptor.SessionBeanBinding.class));
+    }
+  }
+
+  void addInterceptors(AfterTypeDiscovery event) {
+    if (isNeeded && OptionalApis.TRANSACTIONS) {
+      for (Class<?> type :
+          List.of(
+              FenceInterceptor.OfRequired.class,
+              FenceInterceptor.OfRequiresNew.class,
+              FenceInterceptor.OfSessionBean.class)) {
+        event.addAnnotatedType(type, type.getName());
+        event.getInterceptors().add(type);
+      }
+    }
+  }
+
+  /** Returns the hook for a fenced method. */
+  ApplicationFences.Hooking hooking(GuardedUse use, Settings settings) {
+    if (!isNeeded) {
+      throw ApplicationFences.refusal(
+          use.description(),
+          "the container did not discover its annotation; annotate a method of a class with a scope");
+    }
+    if (use.annotated().getDeclaringType().getFields().stream()
+        .anyMatch(
+            field ->
+                field.getBaseType().getTypeName().equals("jakarta.transaction.UserTransaction"))) {
+      throw ApplicationFences.refusal(
+          use.description(),
+          "its class has a UserTransaction, whose beginning the server does not report; use @Transactional");
+    }
+    return (resources, database) ->
+        OptionalApis.TRANSACTIONS
+            ? JtaHook.of(resources, forCommits(database, use, settings))
+            : Optional.empty();
+  }
+
+  /**
+   * Payara enlists a connection in the transaction of the calling component, which has returned by
+   * the commit. Its variant of a data source for persistence managers follows the thread instead.
+   */
+  @SuppressWarnings("BanJNDI") // The name comes from the application's keys.
+  private static DataSource forCommits(DataSource database, GuardedUse use, Settings settings) {
+    if (!database.getClass().getName().startsWith("com.sun.gjc.")) {
+      return database;
+    }
+    Properties variant = new Properties();
+    variant.setProperty("com.sun.enterprise.connectors.jndisuffix", "__pm");
+    try {
+      // A lookup in java: ignores the variant.
+      String name =
+          ApplicationFences.dataSourceName(settings)
+              .filter(given -> !given.startsWith("java:"))
+              .orElseThrow(NamingException::new);
+      return (DataSource) new InitialContext(variant).lookup(name);
+    } catch (NamingException unbound) {
+      throw ApplicationFences.refusal(
+          use.description(),
+          "this server needs a JDBC resource with a global name such as jdbc/orders; name it in election.fence.datasource");
+    }
+  }
+}

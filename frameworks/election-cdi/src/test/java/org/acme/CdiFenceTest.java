@@ -1,0 +1,233 @@
+package org.acme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.Fenced;
+import io.election.api.LeaderOnly;
+import io.election.api.NotLeaderException;
+import io.election.cdi.ElectionExtension;
+import io.election.fixtures.LogLines;
+import io.election.test.FakeElection;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.util.AnnotationLiteral;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.TransactionalException;
+import jakarta.transaction.UserTransaction;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.jboss.weld.environment.se.Weld;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Weld SE has no transaction manager, so a minimal one stands in. FenceFreezeIT uses servers. */
+class CdiFenceTest {
+
+  @RegisterExtension final Deployments deployments = new Deployments();
+
+  private record OpenTransaction(Map<Object, Object> resources, List<Synchronization> checks) {}
+
+  @Singleton
+  static class Server {
+    final Deque<OpenTransaction> open = new ArrayDeque<>();
+    final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    int commits;
+
+    @Produces
+    DataSource database() {
+      JdbcDataSource database = new JdbcDataSource();
+      database.setURL(url + ";AUTOCOMMIT=FALSE");
+      return database;
+    }
+
+    @Produces
+    TransactionSynchronizationRegistry registry() {
+      return (TransactionSynchronizationRegistry)
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(),
+              new Class<?>[] {TransactionSynchronizationRegistry.class},
+              (proxy, method, arguments) ->
+                  switch (method.getName()) {
+                    case "getTransactionStatus" ->
+                        open.isEmpty() ? Status.STATUS_NO_TRANSACTION : Status.STATUS_ACTIVE;
+                    case "getResource" -> open.element().resources().get(arguments[0]);
+                    case "putResource" ->
+                        open.element().resources().put(arguments[0], arguments[1]);
+                    case "registerInterposedSynchronization" ->
+                        open.element().checks().add((Synchronization) arguments[0]);
+                    default -> method.invoke(this, arguments);
+                  });
+    }
+
+    void successorBegins() {
+      try (Connection connection = DriverManager.getConnection(url);
+          Statement statement = connection.createStatement()) {
+        assertThat(statement.executeUpdate("update election_fence set token = token + 1")).isOne();
+      } catch (SQLException unexpected) {
+        throw new AssertionError(unexpected);
+      }
+    }
+  }
+
+  @Interceptor
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  @Priority(200)
+  static class Manager {
+    @Inject Server server;
+
+    @AroundInvoke
+    Object inTransaction(InvocationContext context) throws Exception {
+      server.open.push(new OpenTransaction(new HashMap<>(), new ArrayList<>()));
+      try {
+        Object result = context.proceed();
+        server.open.element().checks().forEach(Synchronization::beforeCompletion);
+        server.commits++;
+        return result;
+      } catch (RuntimeException failure) {
+        throw new TransactionalException("rolled back", failure);
+      } finally {
+        server.open.pop();
+      }
+    }
+  }
+
+  @Singleton
+  static class Ledger {
+    @LeaderOnly
+    @Fenced
+    void fenced(Runnable work) {
+      work.run();
+    }
+  }
+
+  @Singleton
+  static class Writer {
+    @Transactional(Transactional.TxType.REQUIRES_NEW)
+    void write(Runnable work) {
+      work.run();
+    }
+  }
+
+  @Singleton
+  static class Manual {
+    UserTransaction transaction;
+
+    @LeaderOnly
+    @Fenced
+    void work() {}
+  }
+
+  @Test
+  void innerAndOpenTransactionsAreFencedOnceAndTheirAbsenceIsReportedOnce() {
+    SeContainer container =
+        deployments.startWithFakes(
+            List.of(Server.class, Manager.class, Ledger.class, Writer.class));
+    Server server = container.select(Server.class).get();
+    Ledger ledger = container.select(Ledger.class).get();
+    Writer writer = container.select(Writer.class).get();
+    container.select(FakeElection.class).get().grant();
+    try (LogLines log = LogLines.open()) {
+      writer.write(
+          () -> {
+            ledger.fenced(() -> {});
+            ledger.fenced(() -> {});
+            assertThat(server.open.element().checks()).hasSize(1);
+          });
+      assertThat(log.told()).noneMatch(line -> line.contains("had no transaction"));
+      ledger.fenced(() -> {});
+      ledger.fenced(() -> {});
+      assertThat(log.told().toString()).containsOnlyOnce("had no transaction");
+    }
+    assertThatThrownBy(() -> ledger.fenced(() -> writer.write(server::successorBegins)))
+        .isInstanceOf(NotLeaderException.class);
+    assertThatThrownBy(() -> writer.write(() -> ledger.fenced(() -> {})))
+        .hasCauseInstanceOf(NotLeaderException.class);
+    assertThat(server.commits).isOne();
+    writer.write(server::successorBegins);
+    assertThat(server.commits).isEqualTo(2);
+  }
+
+  @Test
+  void userTransactionIsRefused() {
+    assertThat(
+            deployments.refusal(
+                List.of(Deployments.TestElection.class, Server.class, Manual.class)))
+        .contains("its class has a UserTransaction");
+  }
+
+  @Test
+  void fenceWithoutAGuardIsRefused() {
+    assertThat(deployments.refusal(List.of(Unguarded.class))).contains("no bean guards it");
+  }
+
+  @Singleton
+  static class Unguarded {
+    @Fenced
+    void work() {}
+  }
+
+  /** A literal as version 0.2.0 allows it. Any new element of the annotation would break it. */
+  @SuppressWarnings("BadAnnotationImplementation") // AnnotationLiteral has equals and hashCode.
+  static final class Literal extends AnnotationLiteral<LeaderOnly> implements LeaderOnly {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public String value() {
+      return "";
+    }
+
+    @Override
+    public OnFollower onFollower() {
+      return OnFollower.SKIP;
+    }
+  }
+
+  @Test
+  void literalOfAnOlderVersionStillGuards() {
+    try (SeContainer container =
+        new Weld()
+            .skipShutdownHook()
+            .disableDiscovery()
+            .addExtensions(new ElectionExtension(), new Annotating())
+            .addBeanClasses(Deployments.TestElection.class, Writer.class)
+            .initialize()) {
+      AtomicInteger calls = new AtomicInteger();
+      container.select(Writer.class).get().write(calls::incrementAndGet);
+      container.select(FakeElection.class).get().grant();
+      container.select(Writer.class).get().write(calls::incrementAndGet);
+      assertThat(calls).hasValue(1);
+    }
+  }
+
+  static class Annotating implements Extension {
+    void annotate(@Observes ProcessAnnotatedType<Writer> event) {
+      event.configureAnnotatedType().add(new Literal());
+    }
+  }
+}

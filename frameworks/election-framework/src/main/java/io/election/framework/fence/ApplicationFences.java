@@ -1,0 +1,209 @@
+package io.election.framework.fence;
+
+import io.election.api.Fence;
+import io.election.api.LeaderCall;
+import io.election.api.NotLeaderException;
+import io.election.api.internal.FenceStore;
+import io.election.api.lease.ApplicationResources;
+import io.election.api.log.QueuedLogger;
+import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.internal.ApplicationBeans;
+import io.election.member.keys.Settings;
+import io.election.member.keys.StartRefusedException;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Fences the methods of one application. It opens nothing unless a method is fenced. */
+public final class ApplicationFences {
+
+  private static final String KEY = "election.fence.datasource";
+
+  /** These move a call to another thread before it is guarded, so its work ends when it returns. */
+  private static final Set<String> EXECUTOR_HOPS =
+      Set.of(
+          "org.springframework.scheduling.annotation.Async",
+          "jakarta.ejb.Asynchronous",
+          "jakarta.enterprise.concurrent.Asynchronous");
+
+  /** The parts of an application that its fences need. */
+  public record Surroundings(
+      String defaultElection,
+      Settings settings,
+      ApplicationResources resources,
+      ClassLoader loader) {}
+
+  /** Hooks into the transactions of a framework. */
+  public interface Hooking {
+
+    /** Returns nothing if no transaction manager serves the data source. */
+    Optional<TransactionHook> hook(ApplicationResources resources, DataSource database);
+  }
+
+  private record OpenFences(
+      String firstMethod, String defaultElection, FenceStore store, TransactionHook hook) {}
+
+  private final Supplier<Surroundings> surroundings;
+  private volatile @Nullable OpenFences opened;
+
+  /** Asks for the surroundings at the first fenced method. */
+  public ApplicationFences(Supplier<Surroundings> surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  /**
+   * Returns the wrapper that fences each call of a method.
+   *
+   * @param election the expanded name; empty for the default election
+   * @throws StartRefusedException if the method cannot be fenced
+   */
+  public LeaderOnlyMethod.Around around(
+      Method method, String election, LeaderOnlyRules rules, Hooking hooking) {
+    String description = LeaderOnlyRules.describe(method.getDeclaringClass(), method);
+    if (worksElsewhere(method, rules)) {
+      throw refusal(
+          description,
+          "its work may go on in other threads, which the fence does not cover; fence a blocking method that does the writing");
+    }
+    OpenFences fences = open(description, hooking);
+    String row = election.isEmpty() ? fences.defaultElection() : election;
+    AtomicBoolean hasWarned = new AtomicBoolean();
+    return (call, body) -> {
+      FencedCall fenced = new FencedCall(raise(fences.store(), row, call), fences.hook());
+      Object result = fenced.run(body);
+      if (!fenced.hadTransaction() && !hasWarned.getAndSet(true)) {
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                description
+                    + " is fenced, but a call had no transaction on the fence's data source; writes in auto-commit mode are not fenced, so add @Transactional");
+      }
+      return result;
+    };
+  }
+
+  private static Fence raise(FenceStore store, String election, LeaderCall call) {
+    try {
+      Optional<String> job = FenceStore.rowOfJob(call);
+      Fence fence = store.raise(job.orElse(election), call.token(), call::mayWork);
+      if (job.isPresent()) {
+        try {
+          // This also stops a predecessor's direct calls, and its firings without a record.
+          store.raise(election, call.token(), call::mayWork);
+        } catch (NotLeaderException superseded) {
+          // J9: a run holds its job whoever leads meanwhile.
+        }
+      }
+      return fence;
+    } catch (SQLException failure) {
+      throw new IllegalStateException(failure.getMessage(), failure);
+    }
+  }
+
+  private static boolean worksElsewhere(Method method, LeaderOnlyRules rules) {
+    Class<?> returned = method.getReturnType();
+    if (Future.class.isAssignableFrom(returned)
+        || CompletionStage.class.isAssignableFrom(returned)) {
+      return Stream.of(method.getAnnotations(), method.getDeclaringClass().getAnnotations())
+          .flatMap(Stream::of)
+          .noneMatch(annotation -> EXECUTOR_HOPS.contains(annotation.annotationType().getName()));
+    }
+    return rules.covers(returned.getName())
+        || Flow.Publisher.class.isAssignableFrom(returned)
+        || Stream.of(method.getParameterTypes())
+            .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"));
+  }
+
+  private synchronized OpenFences open(String method, Hooking hooking) {
+    OpenFences fences = opened;
+    if (fences == null) {
+      Surroundings application = surroundings.get();
+      DataSource database = dataSource(method, application.settings(), application.resources());
+      TransactionHook hook =
+          hooking
+              .hook(application.resources(), database)
+              .orElseThrow(
+                  () ->
+                      refusal(
+                          method,
+                          "no supported transaction manager serves its data source; add one, or use JdbcFences"));
+      FenceStore store =
+          ServiceLoader.load(FenceStore.Provider.class, application.loader())
+              .findFirst()
+              .orElseThrow(() -> refusal(method, "a jar is missing; add io.election:engine-jdbc"))
+              .openFences(database, application.settings()::text);
+      fences = new OpenFences(method, application.defaultElection(), store, hook);
+      opened = fences;
+    }
+    return fences;
+  }
+
+  /** Returns the name of the data source that fenced methods write to; empty for the default. */
+  public static Optional<String> dataSourceName(Settings settings) {
+    return settings.text(KEY).or(() -> settings.text("election.jdbc.datasource"));
+  }
+
+  /** The leases may have a pool of their own, so their key does not choose among several beans. */
+  private static DataSource dataSource(
+      String method, Settings settings, ApplicationResources resources) {
+    Optional<String> given = settings.text(KEY);
+    long beans =
+        given.isEmpty() && resources instanceof ApplicationBeans all
+            ? all.all(DataSource.class).count()
+            : 0;
+    String remedy = "; name the one that it writes to in " + KEY;
+    if (beans > 1) {
+      throw refusal(method, "the application has several data sources" + remedy);
+    }
+    Optional<String> name = dataSourceName(settings);
+    String missing = name.map(text -> " '" + text + "'").orElse("");
+    return resources
+        .find(DataSource.class, name)
+        .orElseThrow(
+            () -> refusal(method, "the application has no data source" + missing + remedy));
+  }
+
+  /** Returns the failure of a start that would ignore a {@code @Fenced}. */
+  public static StartRefusedException unguarded(String method) {
+    return refusal(
+        method,
+        "no bean guards it; write both @LeaderOnly and @Fenced on the method that does the work");
+  }
+
+  /** Returns the failure of a start that cannot fence a method. */
+  public static StartRefusedException refusal(String method, String reason) {
+    return new StartRefusedException("%s cannot be fenced: %s", method, reason);
+  }
+
+  /** Refuses the start if a method is fenced and there can be no table. An outage is no reason. */
+  public void requireTable() {
+    OpenFences fences = opened;
+    if (fences != null) {
+      Optional<String> reason = fences.store().refusal();
+      if (reason.isPresent()) {
+        close();
+        throw refusal(fences.firstMethod(), reason.get());
+      }
+    }
+  }
+
+  /** Ends the threads. The fences still work if the application starts again. */
+  public void close() {
+    OpenFences fences = opened;
+    if (fences != null) {
+      fences.store().close();
+    }
+  }
+}

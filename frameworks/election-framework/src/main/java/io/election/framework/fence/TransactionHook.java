@@ -1,0 +1,17 @@
+package io.election.framework.fence;
+
+import io.election.api.Fence;
+
+/**
+ * Connects fences to the transactions of a framework. The framework's layer also calls {@link
+ * FencedCall#enlistTransaction} when a transaction has begun.
+ */
+public interface TransactionHook {
+
+  /**
+   * Has the thread's transaction check a fence once, just before it commits.
+   *
+   * @return false if the thread has no transaction
+   */
+  boolean enlist(Fence fence);
+}

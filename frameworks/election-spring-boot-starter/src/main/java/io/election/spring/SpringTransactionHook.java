@@ -1,0 +1,101 @@
+package io.election.spring;
+
+import io.election.api.Fence;
+import io.election.framework.fence.FencedCall;
+import io.election.framework.fence.TransactionHook;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Checks fences in the transactions of Spring's JDBC and JPA transaction managers. A listener runs
+ * after all synchronizations, so it also covers a fenced call from one of those. Loaded only where
+ * {@code spring-jdbc} is.
+ */
+final class SpringTransactionHook implements TransactionHook, TransactionExecutionListener {
+
+  private final DataSource database;
+  private final JdbcTemplate jdbc;
+
+  /** The key is the connection holder, which lasts for one transaction and is suspended with it. */
+  private final Map<Object, Set<Fence>> enlisted = Collections.synchronizedMap(new WeakHashMap<>());
+
+  private SpringTransactionHook(DataSource database) {
+    this.database = database;
+    this.jdbc = new JdbcTemplate(database);
+  }
+
+  /** Listens to each transaction manager of the data source; empty if there is none. */
+  static Optional<TransactionHook> install(BeanFactory beans, DataSource database) {
+    SpringTransactionHook hook = new SpringTransactionHook(database);
+    boolean isInstalled = false;
+    for (TransactionManager bean : beans.getBeanProvider(TransactionManager.class)) {
+      if (bean instanceof ConfigurableTransactionManager manager && hook.isServedBy(manager)) {
+        // A copy, since another thread may be reading the list.
+        List<TransactionExecutionListener> listeners =
+            new ArrayList<>(manager.getTransactionExecutionListeners());
+        listeners.add(hook);
+        manager.setTransactionExecutionListeners(listeners);
+        isInstalled = true;
+      }
+    }
+    return isInstalled ? Optional.of(hook) : Optional.empty();
+  }
+
+  /** The managers for JDBC, JPA and Hibernate have this getter, but share no type for it. */
+  private boolean isServedBy(TransactionManager manager) {
+    BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
+    return properties.isReadableProperty("dataSource")
+        && database.equals(properties.getPropertyValue("dataSource"));
+  }
+
+  @Override
+  public boolean enlist(Fence fence) {
+    Object holder = TransactionSynchronizationManager.getResource(database);
+    if (holder == null) {
+      return false;
+    }
+    enlisted.computeIfAbsent(holder, key -> new LinkedHashSet<>()).add(fence);
+    return TransactionSynchronizationManager.isActualTransactionActive();
+  }
+
+  @Override
+  public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+    if (failure == null) {
+      FencedCall.enlistTransaction();
+    }
+  }
+
+  /** The manager rolls back after an exception. A savepoint is no new transaction. */
+  @Override
+  public void beforeCommit(TransactionExecution transaction) {
+    Object holder = TransactionSynchronizationManager.getResource(database);
+    Set<Fence> fences = transaction.isNewTransaction() ? enlisted.remove(holder) : null;
+    if (fences != null) {
+      jdbc.execute(
+          (Connection connection) -> {
+            for (Fence fence : fences) {
+              fence.check(connection);
+            }
+            return true;
+          });
+    }
+  }
+}

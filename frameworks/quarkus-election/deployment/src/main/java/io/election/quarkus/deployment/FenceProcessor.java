@@ -1,0 +1,98 @@
+package io.election.quarkus.deployment;
+
+import io.election.api.Fenced;
+import io.election.api.internal.FenceStore;
+import io.election.framework.fence.ApplicationFences;
+import io.election.quarkus.runtime.FenceRecorder;
+import io.election.quarkus.runtime.TransactionObserver;
+import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
+import io.quarkus.arc.processor.BeanInfo;
+import io.quarkus.arc.processor.BeanStream;
+import io.quarkus.deployment.annotations.BuildProducer;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.Consume;
+import io.quarkus.deployment.annotations.ExecutionTime;
+import io.quarkus.deployment.annotations.Record;
+import io.quarkus.deployment.builditem.ApplicationStartBuildItem;
+import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+import io.quarkus.deployment.builditem.nativeimage.ServiceProviderBuildItem;
+import io.quarkus.deployment.recording.RecorderContext;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.MethodInfo;
+
+/** The build steps for {@code @Fenced}. */
+class FenceProcessor {
+
+  @BuildStep
+  AdditionalBeanBuildItem observeTransactions() {
+    return AdditionalBeanBuildItem.unremovableOf(TransactionObserver.class);
+  }
+
+  @BuildStep
+  ServiceProviderBuildItem keepTheStoreInANativeImage() {
+    return ServiceProviderBuildItem.allProvidersFromClassPath(FenceStore.Provider.class.getName());
+  }
+
+  /** Comes after the application's own observers of the start, which may create the table. */
+  @BuildStep
+  @Record(ExecutionTime.RUNTIME_INIT)
+  @Consume(ApplicationStartBuildItem.class)
+  @SuppressWarnings("deprecation") // A class proxy also serves a class that the build cannot load.
+  void checkFencedMethods(
+      ValidationPhaseBuildItem validation, RecorderContext context, FenceRecorder recorder) {
+    for (MethodInfo method : guarded(validation.getContext().beans())) {
+      if (method.hasDeclaredAnnotation(Fenced.class)) {
+        List<String> parameters = new ArrayList<>();
+        method.parameterTypes().forEach(type -> parameters.add(type.name().toString()));
+        recorder.check(
+            context.classProxy(method.declaringClass().name().toString()),
+            method.name(),
+            parameters);
+      }
+    }
+    recorder.requireTable();
+  }
+
+  /** A method that no bean intercepts may belong to a bean that this build leaves out. */
+  @BuildStep
+  void refuseUnguarded(
+      ValidationPhaseBuildItem validation,
+      CombinedIndexBuildItem index,
+      BuildProducer<ValidationErrorBuildItem> errors) {
+    Set<MethodInfo> guarded = guarded(validation.getContext().beans());
+    for (AnnotationInstance use : index.getIndex().getAnnotations(Fenced.class)) {
+      MethodInfo method = use.target().asMethod();
+      boolean isUnreachable = (method.flags() & (Modifier.ABSTRACT | Modifier.PRIVATE)) != 0;
+      if (!method.isSynthetic()
+          && !guarded.contains(method)
+          && (isUnreachable || new LeaderOnlyGuard(index.getIndex()).of(method) == null)) {
+        String name = method.declaringClass().name() + "." + method.name() + "()";
+        errors.produce(
+            new ValidationErrorBuildItem(
+                new IllegalStateException(ApplicationFences.unguarded(name).reason())));
+      }
+    }
+  }
+
+  private static Set<MethodInfo> guarded(BeanStream beans) {
+    Set<MethodInfo> guarded = new LinkedHashSet<>();
+    for (BeanInfo bean : beans.classBeans()) {
+      bean.getInterceptedMethodsBindings()
+          .forEach(
+              (method, bindings) -> {
+                if (bindings.stream()
+                    .anyMatch(each -> each.name().equals(LeaderOnlyUses.LEADER_ONLY))) {
+                  guarded.add(method);
+                }
+              });
+    }
+    return guarded;
+  }
+}

@@ -1,0 +1,49 @@
+package io.election.quarkus.runtime;
+
+import io.election.framework.fence.ApplicationFences;
+import io.election.framework.fence.JtaHook;
+import io.election.quarkus.QuarkusRules;
+import io.election.quarkus.StartRefused;
+import io.election.quarkus.internal.ElectionBeans;
+import io.quarkus.arc.Arc;
+import io.quarkus.runtime.annotations.Recorder;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Checks the fenced methods at the start, since the interceptor sees each only at its first call.
+ */
+@Recorder
+public class FenceRecorder {
+
+  /** Refuses the start if this method cannot be fenced. */
+  public void check(Class<?> owner, String name, List<String> parameters) {
+    Method method =
+        Stream.of(owner.getDeclaredMethods())
+            .filter(each -> each.getName().equals(name) && !each.isBridge())
+            .filter(
+                each ->
+                    Stream.of(each.getParameterTypes())
+                        .map(Class::getName)
+                        .toList()
+                        .equals(parameters))
+            .findFirst()
+            .orElseThrow();
+    StartRefused.translate(
+        () -> fences().around(method, "", QuarkusRules.LEADER_ONLY, JtaHook::of));
+  }
+
+  /** See {@link ApplicationFences#requireTable}. */
+  public void requireTable() {
+    StartRefused.translate(
+        () -> {
+          fences().requireTable();
+          return true;
+        });
+  }
+
+  private static ApplicationFences fences() {
+    return Arc.container().select(ElectionBeans.class).get().fences();
+  }
+}

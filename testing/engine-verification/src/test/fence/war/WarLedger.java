@@ -1,0 +1,94 @@
+package org.acme;
+
+import io.election.api.Fenced;
+import io.election.api.LeaderOnly;
+import jakarta.annotation.Resource;
+import jakarta.annotation.sql.DataSourceDefinition;
+import jakarta.ejb.Schedule;
+import jakarta.ejb.Singleton;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/** The leases are in the server's database, and the fence is in this one. */
+@Singleton
+@DataSourceDefinition(
+    name = "java:app/ledger",
+    className = "org.postgresql.xa.PGXADataSource",
+    url = "LEDGER_URL",
+    user = "LEDGER_USER",
+    password = "none")
+public class WarLedger {
+
+  @Resource ManagedThreadFactory threads;
+  @PersistenceContext EntityManager jpa;
+  @Inject Guards guards;
+  @Inject Inner inner;
+  @Inject LedgerBean bean;
+  private boolean hasStarted;
+
+  @ApplicationScoped
+  public static class Guards {
+    @LeaderOnly
+    @Fenced
+    @Transactional
+    public void fenced(Runnable work) {
+      work.run();
+    }
+
+    @LeaderOnly
+    @Transactional
+    public void unfenced(Runnable work) {
+      work.run();
+    }
+  }
+
+  @ApplicationScoped
+  public static class Inner {
+    @Transactional(Transactional.TxType.REQUIRES_NEW)
+    public void run(Runnable work) {
+      work.run();
+    }
+  }
+
+  /** Payara has a global resource for the same database. */
+  private static DataSource database() {
+    try {
+      return InitialContext.doLookup(
+          System.getProperty("jboss.home.dir") == null ? "jdbc/ledger" : "java:app/ledger");
+    } catch (NamingException unbound) {
+      throw new IllegalStateException(unbound);
+    }
+  }
+
+  @Schedule(hour = "*", minute = "*", second = "*/2", persistent = false)
+  public void start() {
+    System.out.println(hasStarted ? "timer fired" : "application started");
+    if (hasStarted) {
+      return;
+    }
+    hasStarted = true;
+    DataSource database = database();
+    // Outside an EJB, Payara enlists only the connections of JPA on these threads.
+    Consumer<String> nativeQuery = sql -> jpa.createNativeQuery(sql).executeUpdate();
+    Function<String, Runnable> write =
+        lane ->
+            () ->
+                Lanes.write(
+                    lane, lane.endsWith("ejb") ? Lanes.through(database) : nativeQuery, jpa);
+    Lanes.start(threads, "plain", lane -> guards.unfenced(write.apply(lane)));
+    Lanes.start(threads, "fenced", lane -> guards.fenced(write.apply(lane)));
+    Lanes.start(threads, "fenced-new", lane -> guards.fenced(() -> inner.run(write.apply(lane))));
+    Lanes.start(threads, "fenced-ejb", lane -> bean.fenced(write.apply(lane)));
+    Lanes.start(
+        threads, "fenced-new-ejb", lane -> guards.fenced(() -> bean.run(write.apply(lane))));
+  }
+}
