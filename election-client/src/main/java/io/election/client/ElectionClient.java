@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.WatchableElections;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
@@ -48,7 +49,7 @@ import java.util.function.Supplier;
  * are interrupted before that. It has connections and threads of its own, which keep no process
  * alive. Safe for use by any thread.
  */
-public final class ElectionClient implements Elections, AutoCloseable {
+public final class ElectionClient implements Elections, WatchableElections, AutoCloseable {
 
   private final UUID id;
   private final SessionKeeper.Line line;
@@ -253,6 +254,11 @@ public final class ElectionClient implements Elections, AutoCloseable {
   @Override
   public Election election(String name) {
     return participation.election(name);
+  }
+
+  @Override
+  public Election watch(String name) {
+    return participation.watch(name);
   }
 
   @Override

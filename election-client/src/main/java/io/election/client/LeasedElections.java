@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.LeaderMarks;
+import io.election.api.internal.WatchableElections;
 import io.election.api.lease.BackendElections;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseBackend;
@@ -51,7 +52,7 @@ import java.util.function.LongSupplier;
  * time, {@link Election#isLeader} is false before anybody else leads, and its tasks are interrupted
  * before that. Its threads keep no process alive. Safe for use by any thread.
  */
-public final class LeasedElections implements BackendElections, AutoCloseable {
+public final class LeasedElections implements BackendElections, WatchableElections, AutoCloseable {
 
   /** In less, a leader that only pauses would be replaced all the time. */
   public static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
@@ -275,6 +276,14 @@ public final class LeasedElections implements BackendElections, AutoCloseable {
   /** Serves the framework layers. An application does not need it. */
   public Optional<JobDriver> jobDriver() {
     return jobs;
+  }
+
+  @Override
+  public Election watch(String name) {
+    LeasedElection election = participation.watch(name);
+    election.keepObserving();
+    keeper.execute(election::leader);
+    return election;
   }
 
   @Override

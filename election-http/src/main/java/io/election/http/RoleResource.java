@@ -1,5 +1,6 @@
 package io.election.http;
 
+import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Leader;
@@ -27,7 +28,11 @@ public class RoleResource {
 
   private final ElectionMonitor monitor;
 
-  RoleResource(ElectionMonitor monitor) {
+  /**
+   * Injecting the election enters it, so a replica without other work campaigns from the first
+   * request.
+   */
+  RoleResource(ElectionMonitor monitor, @SuppressWarnings("unused") Election election) {
     this.monitor = monitor;
   }
 

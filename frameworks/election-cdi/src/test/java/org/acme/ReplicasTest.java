@@ -4,21 +4,29 @@ import static io.election.fixtures.servers.LocalHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
+import io.election.api.LeaderOnly;
+import io.election.api.LeadershipAcquired;
 import io.election.fixtures.servers.Ports;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.inject.Inject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
+import org.eclipse.microprofile.health.HealthCheck;
+import org.eclipse.microprofile.health.Readiness;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real elections between applications in this process. */
 @Timeout(180)
@@ -108,5 +116,31 @@ class ReplicasTest {
     assertThat(
             deployments.refusal(List.of(Database.class, Impatient.class), "election.engine=jdbc"))
         .contains("would wait in vain");
+  }
+
+  static class Guarded {
+    @LeaderOnly
+    void work() {}
+  }
+
+  static class InjectsLazily {
+    @Inject Instance<Election> election;
+  }
+
+  static class Listens {
+    void acquired(@Observes LeadershipAcquired event) {}
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Guarded.class, InjectsLazily.class, Listens.class})
+  void idleReplicaLeavesTheLeaseToOneWithWork(Class<?> work) {
+    SeContainer web = deployments.start(List.of(Database.class), "election.engine=jdbc");
+    HealthCheck health = web.select(HealthCheck.class, Readiness.Literal.INSTANCE).get();
+    assertThat(health.call().getData().orElseThrow()).containsEntry("isLeader", false);
+
+    deployments.start(
+        List.of(Database.class, work), "election.engine=jdbc", "election.client.name=worker");
+
+    await(() -> "worker".equals(health.call().getData().orElseThrow().get("leader")));
   }
 }

@@ -103,7 +103,11 @@ class LifecycleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"election.jdbc.create-table=maybe", "election.jdbc.datasource=other"})
+  @CsvSource({
+    "election.jdbc.create-table=maybe",
+    "election.jdbc.datasource=other",
+    "election.campaign=no"
+  })
   void keyOfTheTableFailsTheStart(String key) {
     assertThat(
             contexts.refusal(

@@ -34,6 +34,7 @@ final class KeyTable {
                   entry("election.drain-timeout", "25s"),
                   entry("election.last-words", "off"),
                   entry("election.resign-when-unhealthy", "false"),
+                  entry("election.campaign", "auto"),
                   entry("election.warm-up", "true"),
                   entry("election.dashboard", "false"),
                   entry("election.token-floor", "0"),

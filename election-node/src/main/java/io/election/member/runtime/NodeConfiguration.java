@@ -11,6 +11,7 @@ import io.election.engine.Founding;
 import io.election.engine.TermFloor;
 import io.election.engine.Timings;
 import io.election.engine.named.NamedSettings;
+import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.KeyFormat;
 import io.election.member.keys.MemberAddresses;
 import io.election.member.keys.Settings;
@@ -119,7 +120,7 @@ public record NodeConfiguration(
           isAlone ? List.of() : keys.join(),
           founding(keys, isAlone),
           (forgets ? PATIENT : timings(keys)).withDrainTimeout(keys.drainTimeout()),
-          isAlone ? 1 : keys.value("election.priority", KeyFormat::priority),
+          isAlone ? 1 : priority(keys),
           keys.flag("election.release-on-shutdown"),
           keys.flag("election.resign-when-unhealthy"),
           forgets ? MemoryStoreFactory.NAME : storage(keys),
@@ -273,5 +274,10 @@ public record NodeConfiguration(
         .map(member -> MemberAddresses.PREFIX + member.id() + "=" + member.address())
         .findFirst()
         .or(host::exposedBy);
+  }
+
+  private static int priority(Settings keys) {
+    int written = keys.value("election.priority", KeyFormat::priority);
+    return CampaignChoice.of(keys) == CampaignChoice.NEVER ? 0 : written;
   }
 }

@@ -10,6 +10,7 @@ import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.framework.ApplicationElections;
+import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
@@ -261,6 +262,13 @@ final class CdiApplication {
             : null);
   }
 
+  /** Returns the monitor for health checks, which must not begin a campaign. */
+  ElectionMonitor monitor() {
+    return found.hasOwn(ElectionMonitor.class)
+        ? bean(ElectionMonitor.class)
+        : Candidacy.passive(application.existing().orElseGet(this::runtime).monitor());
+  }
+
   List<String> overdueJobs() {
     return application.overdueJobs();
   }
@@ -288,6 +296,9 @@ final class CdiApplication {
     }
     try {
       publishEvents("");
+      if (found.usesDefault()) {
+        Candidacy.use(election(""));
+      }
       found.names().keySet().forEach(this::publishEvents);
       uses.values().forEach(ofClass -> ofClass.forEach(this::guard));
       jobs().start();
@@ -307,7 +318,7 @@ final class CdiApplication {
             container,
             work -> container.newThread("election-async-observers", work).start(),
             (line, failure) -> QueuedLogger.create().log(System.Logger.Level.ERROR, line, failure));
-    subscriptions.add(election(written).subscribe(observers));
+    subscriptions.add(Candidacy.relay(election(written), observers));
   }
 
   /** Waits for running calls, releases the leases, and ends all threads. */

@@ -3,6 +3,7 @@ package io.election.cdi;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -47,6 +48,7 @@ final class Discovery {
 
   private final Set<Type> ownDefaults = new HashSet<>();
   private final Set<String> ownNames = new HashSet<>();
+  private boolean usesDefault;
 
   synchronized void addBean(Bean<?> bean) {
     if (bean instanceof ApiBean) {
@@ -96,7 +98,27 @@ final class Discovery {
         .ifPresent(name -> names.putIfAbsent(name.isEmpty() ? member : name, place));
   }
 
+  synchronized void addComponent(AnnotatedType<?> type, BeanManager beans) {
+    if (!usesDefault && type.getJavaClass() != GuardInterceptor.class) {
+      usesDefault =
+          GuardedUse.allOf(type, beans).stream()
+              .anyMatch(use -> use.annotation().value().isEmpty());
+    }
+  }
+
+  synchronized void addUse(Type type, Set<Annotation> qualifiers) {
+    if (nameAmong(qualifiers).isEmpty() && Candidacy.isUsedBy(type.getTypeName())) {
+      usesDefault = true;
+    }
+  }
+
+  /** Whether the application injects, observes or is guarded by the default election. */
+  synchronized boolean usesDefault() {
+    return usesDefault;
+  }
+
   synchronized void addObserver(ObserverMethod<?> observer) {
+    addUse(observer.getObservedType(), observer.getObservedQualifiers());
     nameAmong(observer.getObservedQualifiers())
         .ifPresent(name -> names.putIfAbsent(name, observer.getBeanClass().getName()));
   }

@@ -16,9 +16,11 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
+import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessProducerMethod;
@@ -87,6 +89,17 @@ public class ElectionExtension implements Extension {
 
   void noteInjection(@Observes ProcessInjectionPoint<?, Election> event) {
     found.addInjection(event.getInjectionPoint());
+  }
+
+  void noteAnyInjection(@Observes ProcessInjectionPoint<?, ?> event) {
+    InjectionPoint point = event.getInjectionPoint();
+
+    found.addUse(point.getType(), point.getQualifiers());
+  }
+
+  /** Also reports servlets and other components that are no beans. */
+  void noteComponent(@Observes ProcessInjectionTarget<?> event, BeanManager beans) {
+    found.addComponent(event.getAnnotatedType(), beans);
   }
 
   void noteObserver(@Observes ProcessObserverMethod<? extends ElectionEvent, ?> event) {

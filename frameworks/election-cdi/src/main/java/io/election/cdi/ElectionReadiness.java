@@ -1,9 +1,7 @@
 package io.election.cdi;
 
-import io.election.api.ElectionMonitor;
 import io.election.framework.ElectionHealth;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
@@ -15,26 +13,25 @@ import org.eclipse.microprofile.health.Readiness;
 @ApplicationScoped
 class ElectionReadiness implements HealthCheck {
 
-  private final Instance<ElectionMonitor> monitor;
   private final ElectionExtension extension;
 
   /** For the container's proxy. */
   @SuppressWarnings("NullAway")
   ElectionReadiness() {
-    this.monitor = null;
+
     this.extension = null;
   }
 
   @Inject
-  ElectionReadiness(Instance<ElectionMonitor> monitor, ElectionExtension extension) {
+  ElectionReadiness(ElectionExtension extension) {
     this.extension = extension;
-    this.monitor = monitor;
   }
 
   @Override
   public HealthCheckResponse call() {
     ElectionHealth health =
-        ElectionHealth.of(monitor.get()).withOverdueJobs(extension.application().overdueJobs());
+        ElectionHealth.of(extension.application().monitor())
+            .withOverdueJobs(extension.application().overdueJobs());
     HealthCheckResponseBuilder response = HealthCheckResponse.named("election");
     health
         .details()

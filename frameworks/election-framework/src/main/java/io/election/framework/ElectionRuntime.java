@@ -12,6 +12,7 @@ import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.NodeHost;
 import io.election.framework.jobs.JobRecords;
+import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
@@ -40,13 +41,15 @@ public final class ElectionRuntime {
   private final Supplier<Instruments.Factory> metrics;
   private final Runnable afterDrain;
   private final String defaultName;
+  private final CampaignChoice campaign;
+  private final boolean isMember;
   private final RestartableElection election;
   private final RestartableElections elections;
   private final ElectionMonitor monitor;
   private volatile ElectionMonitor latestMonitor;
 
   // Guarded by this.
-  private boolean entersDefault;
+  private boolean showsDefault;
   private @Nullable Participant participant;
   private @Nullable ShutdownDrain drain;
 
@@ -63,12 +66,22 @@ public final class ElectionRuntime {
     this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
     this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
-    this.entersDefault = builder.host == null;
+    this.showsDefault = builder.host == null;
     this.election = new RestartableElection(builder.container);
     this.elections =
         mode == Mode.BACKEND && builder.host != null
             ? new RestartableBackendElections(builder.container)
             : new RestartableElections(builder.container);
+    CampaignChoice written = CampaignChoice.of(openings.settings());
+    // A test has no other replica, and often calls its jobs with scheduling off.
+    this.campaign =
+        builder.isInProcess && written == CampaignChoice.AUTO ? CampaignChoice.ALWAYS : written;
+    this.isMember = mode == Mode.MEMBER;
+    elections.staysOut = campaign == CampaignChoice.NEVER;
+    // Named elections need a leader among the members, whether it has work or not.
+    if (isMember || campaign == CampaignChoice.ALWAYS) {
+      election.candidacy.begin();
+    }
     this.latestMonitor =
         new EngineMonitor(
             () -> new Engine("none", "the application has not started"),
@@ -76,7 +89,7 @@ public final class ElectionRuntime {
             builder.application,
             0,
             new RestartableElection(builder.container));
-    this.monitor = new RuntimeMonitor(() -> latestMonitor);
+    this.monitor = new RuntimeMonitor(() -> latestMonitor, election.candidacy::begin);
     // A member registers its meters itself.
     this.metrics = mode == Mode.MEMBER ? () -> Instruments.Factory.NONE : builder.metrics;
   }
@@ -93,6 +106,11 @@ public final class ElectionRuntime {
   /** Returns the default election: that between the replicas of this application. */
   public Election election() {
     return election;
+  }
+
+  /** Returns in which elections this replica campaigns. */
+  public CampaignChoice campaign() {
+    return campaign;
   }
 
   /** Returns the named elections. */
@@ -137,7 +155,7 @@ public final class ElectionRuntime {
     if (open() && earlier == null) {
       // Not under the lock: the framework may take its own locks to find the metrics.
       Instruments.Factory meters = metrics.get();
-      meters.showReplica(monitor);
+      meters.showReplica(Candidacy.passive(monitor));
       elections.observePartitions(meters::showPartitions);
     }
   }
@@ -150,26 +168,40 @@ public final class ElectionRuntime {
     participant = opened;
     // Before any election can lead, or a job would run without its record.
     elections.jobs = opened.jobs();
-    if (entersDefault) {
-      attach(opened.enter().get());
+    if (showsDefault) {
+      attach(opened);
     }
     elections.attach(opened.elections());
+    if (campaign == CampaignChoice.NEVER) {
+      QueuedLogger.create().log(Level.INFO, "this replica leads nothing: election.campaign=never");
+    } else if (showsDefault && Candidacy.isIdle(election)) {
+      QueuedLogger.create()
+          .log(
+              Level.INFO,
+              "this replica has no work for the election "
+                  + defaultName
+                  + ", and does not campaign until it has some");
+    }
     return true;
   }
 
-  /** Enters the default election from now on. Only a {@linkplain Builder#host host} has to ask. */
-  public synchronized ElectionRuntime enterDefault() {
-    if (!entersDefault && participant != null) {
-      attach(participant.enter().get());
+  /** Shows the default election from now on. Only a {@linkplain Builder#host host} has to ask. */
+  public synchronized ElectionRuntime showDefault() {
+    if (!showsDefault && participant != null) {
+      attach(participant);
     }
-    entersDefault = true;
+    showsDefault = true;
     return this;
   }
 
-  private void attach(Participant.Entered entered) {
+  private void attach(Participant opened) {
+    Participant.Entered entered = opened.watch().get();
     // First, since listeners may ask the monitor.
     latestMonitor = entered.monitor();
     election.attach(entered.election());
+    if (!isMember && campaign != CampaignChoice.NEVER) {
+      election.candidacy.enterBy(() -> opened.elections().get().election(defaultName));
+    }
   }
 
   /**
@@ -178,6 +210,7 @@ public final class ElectionRuntime {
    * {@code election.drain-timeout}.
    */
   public synchronized void beginStop() {
+    election.candidacy.enterBy(() -> {});
     List<RestartableElection> all = new ArrayList<>(elections.detach());
     all.add(election);
     all.forEach(RestartableElection::stopWaiting);
@@ -284,7 +317,7 @@ public final class ElectionRuntime {
 
     /**
      * Leaves the node, and the choice between a member and a client, to a host. The default
-     * election then waits for {@link #enterDefault}, and a backend that is a bean hides a service.
+     * election then waits for {@link #showDefault}, and a backend that is a bean hides a service.
      */
     public Builder host(NodeHost host) {
       this.host = host;

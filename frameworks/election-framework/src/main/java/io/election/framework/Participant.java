@@ -22,13 +22,14 @@ import java.util.function.Supplier;
 /**
  * The node or client of one start, in the same shape for every mode.
  *
- * @param enter enters the default election; it is called once at most
+ * @param watch shows the default election, in which only a member campaigns yet; it is called once
+ *     at most
  * @param transfer hands the default election over; see {@link ElectionRuntime#transfer}
  * @param close drains, releases and frees all resources
  * @param jobs is empty without a job store
  */
 record Participant(
-    Supplier<Entered> enter,
+    Supplier<Entered> watch,
     Supplier<Elections> elections,
     Consumer<String> transfer,
     Runnable close,
@@ -59,7 +60,7 @@ record Participant(
   static Participant of(ElectionClient client, String name) {
     return new Participant(
         () -> {
-          Election election = client.election(name);
+          Election election = client.watch(name);
           return new Entered(
               election, new EngineMonitor(() -> Engine.RAFT, client::trouble, name, 0, election));
         },
@@ -76,7 +77,7 @@ record Participant(
     Supplier<Engine> described = () -> new Engine(engine, client.description());
     return new Participant(
         () -> {
-          Election election = client.observedElection(name);
+          Election election = client.watch(name);
           return new Entered(
               election,
               new EngineMonitor(

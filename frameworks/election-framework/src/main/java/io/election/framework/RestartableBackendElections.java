@@ -24,7 +24,9 @@ final class RestartableBackendElections extends RestartableElections implements 
 
   @Override
   public Election observedElection(String name) {
-    server.ifPresent(started -> started.observedElection(name));
+    if (!staysOut) {
+      server.ifPresent(started -> started.observedElection(name));
+    }
     return election(name);
   }
 

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestartableElection implements Election, LeaderCalls.Awaited {
 
+  /** Only that of the default election has an effect. */
+  final Candidacy candidacy = new Candidacy();
+
   private final Container container;
 
   /** Completes at the first start; is cancelled by a stop before that. */
@@ -66,17 +69,20 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
 
   @Override
   public boolean isLeader() {
+    candidacy.begin();
     Election election = real;
     return election != null && election.isLeader();
   }
 
   @Override
   public Optional<Leadership> leadership() {
+    candidacy.begin();
     return Optional.ofNullable(real).flatMap(Election::leadership);
   }
 
   @Override
   public Optional<Leader> leader() {
+    candidacy.begin();
     return Optional.ofNullable(real).flatMap(Election::leader);
   }
 
@@ -88,6 +94,7 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
 
   @Override
   public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
+    candidacy.begin();
     long beganNanos = System.nanoTime();
     if (real == null && timeout.compareTo(Duration.ZERO) > 0) {
       container.requireMayWait();
@@ -106,6 +113,7 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // The result takes the outcome.
   public CompletionStage<Leadership> whenLeader() {
+    candidacy.begin();
     Election election = real;
     if (election != null) {
       return election.whenLeader();
@@ -132,15 +140,17 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
 
   @Override
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
+    candidacy.begin();
     return register(election -> election.runAsLeader(task, onFailure));
   }
 
   @Override
   public Registration subscribe(Consumer<? super ElectionEvent> listener) {
+    candidacy.begin();
     return register(election -> election.subscribe(listener));
   }
 
-  private synchronized Registration register(Function<Election, Registration> register) {
+  synchronized Registration register(Function<Election, Registration> register) {
     Election election = real;
     registered.put(register, election == null ? () -> {} : register.apply(election));
     return () -> withdraw(register).ifPresent(Registration::close);

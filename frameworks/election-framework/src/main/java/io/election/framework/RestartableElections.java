@@ -5,6 +5,7 @@ import io.election.api.Elections;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.ReenterableElections;
+import io.election.api.internal.WatchableElections;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.engine.loop.Container;
@@ -27,6 +28,9 @@ class RestartableElections implements Elections, ReenterableElections {
 
   /** The driver of the latest start. */
   volatile Optional<JobDriver> jobs = Optional.empty();
+
+  /** Whether names are only watched, and no group is joined. */
+  volatile boolean staysOut;
 
   private final Container container;
 
@@ -51,8 +55,14 @@ class RestartableElections implements Elections, ReenterableElections {
   synchronized void attach(Supplier<Elections> started) {
     real = started;
     hasStopped = false;
-    Map.copyOf(entered).forEach((name, election) -> election.attach(started.get().election(name)));
-    groups.values().forEach(group -> group.attach(started.get()));
+    Map.copyOf(entered).forEach((name, election) -> election.attach(enter(started.get(), name)));
+    if (!staysOut) {
+      groups.values().forEach(group -> group.attach(started.get()));
+    }
+  }
+
+  private Election enter(Elections started, String name) {
+    return staysOut ? ((WatchableElections) started).watch(name) : started.election(name);
   }
 
   /** Enters no further election before the next start, and returns those that are entered. */
@@ -69,7 +79,7 @@ class RestartableElections implements Elections, ReenterableElections {
       election = pinned.getOrDefault(name, new RestartableElection(container));
       election.forgetWork();
       if (real != null) {
-        election.attach(real.get().election(name));
+        election.attach(enter(real.get(), name));
       } else if (hasStopped) {
         election.stopWaiting();
       }
@@ -131,7 +141,7 @@ class RestartableElections implements Elections, ReenterableElections {
         present.group.requireCount(count);
         return present;
       }
-      if (real != null) {
+      if (real != null && !staysOut) {
         opened.attach(real.get());
       }
       groups.put(name, opened);

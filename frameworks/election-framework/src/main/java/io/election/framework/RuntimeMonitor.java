@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The monitor that beans hold: it asks that of the latest start. */
-record RuntimeMonitor(Supplier<ElectionMonitor> latest) implements ElectionMonitor {
+record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse) implements ElectionMonitor {
 
   @Override
   public ElectionStatus status() {
+    onUse.run();
     return latest.get().status();
   }
 
@@ -28,6 +29,7 @@ record RuntimeMonitor(Supplier<ElectionMonitor> latest) implements ElectionMonit
 
   @Override
   public List<ElectionEvent> history() {
+    onUse.run();
     return latest.get().history();
   }
 

@@ -135,6 +135,14 @@ public interface ElectionKeys {
   ConfigValue resignWhenUnhealthy();
 
   /**
+   * In a framework, {@code auto}: a replica campaigns only in the elections that it uses. {@code
+   * always}: also without work. {@code never}: it leads no election and no partition, and a member
+   * has priority 0.
+   */
+  @WithDefault("auto")
+  ConfigValue campaign();
+
+  /**
    * {@code true}: shortly after its start, the node practises hand-overs inside its process, so
    * that real ones run compiled code. Quarkus tests and dev mode never do.
    */

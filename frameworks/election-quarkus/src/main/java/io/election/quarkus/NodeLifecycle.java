@@ -21,6 +21,7 @@ import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.interceptor.Interceptor;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
@@ -58,6 +59,9 @@ class NodeLifecycle {
       Instance<ElectionMonitor> monitor,
       Instance<Measures.Factory> measures,
       Instance<ExtensionSupport> extension) {
+    // Making the bean of an election enters it.
+    Predicate<String> isUsed =
+        name -> extension.stream().noneMatch(support -> support.isOnlyForJobs(name));
     if (beans.hasOwnElection()) {
       LOG.info("the application provides its own Election: no node is started");
       publishEvents("", LOG::warn);
@@ -77,12 +81,15 @@ class NodeLifecycle {
       if (measures.isResolvable()) {
         measures.get().showReplica(replica);
       }
-      publishEvents("", LOG::warn);
+      if (isUsed.test("")) {
+        publishEvents("", LOG::warn);
+      }
     }
     elections
         .handlesStream()
         .map(election -> election.getBean().getName())
         .filter(Objects::nonNull)
+        .filter(isUsed)
         .forEach(name -> publishEvents(name, LOG::warn));
   }
 

@@ -7,6 +7,7 @@ import io.election.api.Engine;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.BackendElections;
 import io.election.client.ElectionClient;
+import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.internal.NodeHost;
 import io.election.member.runtime.EngineMonitor;
@@ -69,7 +70,7 @@ class RuntimeProducer implements NodeHost {
   @Singleton
   Election election(ElectionBeans beans, Instance<Elections> elections) {
     if (hasNode()) {
-      return StartRefused.translate(() -> beans.runtime().enterDefault().election());
+      return StartRefused.translate(() -> beans.runtime().showDefault().election());
     }
     return elections.isResolvable()
         ? elections.get().election(KeyValues.applicationName(config))
@@ -86,7 +87,8 @@ class RuntimeProducer implements NodeHost {
     }
     Elections all = !beans.hasOwnElection() && elections.isResolvable() ? elections.get() : null;
     if (all != null && ((InjectableBean<?>) elections.getHandle().getBean()).isDefaultBean()) {
-      return StartRefused.translate(() -> beans.runtime().enterDefault().monitor());
+      return StartRefused.translate(
+          () -> Candidacy.passive(beans.runtime().showDefault().monitor()));
     }
     String engine = KeyValues.otherEngine(config).orElse(KeyValues.RAFT);
     String name = KeyValues.applicationName(config);

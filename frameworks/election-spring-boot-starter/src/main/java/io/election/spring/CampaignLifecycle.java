@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.api.Election;
 import io.election.api.Registration;
+import io.election.framework.Candidacy;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
@@ -34,7 +35,7 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
   public void start() {
     if (publishing == null && election != null) {
       // Not earlier: Spring registers the @EventListener methods after it has made all beans.
-      publishing = election.subscribe(events::publishEvent);
+      publishing = Candidacy.relay(election, events::publishEvent);
     }
     holder.start();
     isRunning = true;

@@ -3,6 +3,7 @@ package io.election.spring;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
+import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,7 +24,7 @@ class ElectionEndpoint {
   private final ScheduledJobs jobs;
 
   ElectionEndpoint(ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs) {
-    this.monitor = monitor;
+    this.monitor = Candidacy.passive(monitor);
     this.holder = holder;
     this.jobs = jobs;
   }

@@ -74,7 +74,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return Math.min(INSIDE_SECURITY, Math.max(transactions, Integer.MIN_VALUE + 1) - 1);
   }
 
-  /** Returns the election that guards a method. This replica takes part in it from then on. */
+  /** Returns the election that guards a method. A named one is entered. */
   Election election(Use use) {
     try {
       return use.election().isEmpty() ? beans.getBean(Election.class) : named(use.election());
@@ -124,21 +124,23 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
                   election(use),
                   SpringRules.of(use.bean(), use.method()));
       if (use.isFenced()) {
-        guard.wrap(
-            application()
-                .fences()
-                .around(
-                    use.method(),
-                    use.election(),
-                    SpringRules.of(use.bean(), use.method()),
-                    (resources, database) ->
-                        HAS_JDBC
-                            ? SpringTransactionHook.install(beans, database)
-                            : Optional.empty()));
+        guard.wrap(fence(use));
       }
       guards.put(use, guard);
     }
     return guard;
+  }
+
+  /** Refuses a method that cannot be fenced. It enters no election. */
+  LeaderOnlyMethod.Around fence(Use use) {
+    return application()
+        .fences()
+        .around(
+            use.method(),
+            use.election(),
+            SpringRules.of(use.bean(), use.method()),
+            (resources, database) ->
+                HAS_JDBC ? SpringTransactionHook.install(beans, database) : Optional.empty());
   }
 
   Duration drainTimeout() {

@@ -1,8 +1,6 @@
 package io.election.spring;
 
-import io.election.api.log.QueuedLogger;
 import io.election.spring.GuardedMethods.Use;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -22,8 +20,6 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 
 /**
  * Fails the start unless each {@code @LeaderOnly} method of each bean is behind the advice, and
@@ -77,7 +73,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
   }
 
   /** Finds {@code @KafkaListener} and its like, whose libraries may be absent. */
-  private static boolean isListener(AnnotatedElement element) {
+  static boolean isListener(AnnotatedElement element) {
     return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream()
         .anyMatch(annotation -> annotation.getType().getName().endsWith("Listener"));
   }
@@ -91,39 +87,14 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
         uses.addAll(check(name, bean));
       }
     }
+    List<Use> ofLaterBeans = new ArrayList<>();
     // Lazy beans, prototypes and scoped beans are checked by their declared types.
     for (String name : beans.getBeanDefinitionNames()) {
       if (!beans.containsSingleton(name) && !beans.getBeanDefinition(name).isAbstract()) {
-        uses.addAll(usesOfDeclaredType(name));
+        ofLaterBeans.addAll(usesOfDeclaredType(name));
       }
     }
-    LeaderOnlyAdvisor advisor = beans.getBean(LeaderOnlyAdvisor.class);
-    uses.forEach(advisor::election);
-    uses.stream().filter(Use::isFenced).forEach(advisor::guard);
-    warnWithoutScheduling(uses);
-  }
-
-  /** Such a replica may win the election, and then no replica runs the job. */
-  private void warnWithoutScheduling(List<Use> uses) {
-    if (isSchedulingOn()) {
-      return;
-    }
-    for (Use use : uses) {
-      if (GuardedMethods.isScheduled(use.method())) {
-        QueuedLogger.create()
-            .log(
-                Level.WARNING,
-                use.description()
-                    + " runs on no replica while this one leads, because scheduling is off here; add @EnableScheduling");
-      }
-    }
-  }
-
-  /** The usual name spares the start a search through all beans. */
-  private boolean isSchedulingOn() {
-    return beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)
-        || beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
-            > 0;
+    new ForeseenWork(beans).enterElections(uses, ofLaterBeans);
   }
 
   private List<Use> usesOfDeclaredType(String name) {

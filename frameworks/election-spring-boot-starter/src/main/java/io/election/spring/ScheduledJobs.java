@@ -3,6 +3,7 @@ package io.election.spring;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.framework.ApplicationElections;
+import io.election.framework.Candidacy;
 import io.election.framework.ElectionHealth;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.jobs.JobGuards;
@@ -105,7 +106,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
   }
 
   ElectionHealth health(ElectionMonitor monitor) {
-    return ElectionHealth.of(monitor).withOverdueJobs(application.overdueJobs());
+    return ElectionHealth.of(Candidacy.passive(monitor)).withOverdueJobs(application.overdueJobs());
   }
 
   @Override

@@ -41,6 +41,11 @@ public class JobBackend implements LeaseBackendFactory {
     return new RecordBackend(new Leases(), clock);
   }
 
+  /** Returns whether a replica has ever acquired this lease. */
+  public boolean hasLease(String name) {
+    return !leases.read(List.of(name)).isEmpty();
+  }
+
   /** Returns a record, and waits until a leader has created it. */
   public JobRecord record(String id) {
     return found(id).record();

@@ -69,6 +69,12 @@ public final class ClientElections {
     return keeper.enter(name, () -> new LeasedElection(name, client, keeper, threads));
   }
 
+  /** See {@link io.election.api.internal.WatchableElections#watch}. */
+  public LeasedElection watch(String name) {
+    return keeper.watch(
+        ElectionName.check(name), () -> new LeasedElection(name, client, keeper, threads));
+  }
+
   /** See {@link io.election.api.Elections#leave}. */
   public void leave(String name) {
     keeper.leave(name);

@@ -15,9 +15,12 @@ import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -39,6 +42,7 @@ abstract class LeaseKeeper {
 
   private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
 
+  private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
   private static final Logger LOG = QueuedLogger.create();
 
   final LongSupplier clock;
@@ -55,6 +59,9 @@ abstract class LeaseKeeper {
 
   /** Guarded by session. */
   private final ClientStates<LeasedElection> participation;
+
+  /** The elections that are shown but not entered, by name. Guarded by session. */
+  private final Map<String, LeasedElection> watched = new HashMap<>();
 
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
@@ -169,14 +176,33 @@ abstract class LeaseKeeper {
           name,
           () -> {
             LockSupport.unpark(thread);
-            return fresh.get();
+            return Objects.requireNonNullElseGet(watched.remove(name), fresh);
           },
           clock.getAsLong());
     }
   }
 
+  /** Returns the election of a name, and does not enter it. */
+  final LeasedElection watch(String name, Supplier<LeasedElection> fresh) {
+    synchronized (session) {
+      return participation.elections().stream()
+          .filter(entered -> entered.name().equals(name))
+          .findAny()
+          .orElseGet(() -> watched.computeIfAbsent(name, first -> fresh.get()));
+    }
+  }
+
+  private List<LeasedElection> watched() {
+    synchronized (session) {
+      return List.copyOf(watched.values());
+    }
+  }
+
   /** See {@link ClientStates#leave}. */
   final void leave(String name) {
+    synchronized (session) {
+      Optional.ofNullable(watched.remove(name)).ifPresent(left -> execute(left::end));
+    }
     step(now -> participation.leave(name, now));
   }
 
@@ -224,7 +250,8 @@ abstract class LeaseKeeper {
   /** See {@link ClientStates#follows}. */
   final boolean follows(LeasedElection election) {
     synchronized (session) {
-      return participation.follows(election.name(), election);
+      return participation.follows(election.name(), election)
+          || election.equals(watched.get(election.name()));
     }
   }
 
@@ -262,6 +289,10 @@ abstract class LeaseKeeper {
       isSilent = participation.isSilent();
     }
     long wakeUp = Math.min(exchange(isSilent), listAtNanos);
+    for (LeasedElection election : watched()) {
+      election.observe();
+      wakeUp = Math.min(wakeUp, clock.getAsLong() + WATCH_INTERVAL.toNanos());
+    }
     // The session may have found that a lease is over, and may have more to say after that.
     boolean hasChanged = advance();
     warn();
@@ -324,6 +355,7 @@ abstract class LeaseKeeper {
               + " to other replicas, because its renewals keep coming too late; check the"
               + " connection to the server, or raise the ttl (election.client.ttl)");
     } else if (effect instanceof ClientEffect.Closed) {
+      watched().forEach(LeasedElection::end);
       drained.complete(null);
     }
   }

@@ -15,4 +15,9 @@ public interface ExtensionSupport {
 
   /** Returns whether the application's code uses the election without a name. */
   boolean usesDefaultElection();
+
+  /**
+   * Returns whether nothing but scheduled methods may use this election. They enter it themselves.
+   */
+  boolean isOnlyForJobs(String written);
 }

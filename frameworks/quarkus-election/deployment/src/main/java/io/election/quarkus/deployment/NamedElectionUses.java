@@ -127,7 +127,7 @@ final class NamedElectionUses {
     }
   }
 
-  private static String nameAmong(Collection<AnnotationInstance> qualifiers) {
+  static String nameAmong(Collection<AnnotationInstance> qualifiers) {
     return qualifiers.stream()
         .filter(qualifier -> qualifier.name().equals(NAMED))
         .map(NamedElectionUses::nameIn)
@@ -135,7 +135,7 @@ final class NamedElectionUses {
         .orElse("");
   }
 
-  private static String nameIn(AnnotationInstance annotation) {
+  static String nameIn(AnnotationInstance annotation) {
     AnnotationValue value = annotation.value();
     return value == null ? "" : value.asString();
   }

@@ -7,6 +7,7 @@ import io.election.api.lease.LeaseBackendProvider;
 import io.election.quarkus.runtime.ClientLifecycle;
 import io.election.quarkus.runtime.ElectionRecorder;
 import io.election.quarkus.runtime.ElectionUses;
+import io.election.quarkus.runtime.JobElections;
 import io.election.quarkus.runtime.NameExpressionCheck;
 import io.election.quarkus.runtime.NamedElectionCreator;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -63,6 +64,14 @@ class NamedElectionsProcessor {
             problem ->
                 errors.produce(new ValidationErrorBuildItem(new IllegalStateException(problem))));
     uses.places().keySet().forEach(name -> beans.produce(election(name)));
+    beans.produce(
+        SyntheticBeanBuildItem.configure(JobElections.class)
+            .scope(Singleton.class)
+            .runtimeValue(
+                recorder.jobElections(
+                    new UsesBesideJobs(found, index.getIndex())
+                        .missingAmong(uses.places().keySet())))
+            .done());
     beans.produce(
         SyntheticBeanBuildItem.configure(ElectionUses.class)
             .scope(Singleton.class)

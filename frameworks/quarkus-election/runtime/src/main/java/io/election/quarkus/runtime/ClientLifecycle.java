@@ -93,8 +93,8 @@ public class ClientLifecycle {
 
   @Produces
   @Singleton
-  ExtensionSupport support(Instance<TransportSettings> transport) {
-    return new ClientSupport(config, !uses.ofOwnElection().isEmpty(), transport::get);
+  ExtensionSupport support(Instance<TransportSettings> transport, JobElections jobElections) {
+    return new ClientSupport(config, !uses.ofOwnElection().isEmpty(), jobElections, transport::get);
   }
 
   @Produces

@@ -9,9 +9,11 @@ import io.election.client.NodeAccess;
 import io.election.framework.ClientKeys;
 import io.election.http.access.Endpoints;
 import io.election.http.access.MemberPrincipal;
+import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.runtime.MemberRuntime;
 import io.election.quarkus.KeyValues;
+import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ExtensionSupport;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.LaunchMode;
@@ -22,12 +24,24 @@ import org.eclipse.microprofile.config.Config;
 
 /** Lets the runtime take part in named elections, over HTTP or on a backend. */
 record ClientSupport(
-    Config config, boolean usesDefaultElection, Supplier<TransportSettings> transport)
+    Config config,
+    boolean usesDefaultElection,
+    JobElections jobElections,
+    Supplier<TransportSettings> transport)
     implements ExtensionSupport {
 
   /** Dev mode and tests ask only their own node, so the keys for others may be unusable there. */
   static boolean asksOthers() {
     return LaunchMode.current() == LaunchMode.NORMAL;
+  }
+
+  @Override
+  public boolean isOnlyForJobs(String written) {
+    // A test on its own node has no other replica, and often calls its jobs with scheduling off.
+    return jobElections.names().contains(written)
+        && (asksOthers() || KeyValues.otherEngine(config).isPresent())
+        && StartRefused.translate(() -> CampaignChoice.of(KeyValues.settings(config)))
+            != CampaignChoice.ALWAYS;
   }
 
   @Override

@@ -43,4 +43,9 @@ public class ElectionRecorder {
   public RuntimeValue<OwnSkipPredicates> ownSkipPredicates(Map<String, List<String>> byMethod) {
     return new RuntimeValue<>(new OwnSkipPredicates(byMethod));
   }
+
+  /** See {@link JobElections}. */
+  public RuntimeValue<JobElections> jobElections(Set<String> names) {
+    return new RuntimeValue<>(new JobElections(names));
+  }
 }

@@ -1,0 +1,83 @@
+package io.election.framework;
+
+import io.election.api.Election;
+import io.election.api.ElectionEvent;
+import io.election.api.ElectionMonitor;
+import io.election.api.Registration;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Enters the default election at its first use, so that a replica without work does not keep the
+ * lease from those that have some. Each call of the election or its monitor is a use. The
+ * frameworks also report the uses that they can foresee, so that the first call finds a leader.
+ */
+public final class Candidacy {
+
+  private static final Pattern TYPES =
+      Pattern.compile(
+          Stream.concat(
+                  Stream.of(Election.class, ElectionMonitor.class, ElectionEvent.class),
+                  Stream.of(ElectionEvent.class.getPermittedSubclasses()))
+              .map(type -> Pattern.quote(type.getName()) + "\\b")
+              .collect(Collectors.joining("|")));
+
+  private volatile boolean isUsed;
+
+  // Guarded by this.
+  private Runnable entry = () -> {};
+
+  Candidacy() {}
+
+  /** Returns whether a generic signature names an election, its monitor or one of its events. */
+  public static boolean isUsedBy(String signature) {
+    return TYPES.matcher(signature).find();
+  }
+
+  /** Reports a use. It has no effect on an election of the application's own. */
+  public static void use(Election election) {
+    if (election instanceof RestartableElection ours) {
+      ours.candidacy.begin();
+    }
+  }
+
+  /** Returns whether the application has not used this election yet. */
+  public static boolean isIdle(Election election) {
+    return election instanceof RestartableElection ours && !ours.candidacy.isUsed;
+  }
+
+  /** Subscribes a framework's publisher of events, which is no use. */
+  public static Registration relay(Election election, Consumer<? super ElectionEvent> publisher) {
+    return election instanceof RestartableElection ours
+        ? ours.register(real -> real.subscribe(publisher))
+        : election.subscribe(publisher);
+  }
+
+  /** Returns the monitor for health, metrics and status, whose calls are no use. */
+  public static ElectionMonitor passive(ElectionMonitor monitor) {
+    return monitor instanceof RuntimeMonitor ours
+        ? new RuntimeMonitor(ours.latest(), () -> {})
+        : monitor;
+  }
+
+  void begin() {
+    if (!isUsed) {
+      synchronized (this) {
+        entry.run();
+        isUsed = true;
+      }
+    }
+  }
+
+  /**
+   * Sets how the present start enters the election. The action must not block, and may be repeated.
+   */
+  synchronized void enterBy(Runnable action) {
+    entry = action;
+    if (isUsed) {
+      action.run();
+    }
+  }
+}

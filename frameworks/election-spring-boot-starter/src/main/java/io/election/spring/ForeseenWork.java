@@ -1,0 +1,143 @@
+package io.election.spring;
+
+import io.election.api.Election;
+import io.election.api.log.QueuedLogger;
+import io.election.framework.Candidacy;
+import io.election.framework.ElectionRuntime;
+import io.election.member.keys.CampaignChoice;
+import io.election.spring.GuardedMethods.Use;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.CannotLoadBeanClassException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
+import org.springframework.util.ClassUtils;
+
+/** Enters the elections for which the beans of a context have work; see {@link Candidacy}. */
+record ForeseenWork(ConfigurableListableBeanFactory beans) {
+
+  /** Takes the guarded methods of the beans that exist, and of those that Spring may make later. */
+  void enterElections(List<Use> present, List<Use> later) {
+    LeaderOnlyAdvisor advisor = beans.getBean(LeaderOnlyAdvisor.class);
+    CampaignChoice choice =
+        beans
+            .getBean(RuntimeHolder.class)
+            .application()
+            .existing()
+            .map(ElectionRuntime::campaign)
+            .orElse(CampaignChoice.AUTO);
+    for (Use use : Stream.concat(present.stream(), later.stream()).toList()) {
+      if (use.isFenced()) {
+        advisor.fence(use);
+      }
+      if (choice == CampaignChoice.ALWAYS || !isJob(use) || (present.contains(use) && fires(use))) {
+        Candidacy.use(advisor.election(use));
+      }
+    }
+    Election election = beans.getBeanProvider(Election.class).getIfUnique();
+    if (election != null
+        && Candidacy.isIdle(election)
+        && Stream.of(beans.getBeanDefinitionNames()).anyMatch(this::usesElection)) {
+      Candidacy.use(election);
+    }
+    for (Use use : present) {
+      if (choice != CampaignChoice.NEVER && isJob(use) && !isSchedulingOn()) {
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                use.description()
+                    + " runs on no replica if this one leads for other work, because scheduling is off here; add @EnableScheduling, or set election.campaign=never");
+      }
+    }
+  }
+
+  private static boolean isJob(Use use) {
+    return GuardedMethods.isScheduled(use.method()) && !LeaderOnlyCheck.isListener(use.method());
+  }
+
+  private boolean fires(Use job) {
+    return isSchedulingOn()
+        && AnnotatedElementUtils.getMergedRepeatableAnnotations(
+                job.method(), Scheduled.class, Schedules.class)
+            .stream()
+            .map(schedule -> new EmbeddedValueResolver(beans).resolveStringValue(schedule.cron()))
+            .anyMatch(cron -> !Scheduled.CRON_DISABLED.equals(cron));
+  }
+
+  /** The usual name spares the start a search through all beans. */
+  private boolean isSchedulingOn() {
+    return beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)
+        || beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
+            > 0;
+  }
+
+  /**
+   * Reads signatures, since Spring does not know yet what a lazy bean or a provider will ask for.
+   */
+  private boolean usesElection(String name) {
+    try {
+      Method factory =
+          beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition root
+              ? root.getResolvedFactoryMethod()
+              : null;
+      Object made = beans.getSingleton(name);
+      return (factory != null
+              && isOfApplication(factory.getDeclaringClass())
+              && Candidacy.isUsedBy(factory.toGenericString()))
+          || usesElection(
+              made == null ? beans.getType(name, false) : AopProxyUtils.ultimateTargetClass(made));
+    } catch (CannotLoadBeanClassException | TypeNotPresentException | LinkageError unloadable) {
+      // Its class names a missing library. Its first call still enters the election.
+      return false;
+    }
+  }
+
+  private static boolean usesElection(@Nullable Class<?> bean) {
+    if (bean == null || !isOfApplication(bean)) {
+      return false;
+    }
+    Class<?> type = ClassUtils.getUserClass(bean);
+    return Stream.of(type.getDeclaredFields())
+            .map(Field::toGenericString)
+            .anyMatch(Candidacy::isUsedBy)
+        || Stream.of(type.getDeclaredConstructors())
+            .map(Constructor::toGenericString)
+            .anyMatch(Candidacy::isUsedBy)
+        || Stream.concat(
+                Stream.of(type.getDeclaredMethods()),
+                Stream.of(type.getMethods()).filter(Method::isDefault))
+            .anyMatch(ForeseenWork::usesElection)
+        || usesElection(type.getSuperclass());
+  }
+
+  /** A factory method and its lambdas count only if their bean is defined. */
+  private static boolean usesElection(Method method) {
+    EventListener listener =
+        AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+    return !method.isSynthetic()
+        && !AnnotatedElementUtils.hasAnnotation(method, Bean.class)
+        && Candidacy.isUsedBy(
+            method.toGenericString()
+                + (listener == null ? "" : Arrays.toString(listener.classes())));
+  }
+
+  private static boolean isOfApplication(Class<?> type) {
+    return !GuardedMethods.isOfLibrary(type)
+        && !type.getName().matches("io\\.election\\.(api|spring|framework|member)\\..*");
+  }
+}

@@ -1,0 +1,204 @@
+package org.acme;
+
+import static org.acme.Contexts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Election;
+import io.election.api.ElectionMonitor;
+import io.election.api.Elections;
+import io.election.api.LeaderOnly;
+import io.election.api.LeadershipAcquired;
+import io.election.api.Partitions;
+import io.election.framework.ElectionHealth;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Profile;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.test.util.ReflectionTestUtils;
+
+/** One application in the roles web and worker, on a real table. */
+class RolesTest {
+
+  @RegisterExtension final Contexts contexts = new Contexts();
+
+  private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+
+  static class Runs {
+    final Set<String> jobs = ConcurrentHashMap.newKeySet();
+  }
+
+  static class Jobs {
+    @Autowired Runs runs;
+
+    @Scheduled(cron = "${cron:* * * * * *}")
+    @LeaderOnly
+    void invoices() {
+      runs.jobs.add("invoices");
+    }
+
+    @Scheduled(cron = "${cron:* * * * * *}")
+    @LeaderOnly("reports")
+    void reports() {
+      runs.jobs.add("reports");
+    }
+  }
+
+  @Profile("!unscheduled")
+  @EnableScheduling
+  static class Scheduling {}
+
+  static class Shop {
+    @Bean
+    @Profile("!web")
+    Jobs jobs() {
+      return new Jobs();
+    }
+
+    @Bean
+    @Profile("worker")
+    BooleanSupplier leads(Election election) {
+      return () -> election.isLeader();
+    }
+  }
+
+  private ConfigurableApplicationContext replica(Class<?> bean, String name, String key) {
+    return contexts.start(
+        List.of(
+            Contexts.Real.class, LifecycleTest.Database.class, Runs.class, Scheduling.class, bean),
+        "url=" + url,
+        "election.engine=jdbc",
+        "spring.application.name=shop",
+        "election.schedule.max-clock-skew=1ms",
+        "election.client.name=" + name,
+        key);
+  }
+
+  private static Map<String, Object> health(ConfigurableApplicationContext replica) {
+    Object jobs = replica.getBean("electionScheduledJobs");
+    ElectionHealth health =
+        ReflectionTestUtils.invokeMethod(jobs, "health", replica.getBean(ElectionMonitor.class));
+    assertThat(health.isUp()).isTrue();
+    return health.details();
+  }
+
+  private ConfigurableApplicationContext workerThatRunsBothJobs(String name) {
+    ConfigurableApplicationContext worker = replica(Shop.class, name, "a=b");
+    await("both jobs run", () -> worker.getBean(Runs.class).jobs.size() == 2);
+    return worker;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "spring.profiles.active=web",
+        "spring.profiles.active=unscheduled",
+        "cron=-",
+        "election.campaign=never"
+      })
+  void jobsRunIfTheIdleReplicaStartsFirst(String key) {
+    ConfigurableApplicationContext web = replica(Shop.class, "web", key);
+    assertThat(health(web)).containsEntry("role", "follower");
+
+    workerThatRunsBothJobs("worker");
+
+    await("the idle replica shows the leader", () -> "worker".equals(health(web).get("leader")));
+    assertThat(web.getBean(Runs.class).jobs).isEmpty();
+  }
+
+  @Test
+  void idleReplicaDoesNotSucceedAWorker() {
+    ConfigurableApplicationContext first = workerThatRunsBothJobs("first");
+    ConfigurableApplicationContext web = replica(Shop.class, "web", "spring.profiles.active=web");
+    await("it shows the leader", () -> "first".equals(health(web).get("leader")));
+
+    first.close();
+
+    await("it shows no leader", () -> !health(web).containsKey("leader"));
+    workerThatRunsBothJobs("second");
+  }
+
+  record Injects(Election election) {}
+
+  record InjectsProxy(@Lazy Election election) {}
+
+  record InjectsProvider(ObjectProvider<ElectionMonitor> monitor) {}
+
+  @Lazy
+  static class LazyBean {
+    @Autowired Election election;
+  }
+
+  static class Listens {
+    @EventListener(LeadershipAcquired.class)
+    void acquired() {}
+  }
+
+  static class ListensByLambda {
+    @Bean
+    ApplicationListener<PayloadApplicationEvent<LeadershipAcquired>> listener() {
+      return event -> {};
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        Injects.class,
+        InjectsProxy.class,
+        InjectsProvider.class,
+        LazyBean.class,
+        Listens.class,
+        ListensByLambda.class,
+        LifecycleTest.SlowWork.class
+      })
+  void otherUsesCampaignBeforeTheirFirstCall(Class<?> bean) {
+    awaitLeading(replica(bean, "only", "a=b"));
+  }
+
+  private static void awaitLeading(ConfigurableApplicationContext replica) {
+    await("it leads", () -> "leader".equals(health(replica).get("role")));
+  }
+
+  @Test
+  void unforeseenCallBeginsTheCampaign() {
+    ConfigurableApplicationContext replica = replica(Runs.class, "only", "a=b");
+    await("it leads", replica.getBean(Election.class)::isLeader);
+  }
+
+  @Test
+  void keyLetsAnIdleReplicaCampaign() {
+    awaitLeading(replica(Runs.class, "only", "election.campaign=always"));
+  }
+
+  @Test
+  void replicaThatIsKeptOutTakesNoPartitionAndEndsItsWaits() {
+    ConfigurableApplicationContext web = replica(Injects.class, "web", "election.campaign=never");
+    CompletableFuture<?> wait = web.getBean(Election.class).whenLeader().toCompletableFuture();
+    Partitions ofWeb = web.getBean(Elections.class).partitions("orders", 2);
+    Partitions ofWorker =
+        replica(Runs.class, "worker", "a=b").getBean(Elections.class).partitions("orders", 2);
+
+    await("the worker has all", () -> ofWorker.mine().size() == 2);
+    assertThat(ofWeb.mine()).isEmpty();
+    web.close();
+    await("the wait ends", wait::isCompletedExceptionally);
+  }
+}

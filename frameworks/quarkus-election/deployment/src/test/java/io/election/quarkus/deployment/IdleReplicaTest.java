@@ -1,0 +1,85 @@
+package io.election.quarkus.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.LeaderOnly;
+import io.election.api.LeadershipAcquired;
+import io.election.layers.JobBackend;
+import io.quarkus.arc.profile.IfBuildProfile;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.test.QuarkusUnitTest;
+import io.restassured.RestAssured;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A replica whose scheduler is off campaigns only for its other work. */
+class IdleReplicaTest {
+
+  @RegisterExtension
+  static final QuarkusUnitTest APPLICATION =
+      new QuarkusUnitTest()
+          .withApplicationRoot(
+              classes -> classes.addClasses(Work.class, OfWorkers.class, JobBackend.class))
+          .overrideConfigKey("quarkus.http.test-port", "0")
+          .overrideConfigKey("quarkus.application.name", "shop")
+          .overrideConfigKey("quarkus.scheduler.enabled", "false")
+          .overrideConfigKey("%test.election.engine", "own-jobs");
+
+  @Inject Elections elections;
+  @Inject JobBackend backend;
+
+  @Singleton
+  static class Work {
+    @Inject
+    @Named("injected")
+    Instance<Election> injected;
+
+    @Scheduled(every = "1s")
+    @LeaderOnly
+    void invoices() {}
+
+    @Scheduled(every = "1s")
+    @LeaderOnly("reports")
+    void reports() {}
+
+    @LeaderOnly("called")
+    void called() {}
+
+    void acquired(@Observes @Named("observed") LeadershipAcquired event) {}
+  }
+
+  @Singleton
+  @IfBuildProfile("worker")
+  static class OfWorkers {
+    @LeaderOnly("absent")
+    void work() {}
+  }
+
+  @Test
+  void campaignsForOtherWorkAndWhenAskedForTheLeader() {
+    RestAssured.get("/q/health/ready").then().statusCode(200);
+    RestAssured.get("/election").then().statusCode(200);
+    // The client asks for this name after all that it entered earlier.
+    await().atMost(Duration.ofMinutes(1)).until(elections.election("last")::isLeader);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> Stream.of("injected", "called", "observed").allMatch(backend::hasLease));
+    assertThat(List.of("shop", "reports", "absent")).noneMatch(backend::hasLease);
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> RestAssured.get("/leader").statusCode() == 200);
+    assertThat(backend.hasLease("shop")).isTrue();
+  }
+}
