@@ -16,6 +16,7 @@ import jakarta.enterprise.concurrent.Schedule;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
+import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -128,5 +130,30 @@ class BeansTest {
 
     application.select(FakeElection.class).get().grant();
     await(() -> job.run() != null);
+  }
+
+  @Singleton
+  static class ScheduledAtStart {
+    final AtomicInteger runs = new AtomicInteger();
+
+    @Asynchronous(runAt = @Schedule(cron = "* * * * * *"))
+    @LeaderOnly
+    void run(@Observes Startup event) {
+      runs.incrementAndGet();
+    }
+  }
+
+  @Test
+  void observerOfTheStartMayHaveARunAtSchedule() {
+    SeContainer application = deployments.startWithFakes(List.of(ScheduledAtStart.class));
+    ScheduledAtStart job = application.select(ScheduledAtStart.class).get();
+    assertThat(job.runs).hasValue(0);
+
+    application.select(FakeElection.class).get().grant();
+    await(
+        () -> {
+          job.run(new Startup());
+          return job.runs.get() > 0;
+        });
   }
 }

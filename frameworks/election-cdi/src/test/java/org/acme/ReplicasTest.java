@@ -143,4 +143,12 @@ class ReplicasTest {
 
     await(() -> "worker".equals(health.call().getData().orElseThrow().get("leader")));
   }
+
+  @Test
+  void itemsOfAListAreOneValue() {
+    assertThat(
+            deployments.refusal(
+                List.of(Database.class), "election.client.urls[0]=a", "election.client.urls[1]=b"))
+        .contains("election.client.urls='a,b' cannot be used");
+  }
 }

@@ -407,4 +407,16 @@ class LifecycleTest {
     // A lower bound, which no load can break. The hold begins a moment before the run.
     assertThat(Duration.ofNanos(System.nanoTime() - ranNanos)).isGreaterThan(Duration.ofSeconds(1));
   }
+
+  @Test
+  void itemsOfAListAreReadInOrderAndAGapIsRefused() {
+    List<Class<?>> beans = List.of(Contexts.Real.class);
+    assertThatThrownBy(
+            () ->
+                contexts.start(
+                    beans, "election.client.urls[1]=${other:b}", "election.client.urls[0]=a"))
+        .hasStackTraceContaining("election.client.urls='a,b' cannot be used");
+    assertThat(contexts.refusal(beans, "election.client.urls[0]=a", "election.client.urls[2]=b"))
+        .startsWith("unknown key election.client.urls[2]");
+  }
 }

@@ -11,11 +11,16 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.Partitions;
 import io.election.spring.test.AutoConfigureFakeElection;
 import io.election.test.FakeElection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 /** Tests the support for an application's own tests. */
@@ -69,6 +74,24 @@ class TestSupportTest {
       assertThat(election.isLeader()).isFalse();
       election.grant();
       assertThat(billing.send()).isEqualTo(1);
+    }
+  }
+
+  @Nested
+  @DirtiesContext
+  @SpringBootTest(classes = {Contexts.Real.class, LifecycleTest.Database.class})
+  @TestPropertySource("file:target/engine.properties")
+  class WithAFileOfItsOwn {
+    @BeforeAll
+    static void writeFile() throws IOException {
+      Files.writeString(
+          Path.of("target/engine.properties"),
+          "election.engine=jdbc\nurl=jdbc:h2:mem:file;DB_CLOSE_DELAY=-1");
+    }
+
+    @Test
+    void thatEngineDecides(@Autowired ElectionMonitor monitor) {
+      assertThat(monitor.engine().name()).isEqualTo("jdbc");
     }
   }
 }

@@ -39,7 +39,7 @@ public final class KeySpelling {
     for (String name : config.names()) {
       if (name.startsWith(PREFIX)) {
         read.accept(name);
-        if (!config.isVariable(name) && !isKnown(name)) {
+        if (!config.isVariable(name) && !isKnown(name) && !ListKeys.isItem(name, config::value)) {
           throw new StartRefusedException("unknown key %s; %s", name, advice(name));
         }
       } else {

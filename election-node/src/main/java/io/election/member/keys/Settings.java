@@ -148,7 +148,7 @@ public final class Settings {
 
   private @Nullable String written(String key) {
     try {
-      return source.value(key);
+      return ListKeys.value(key, source::value);
     } catch (IllegalArgumentException | NoSuchElementException unreadable) {
       throw new StartRefusedException(
           unreadable,

@@ -121,7 +121,8 @@ final class CdiRules {
       return Optional.of(
           "the container calls it past all interceptors, so it would run on every replica; observe LeadershipAcquired instead");
     }
-    if (use.annotated().getParameters().stream().anyMatch(CdiRules::observesStartOrStop)) {
+    if (use.annotated().getParameters().stream().anyMatch(CdiRules::observesStartOrStop)
+        && !use.beginsScheduleAtStart()) {
       return Optional.of(
           "it observes the application's start or stop, when no replica leads; observe LeadershipAcquired or LeadershipLost instead");
     }

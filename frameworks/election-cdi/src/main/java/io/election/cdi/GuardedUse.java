@@ -2,8 +2,10 @@ package io.election.cdi;
 
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyRules;
+import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
+import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
@@ -178,6 +180,17 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
     } catch (ReflectiveOperationException ofJakartaEe10) {
       return false;
     }
+  }
+
+  /** Whether it observes the start, which then only begins its {@code runAt} schedule. */
+  boolean beginsScheduleAtStart() {
+    return hasRunAt()
+        && annotated.getParameters().stream()
+            .filter(parameter -> parameter.isAnnotationPresent(Observes.class))
+            .anyMatch(
+                event ->
+                    event.getBaseType().equals(Startup.class)
+                        || event.getAnnotations().contains(Initialized.Literal.APPLICATION));
   }
 
   /** Finds an annotation by name, since the server may lack its API. */

@@ -61,7 +61,7 @@ final class MethodGuard {
     }
     // With arguments, the application may start one schedule for each of many tasks.
     JobSchedule schedule =
-        runAt.isPresent() && use.method().getParameterCount() == 0
+        runAt.isPresent() && (use.method().getParameterCount() == 0 || use.beginsScheduleAtStart())
             ? runAt.get()
             : new JobSchedule.Local(false);
     this.other =

@@ -1,6 +1,7 @@
 package io.election.spring;
 
 import io.election.member.keys.KeySource;
+import io.election.member.keys.ListKeys;
 import io.election.member.keys.Settings;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,14 +42,20 @@ final class EnvironmentKeys implements KeySource {
 
   @Override
   public @Nullable String rawValue(String key) {
-    ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      ConfigurationProperty property = source.getConfigurationProperty(name);
-      if (property != null) {
-        return property.getValue().toString();
+      // As in Spring, all items of a list come from one source.
+      String value = ListKeys.value(key, name -> text(source, name));
+      if (value != null) {
+        return value;
       }
     }
     return null;
+  }
+
+  private static @Nullable String text(ConfigurationPropertySource source, String name) {
+    ConfigurationProperty property =
+        source.getConfigurationProperty(ConfigurationPropertyName.adapt(name, '.'));
+    return property == null ? null : property.getValue().toString();
   }
 
   @Override

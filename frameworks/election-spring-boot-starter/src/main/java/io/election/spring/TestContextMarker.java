@@ -1,15 +1,24 @@
 package io.election.spring;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.support.TestPropertySourceUtils;
 
-/** Marks the contexts that Spring's test framework makes; only that framework loads this class. */
+/**
+ * Marks the contexts that Spring's test framework makes, unless a file of
+ * {@code @TestPropertySource} sets the engine; only that framework loads this class.
+ */
 class TestContextMarker implements ContextCustomizerFactory {
 
   @Override
@@ -25,6 +34,17 @@ class TestContextMarker implements ContextCustomizerFactory {
     @Override
     public void customizeContext(
         ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
+      // The files have no mark of their origin, so they are loaded once more to tell them apart.
+      StandardEnvironment copy = new StandardEnvironment();
+      copy.merge(context.getEnvironment());
+      Set<PropertySource<?>> before = Collections.newSetFromMap(new IdentityHashMap<>());
+      copy.getPropertySources().forEach(before::add);
+      TestPropertySourceUtils.addPropertySourcesToEnvironment(
+          copy, context, configuration.getPropertySourceDescriptors());
+      if (copy.getPropertySources().stream()
+          .anyMatch(file -> !before.contains(file) && file.containsProperty(TestContexts.ENGINE))) {
+        return;
+      }
       context
           .getEnvironment()
           .getPropertySources()

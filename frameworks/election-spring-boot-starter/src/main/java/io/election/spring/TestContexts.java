@@ -16,7 +16,7 @@ final class TestContexts {
   /** The name of an empty property source that a test's context has. */
   static final String MARK = "election: context of a test";
 
-  private static final String ENGINE = "election.engine";
+  static final String ENGINE = "election.engine";
 
   /** The test resources of Maven and Gradle. */
   private static final Pattern TEST_RESOURCE = Pattern.compile("/test-classes/|/resources/test/");

@@ -20,6 +20,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,6 +34,8 @@ class IdleReplicaTest {
               classes -> classes.addClasses(Work.class, OfWorkers.class, JobBackend.class))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("quarkus.application.name", "shop")
+          .overrideConfigKey("election.etcd.endpoints[0]", "http://127.0.0.1:1")
+          .overrideConfigKey("election.etcd.endpoints[1]", "http://127.0.0.1:2")
           .overrideConfigKey("quarkus.scheduler.enabled", "false")
           .overrideConfigKey("%test.election.engine", "own-jobs");
 
@@ -81,5 +84,11 @@ class IdleReplicaTest {
         .atMost(Duration.ofMinutes(1))
         .until(() -> RestAssured.get("/leader").statusCode() == 200);
     assertThat(backend.hasLease("shop")).isTrue();
+  }
+
+  @Test
+  void itemsOfAListAreOneValue() {
+    assertThat(ConfigProvider.getConfig().getValue("election.etcd.endpoints", String.class))
+        .isEqualTo("http://127.0.0.1:1,http://127.0.0.1:2");
   }
 }
