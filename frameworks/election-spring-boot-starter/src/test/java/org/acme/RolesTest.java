@@ -2,6 +2,7 @@ package org.acme;
 
 import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
@@ -18,11 +19,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quartz.Job;
+import org.quartz.JobBuilder;
+import org.quartz.JobDetail;
+import org.quartz.JobExecutionContext;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
@@ -32,6 +41,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.quartz.QuartzJobBean;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** One application in the roles web and worker, on a real table. */
@@ -200,5 +210,61 @@ class RolesTest {
     assertThat(ofWeb.mine()).isEmpty();
     web.close();
     await("the wait ends", wait::isCompletedExceptionally);
+  }
+
+  static class Quartz {
+    @Bean
+    JobDetail detail(@Value("${job}") Class<? extends Job> job) {
+      return JobBuilder.newJob(job).build();
+    }
+  }
+
+  static class PlainJob implements Job {
+    @Override
+    @LeaderOnly
+    public void execute(JobExecutionContext firing) {}
+  }
+
+  static class TemplateJob extends QuartzJobBean {
+    @Override
+    @LeaderOnly
+    protected void executeInternal(JobExecutionContext firing) {}
+  }
+
+  @Test
+  void quartzJobCountsAndIsCheckedBeforeItsFirstFiring() {
+    awaitLeading(replica(Quartz.class, "only", "job=" + PlainJob.class.getName()));
+
+    assertThatThrownBy(() -> replica(Quartz.class, "other", "job=" + TemplateJob.class.getName()))
+        .hasMessageContainingAll("executeInternal()", "move the method to another bean");
+  }
+
+  static class Expression {
+    @LeaderOnly("#{region}")
+    void work() {}
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void expressionThatIsNotExpandedIsReported(CapturedOutput output) {
+    replica(Expression.class, "only", "a=b");
+
+    await("the warning", () -> output.getAll().contains("'#{region}' is taken literally"));
+  }
+
+  static class OtherService {
+    @Scheduled(cron = "0 0 0 1 1 *")
+    @LeaderOnly("reports")
+    void yearly() {}
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void jobThatTheLeaderLacksIsReportedBeforeItIsDue(CapturedOutput output) {
+    workerThatRunsBothJobs("worker");
+    replica(OtherService.class, "other", "election.client.ttl=1s");
+
+    await(
+        "the warning", () -> output.getAll().contains("until a replica that has it leads reports"));
   }
 }

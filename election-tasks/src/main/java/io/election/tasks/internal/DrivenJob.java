@@ -58,6 +58,7 @@ public final class DrivenJob {
       new ConcurrentHashMap<>();
   private final Set<ClaimedRun> runs = ConcurrentHashMap.newKeySet();
   private volatile boolean isRetired;
+  private volatile boolean hasWarnedOfLeader;
   private volatile Optional<String> problem = Optional.empty();
 
   // Guarded by this.
@@ -171,6 +172,13 @@ public final class DrivenJob {
   void check() {
     if (ask(this::beginsDemand)) {
       host.demandFiring();
+    }
+    if (!hasWarnedOfLeader && !isRetired && !election.isEmpty() && ask(RecordedJob::lacksLeader)) {
+      hasWarnedOfLeader = true;
+      log.warn(
+          "does not run until a replica that has it leads "
+              + election
+              + "; if another service or role uses that election, give each its own name");
     }
     Optional<String> found = isRetired ? problem : ask(RecordedJob::problem);
     if (!found.equals(problem)) {

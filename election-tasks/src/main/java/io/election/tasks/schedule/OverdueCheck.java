@@ -15,6 +15,7 @@ final class OverdueCheck {
   private final JobSpec spec;
   private final JobView view;
   private final FiringPlan plan;
+  private final Duration failOver;
   private final Duration patience;
 
   /** Stands in for the next due time while no leader has created the record. */
@@ -27,12 +28,8 @@ final class OverdueCheck {
     this.spec = spec;
     this.view = view;
     this.plan = plan;
-    this.patience =
-        runner
-            .ttl()
-            .multipliedBy(PATIENCE_IN_TTLS)
-            .plus(plan.warmUp())
-            .plus(spec.schedule().maxDelay());
+    this.failOver = runner.ttl().multipliedBy(PATIENCE_IN_TTLS);
+    this.patience = failOver.plus(plan.warmUp()).plus(spec.schedule().maxDelay());
     this.firstDue = plan.create(now).nextDue();
   }
 
@@ -62,6 +59,14 @@ final class OverdueCheck {
     return now.hasPassed(patience.plus(usualLength(record)), awaitedSinceNanos)
         ? "is overdue since " + due + ": " + cause(record)
         : null;
+  }
+
+  /** A leader that has the job creates its record at once, long before the first firing. */
+  boolean lacksLeader(JobTime now) {
+    return view.record == null
+        && view.damage == null
+        && view.isConfirmedSince(view.seenNanos + failOver.toNanos())
+        && plan.unmarkedUntil(now).isBefore(now.wall().minus(failOver));
   }
 
   private boolean isClaimedAhead(JobRecord record, JobTime now) {

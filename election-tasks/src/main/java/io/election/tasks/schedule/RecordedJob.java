@@ -493,4 +493,9 @@ public final class RecordedJob {
     }
     // Otherwise the record was deleted or restored, and the next renewal writes the run again.
   }
+
+  /** Returns whether the record is still missing although a leader had time to create it. */
+  public boolean lacksLeader(JobTime now) {
+    return overdue.lacksLeader(now);
+  }
 }

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.internal.ReenterableElections;
+import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
@@ -14,6 +15,7 @@ import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +101,15 @@ public final class ApplicationElections {
     Election known = declared.get(name);
     if (known != null) {
       return known;
+    }
+    // Evaluating it now would let old and new replicas lead different elections.
+    if (name.matches(".*#\\{.*|\\{.*}")) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "the election name '"
+                  + name
+                  + "' is taken literally; only ${key} and ${key:default} are expanded");
     }
     RestartableElection lasting = new RestartableElection(Container.NONE);
     reenterable.follow(name, lasting::attach);

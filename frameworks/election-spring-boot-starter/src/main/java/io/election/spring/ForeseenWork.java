@@ -27,6 +27,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** Enters the elections for which the beans of a context have work; see {@link Candidacy}. */
 record ForeseenWork(ConfigurableListableBeanFactory beans) {
@@ -52,7 +53,8 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
     Election election = beans.getBeanProvider(Election.class).getIfUnique();
     if (election != null
         && Candidacy.isIdle(election)
-        && Stream.of(beans.getBeanDefinitionNames()).anyMatch(this::usesElection)) {
+        && (Stream.of(beans.getBeanDefinitionNames()).anyMatch(this::isUser)
+            || quartzJobs().anyMatch(ForeseenWork::usesElection))) {
       Candidacy.use(election);
     }
     for (Use use : present) {
@@ -64,6 +66,18 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
                     + " runs on no replica if this one leads for other work, because scheduling is off here; add @EnableScheduling, or set election.campaign=never");
       }
     }
+  }
+
+  /** Returns the classes of Quartz's jobs, whose objects Spring makes only when they fire. */
+  Stream<Class<?>> quartzJobs() {
+    String detail = "org.quartz.JobDetail";
+    if (!ClassUtils.isPresent(detail, beans.getBeanClassLoader())) {
+      return Stream.empty();
+    }
+    Class<?> type = ClassUtils.resolveClassName(detail, beans.getBeanClassLoader());
+    Method jobClass = ClassUtils.getMethod(type, "getJobClass");
+    return beans.getBeansOfType(type, false, true).values().stream()
+        .flatMap(job -> Stream.ofNullable((Class<?>) ReflectionUtils.invokeMethod(jobClass, job)));
   }
 
   private static boolean isJob(Use use) {
@@ -89,7 +103,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   /**
    * Reads signatures, since Spring does not know yet what a lazy bean or a provider will ask for.
    */
-  private boolean usesElection(String name) {
+  private boolean isUser(String name) {
     try {
       Method factory =
           beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition root

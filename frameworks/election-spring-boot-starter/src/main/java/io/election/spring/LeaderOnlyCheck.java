@@ -94,7 +94,9 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
         ofLaterBeans.addAll(usesOfDeclaredType(name));
       }
     }
-    new ForeseenWork(beans).enterElections(uses, ofLaterBeans);
+    ForeseenWork work = new ForeseenWork(beans);
+    work.quartzJobs().forEach(job -> ofLaterBeans.addAll(methods.of(job).values()));
+    work.enterElections(uses, ofLaterBeans);
   }
 
   private List<Use> usesOfDeclaredType(String name) {

@@ -174,6 +174,8 @@ final class BootBuild {
           case TESTS ->
               List.of(
                   starter + "-test",
+                  "org.springframework:spring-context-support",
+                  "org.quartz-scheduler:quartz",
                   starter + "-actuator",
                   "io.election:election-test",
                   "io.projectreactor:reactor-core",

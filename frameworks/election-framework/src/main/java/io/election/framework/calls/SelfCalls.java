@@ -1,9 +1,11 @@
 package io.election.framework.calls;
 
 import io.election.api.Fenced;
+import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.ThisCallReader.Call;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.System.Logger.Level;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -158,7 +160,14 @@ public final class SelfCalls {
         }
       }
     } catch (IOException | RuntimeException unreadable) {
-      // The interceptor works all the same; only this check is lost.
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "the class file of "
+                  + file.replace('/', '.')
+                  + " cannot be read ("
+                  + unreadable
+                  + "), so check yourself that it calls no @LeaderOnly method of its own object: such a call runs on every replica");
     }
     return bodies;
   }
