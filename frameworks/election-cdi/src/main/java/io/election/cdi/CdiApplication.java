@@ -47,6 +47,7 @@ final class CdiApplication {
   private final ClassLoader loader;
   private final KeySource keys;
   private final ServerContainer container;
+  private final ServerSuspension suspension;
   private final ApplicationElections application = new ApplicationElections(this::describe);
   private final Map<Class<?>, List<GuardedUse>> uses;
   private final Map<Target, MethodGuard> guards = new ConcurrentHashMap<>();
@@ -68,6 +69,7 @@ final class CdiApplication {
     this.keys =
         OptionalApis.CONFIG ? MicroProfileKeys.orPlain(loader) : PlainKeys.ofThisProcess(loader);
     this.container = new ServerContainer(beans, loader);
+    this.suspension = new ServerSuspension(application, container);
   }
 
   /** Returns the beans of our API that the application does not have itself. */
@@ -289,10 +291,17 @@ final class CdiApplication {
    *
    * @throws StartRefusedException if a key cannot be used, or nothing can decide who leads
    */
-  synchronized void start() {
+  void start() {
+    // Not under the lock, since it may drain.
+    if (startOnce()) {
+      suspension.watch();
+    }
+  }
+
+  private synchronized boolean startOnce() {
     container.startEnds();
     if (hasStarted || hasStopped) {
-      return;
+      return false;
     }
     try {
       publishEvents("");
@@ -304,6 +313,7 @@ final class CdiApplication {
       jobs().start();
       application.start();
       hasStarted = true;
+      return true;
     } catch (RuntimeException refused) {
       stop();
       throw refused;
@@ -323,11 +333,16 @@ final class CdiApplication {
 
   /** Waits for running calls, releases the leases, and ends all threads. */
   void stop() {
+    boolean wasWatching;
     synchronized (this) {
       if (hasStopped) {
         return;
       }
       hasStopped = true;
+      wasWatching = hasStarted;
+    }
+    if (wasWatching) {
+      suspension.close();
     }
     // Not under the lock: the calls that drain may need it.
     application.stop();

@@ -168,6 +168,11 @@ public final class ApplicationElections {
     setRunning(false).ifPresent(ElectionRuntime::beginStop);
   }
 
+  /** Stops, but keeps the stages of {@link Election#whenLeader} for the next start. */
+  public void suspend() {
+    setRunning(false).ifPresent(ElectionRuntime::suspend);
+  }
+
   /** See {@link ElectionRuntime#stop}. */
   public void stop() {
     setRunning(false).ifPresent(ElectionRuntime::stop);

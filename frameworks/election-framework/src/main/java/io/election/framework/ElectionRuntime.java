@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -209,11 +210,15 @@ public final class ElectionRuntime {
    * false, and tasks are interrupted. Its leases are renewed until {@link #stop}, at most for
    * {@code election.drain-timeout}.
    */
-  public synchronized void beginStop() {
+  public void beginStop() {
+    beginStop(RestartableElection::stopWaiting);
+  }
+
+  private synchronized void beginStop(Consumer<RestartableElection> waits) {
     election.candidacy.enterBy(() -> {});
     List<RestartableElection> all = new ArrayList<>(elections.detach());
     all.add(election);
-    all.forEach(RestartableElection::stopWaiting);
+    all.forEach(waits);
     if (participant != null) {
       drain = new ShutdownDrain(participant, all, afterDrain);
       participant = null;
@@ -226,14 +231,22 @@ public final class ElectionRuntime {
    * method includes.
    */
   public void stop() {
+    stop(RestartableElection::stopWaiting);
+  }
+
+  private void stop(Consumer<RestartableElection> waits) {
     ShutdownDrain begun;
     synchronized (this) {
-      beginStop();
+      beginStop(waits);
       begun = drain;
     }
     if (begun != null) {
       begun.finish();
     }
+  }
+
+  void suspend() {
+    stop(RestartableElection::expectRestart);
   }
 
   /**

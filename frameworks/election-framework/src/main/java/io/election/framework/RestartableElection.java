@@ -35,8 +35,8 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
 
   private final Container container;
 
-  /** Completes at the first start; is cancelled by a stop before that. */
-  private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
+  /** Completes at the first start, or the one after a suspension. A stop cancels it. */
+  private volatile CompletableFuture<Void> nextStart = new CompletableFuture<>();
 
   /** Each task and listener, with its registration at the real election. Guarded by this. */
   private final Map<Function<Election, Registration>, Registration> registered =
@@ -54,7 +54,7 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
       real = started;
       registered.replaceAll((register, earlier) -> register.apply(started));
     }
-    firstStart.complete(null);
+    nextStart.complete(null);
   }
 
   /** Hands no present task or listener to a later election. */
@@ -62,9 +62,16 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
     registered.clear();
   }
 
-  /** Ends the waits for a first start. */
+  /** Lets waits outlast the next stop. */
+  void expectRestart() {
+    if (nextStart.isDone()) {
+      nextStart = new CompletableFuture<>();
+    }
+  }
+
+  /** Ends the waits for a start. */
   void stopWaiting() {
-    firstStart.cancel(false);
+    nextStart.cancel(false);
   }
 
   @Override
@@ -96,10 +103,10 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
   public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
     candidacy.begin();
     long beganNanos = System.nanoTime();
-    if (real == null && timeout.compareTo(Duration.ZERO) > 0) {
+    if (!nextStart.isDone() && timeout.compareTo(Duration.ZERO) > 0) {
       container.requireMayWait();
       try {
-        firstStart.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+        nextStart.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
       } catch (ExecutionException | TimeoutException | CancellationException notStarted) {
         return Optional.empty();
       }
@@ -111,25 +118,38 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // The result takes the outcome.
   public CompletionStage<Leadership> whenLeader() {
     candidacy.begin();
-    Election election = real;
-    if (election != null) {
-      return election.whenLeader();
-    }
     CompletableFuture<Leadership> result = new CompletableFuture<>();
-    firstStart.handle((started, stopped) -> real).thenAccept(first -> follow(first, result));
+    Election election = real;
+    if (election == null) {
+      followNext(null, result);
+    } else {
+      follow(election, result);
+    }
     return result;
   }
 
-  private static void follow(@Nullable Election election, CompletableFuture<Leadership> result) {
-    if (election == null) {
-      result.cancel(false);
-      return;
+  @SuppressWarnings("FutureReturnValueIgnored") // The result takes the outcome.
+  private @Nullable Void followNext(
+      @Nullable Election ended, CompletableFuture<Leadership> result) {
+    if (!result.isDone()) {
+      nextStart.whenComplete(
+          (started, stopped) -> {
+            Election next = real;
+            if (next == null || next.equals(ended)) {
+              result.cancel(false);
+            } else {
+              follow(next, result);
+            }
+          });
     }
+    return null;
+  }
+
+  private void follow(Election election, CompletableFuture<Leadership> result) {
     CompletableFuture<Leadership> wait = election.whenLeader().toCompletableFuture();
-    wait.thenAccept(result::complete).exceptionally(stopped -> cancel(result));
+    wait.thenAccept(result::complete).exceptionally(stopped -> followNext(election, result));
     result.thenRun(() -> {}).exceptionally(withdrawn -> cancel(wait));
   }
 

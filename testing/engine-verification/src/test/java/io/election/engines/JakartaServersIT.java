@@ -122,6 +122,32 @@ class JakartaServersIT {
     }
   }
 
+  @Test
+  void wildFlyLeavesWhileSuspendedAndDrainsBeforeItStopsItsServices() throws Exception {
+    Path war = buildWar("SlowTask.java");
+    try (H2Server database = new H2Server(war.resolveSibling("h2.jar").toString(), WORK);
+        JakartaServer wildFly = JakartaServer.wildFly(war, database.url())) {
+      wildFly.awaitLines("WFLYSRV0025", 1);
+      wildFly.deploy();
+      wildFly.awaitLines("task began", 1);
+
+      wildFly.manageWildFly(":suspend");
+      wildFly.awaitLines("leaves its elections", 1);
+      long tasks = wildFly.count("task began");
+      wildFly.awaitLines("task ended", tasks);
+      long token = wildFly.token();
+      wildFly.manageWildFly(":resume");
+      wildFly.await(() -> wildFly.token() > token);
+      wildFly.awaitLines("task began", tasks + 1);
+
+      wildFly.signal("TERM");
+      wildFly.exitCode();
+      // WildFly logs this code just before it stops its services.
+      assertThat(wildFly.output())
+          .containsSubsequence("rejoins", "leaves its elections", "task ended", "WFLYSRV0220");
+    }
+  }
+
   private static void catchesUp(JakartaServer server) throws IOException {
     server.deploy();
     for (String line : List.of("invoices of", "archive rolls back", "archive is retried")) {

@@ -1,0 +1,113 @@
+package io.election.cdi;
+
+import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
+import io.election.engine.loop.Container;
+import io.election.framework.ApplicationElections;
+import java.lang.System.Logger.Level;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.management.AttributeChangeNotification;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.Notification;
+import javax.management.NotificationListener;
+import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the application out of its elections while WildFly is suspended or stops. WildFly notifies
+ * on the thread that changes its state, so the drain ends before it closes any data source.
+ */
+final class ServerSuspension implements NotificationListener {
+
+  private static final String SERVER = "jboss.root:type=state";
+  private static final String STATE = "RunningState";
+
+  private final ApplicationElections application;
+  private final Container container;
+
+  // Guarded by this.
+  private boolean isSuspended;
+  private boolean isClosed;
+
+  ServerSuspension(ApplicationElections application, Container container) {
+    this.application = application;
+    this.container = container;
+  }
+
+  /** Follows the server from now on. It does nothing on other servers. */
+  void watch() {
+    onServer(
+        (server, name) -> {
+          server.addNotificationListener(name, this, null, null);
+          follow(server, name);
+        });
+  }
+
+  void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    onServer((server, name) -> server.removeNotificationListener(name, this));
+  }
+
+  @Override
+  public void handleNotification(Notification notification, @Nullable Object unused) {
+    if (notification instanceof AttributeChangeNotification change
+        && change.getAttributeName().equals(STATE)) {
+      if ("starting".equals(change.getOldValue()) && "suspended".equals(change.getNewValue())) {
+        // Each boot passes through this state, but only a suspended start stays there.
+        CompletableFuture.delayedExecutor(
+                1,
+                TimeUnit.SECONDS,
+                look -> DaemonThreads.named("election-suspension", look).start())
+            .execute(() -> onServer(this::follow));
+      } else {
+        onServer(this::follow);
+      }
+    }
+  }
+
+  private synchronized void follow(MBeanServer server, ObjectName name) throws JMException {
+    String state = server.getAttribute(name, STATE).toString();
+    if (isClosed || isSuspended == state.matches("(?i)suspend.*|stop.*")) {
+      return;
+    }
+    isSuspended = !isSuspended;
+    QueuedLogger.create()
+        .log(
+            Level.INFO,
+            "the server is "
+                + state
+                + ", so this replica "
+                + (isSuspended ? "leaves" : "rejoins")
+                + " its elections");
+    if (isSuspended) {
+      application.suspend();
+    } else {
+      container.run(application::start);
+    }
+  }
+
+  @FunctionalInterface
+  private interface ServerAction {
+    void run(MBeanServer server, ObjectName name) throws JMException;
+  }
+
+  private static void onServer(ServerAction action) {
+    try {
+      action.run(ManagementFactory.getPlatformMBeanServer(), new ObjectName(SERVER));
+    } catch (InstanceNotFoundException otherServer) {
+      // Only WildFly has this bean.
+    } catch (JMException | RuntimeException failure) {
+      QueuedLogger.create()
+          .log(
+              Level.ERROR,
+              "the elections cannot follow the server's suspension or resumption",
+              failure);
+    }
+  }
+}

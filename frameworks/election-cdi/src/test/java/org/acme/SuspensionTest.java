@@ -1,0 +1,96 @@
+package org.acme;
+
+import static io.election.fixtures.servers.LocalHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Election;
+import io.election.api.Leadership;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import javax.management.AttributeChangeNotification;
+import javax.management.JMException;
+import javax.management.NotificationBroadcasterSupport;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** An application beside a stand-in for the management bean that reports WildFly's state. */
+@Timeout(180)
+class SuspensionTest {
+
+  private static final String NAME = "jboss.root:type=state";
+
+  @RegisterExtension final Deployments deployments = new Deployments();
+
+  private final Server server = new Server();
+
+  public interface ServerMBean {
+    String getRunningState();
+  }
+
+  public static final class Server extends NotificationBroadcasterSupport implements ServerMBean {
+    private volatile String state = "normal";
+
+    @Override
+    public String getRunningState() {
+      return state;
+    }
+
+    void become(String next) {
+      String before = state;
+      state = next;
+      sendNotification(
+          new AttributeChangeNotification(this, 0, 0, "", "RunningState", "", before, next));
+    }
+  }
+
+  @BeforeEach
+  void register() throws JMException {
+    ManagementFactory.getPlatformMBeanServer().registerMBean(server, new ObjectName(NAME));
+  }
+
+  @AfterEach
+  void unregister() throws JMException {
+    ManagementFactory.getPlatformMBeanServer().unregisterMBean(new ObjectName(NAME));
+  }
+
+  private Election deploy() {
+    return deployments
+        .start(List.of(ReplicasTest.Database.class), "election.engine=jdbc")
+        .select(Election.class)
+        .get();
+  }
+
+  @Test
+  void suspendedServerLeavesAndItsWaitsLastUntilItResumes() {
+    Election election = deploy();
+    await(election::isLeader);
+
+    server.become("suspending");
+    assertThat(election.isLeader()).isFalse();
+    CompletableFuture<Leadership> wait = election.whenLeader().toCompletableFuture();
+    server.become("suspended");
+    assertThat(wait).isNotDone();
+
+    server.become("normal");
+    assertThat(wait.join().term()).isPositive();
+  }
+
+  @Test
+  void serverThatStartsSuspendedLeavesAndAnUndeploymentEndsItsWaits() {
+    server.become("starting");
+    Election election = deploy();
+    await(election::isLeader);
+
+    server.become("suspended");
+    await(() -> !election.isLeader());
+    CompletableFuture<Leadership> wait = election.whenLeader().toCompletableFuture();
+
+    deployments.stopAll();
+    await(wait::isCancelled);
+  }
+}
