@@ -38,14 +38,6 @@ public @interface LeaderOnly {
   @Nonbinding
   String value() default "";
 
-  /**
-   * Declares that each replica gets its own copy of the messages that this method receives, so a
-   * follower may skip them. Otherwise a listener container of Spring runs only on the leader, and a
-   * consumer that cannot be stopped is refused, since a skipped message would be acknowledged.
-   */
-  @Nonbinding
-  boolean broadcast() default false;
-
   /** What a call does where this node does not lead. */
   @Nonbinding
   OnFollower onFollower() default OnFollower.SKIP;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.ReceivesBroadcast;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
@@ -79,7 +80,8 @@ class ConsumersTest {
     void local(String text) {}
 
     @Incoming("prices")
-    @LeaderOnly(broadcast = true)
+    @LeaderOnly
+    @ReceivesBroadcast
     void copy(String text) {}
 
     @Incoming("orders")
@@ -105,7 +107,7 @@ class ConsumersTest {
             "direct()",
             "processed()",
             "runAsLeader",
-            "broadcast = true")
+            "@ReceivesBroadcast")
         .doesNotContain("parse()");
   }
 

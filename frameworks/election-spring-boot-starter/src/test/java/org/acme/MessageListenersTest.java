@@ -8,6 +8,7 @@ import io.election.api.Election;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.ReceivesBroadcast;
 import io.election.test.FakeElection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -322,7 +323,8 @@ class MessageListenersTest {
     @Autowired Seen seen;
 
     @JmsListener(destination = "${queue}")
-    @LeaderOnly(broadcast = true)
+    @LeaderOnly
+    @ReceivesBroadcast
     void receive(String text) {
       seen.handled.add(text);
     }
@@ -413,7 +415,7 @@ class MessageListenersTest {
     List<Class<?>> all = new ArrayList<>(beans(Contexts.Fake.class, own.get(0)));
     all.addAll(own);
     assertThat(contexts.refusal(all, "queue=" + queue))
-        .contains(own.get(0).getName(), "would drop its messages", remedy, "broadcast = true");
+        .contains(own.get(0).getName(), "would drop its messages", remedy, "@ReceivesBroadcast");
   }
 
   @Lazy

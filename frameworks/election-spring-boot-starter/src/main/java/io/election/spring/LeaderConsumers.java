@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.MessageRules;
@@ -115,7 +116,7 @@ final class LeaderConsumers
     // A delivery does not tell its container, so all containers of a method are treated alike.
     Set<Use> competing = new HashSet<>();
     all.stream().filter(each -> !each.isBroadcast()).map(this::uses).forEach(competing::addAll);
-    competing.removeIf(use -> ListenerMethods.annotation(use).broadcast());
+    competing.removeIf(ListenerMethods::receivesBroadcast);
     for (ListenerContainer container : all) {
       List<Use> uses = uses(container);
       uses.forEach(unmatched::remove);
@@ -172,9 +173,12 @@ final class LeaderConsumers
 
   /** An exception leaves the message to the application's error handling, which may keep it. */
   private static void refuse(Use use, String line) {
-    if (MessageRules.wouldDrop(ListenerMethods.annotation(use))) {
+    if (ListenerMethods.receivesBroadcast(use)) {
+      return;
+    }
+    if (use.onFollower() == OnFollower.SKIP) {
       throw new StartRefusedException("%s", line);
-    } else if (!ListenerMethods.annotation(use).broadcast()) {
+    } else {
       QueuedLogger.create()
           .log(
               Level.WARNING,

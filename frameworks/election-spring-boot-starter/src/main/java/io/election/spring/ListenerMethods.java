@@ -1,10 +1,9 @@
 package io.election.spring;
 
-import io.election.api.LeaderOnly;
+import io.election.api.ReceivesBroadcast;
 import io.election.framework.calls.MessageRules;
 import io.election.spring.GuardedMethods.Use;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,12 +27,9 @@ final class ListenerMethods {
 
   private ListenerMethods() {}
 
-  static LeaderOnly annotation(Use use) {
-    LeaderOnly own = AnnotatedElementUtils.findMergedAnnotation(use.method(), LeaderOnly.class);
-    return own != null
-        ? own
-        : Objects.requireNonNull(
-            AnnotatedElementUtils.findMergedAnnotation(use.bean(), LeaderOnly.class));
+  static boolean receivesBroadcast(Use use) {
+    return AnnotatedElementUtils.hasAnnotation(use.method(), ReceivesBroadcast.class)
+        || AnnotatedElementUtils.hasAnnotation(use.bean(), ReceivesBroadcast.class);
   }
 
   /** Returns whether messages from outside the process reach this method of the named bean. */

@@ -2,6 +2,7 @@ package io.election.framework.calls;
 
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.ReceivesBroadcast;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -30,9 +31,9 @@ public final class MessageRules {
 
   private MessageRules() {}
 
-  /** Returns whether a follower would skip a message that no other replica gets. */
+  /** Returns whether a follower would skip a message, and so acknowledge it. */
   public static boolean wouldDrop(LeaderOnly annotation) {
-    return annotation.onFollower() == OnFollower.SKIP && !annotation.broadcast();
+    return annotation.onFollower() == OnFollower.SKIP;
   }
 
   /** Returns the line that refuses a listener. The reason ends with a remedy. */
@@ -41,7 +42,7 @@ public final class MessageRules {
         LeaderOnlyRules.describe(bean, method),
         "a follower would drop its messages, because "
             + reason
-            + ", or write @LeaderOnly(broadcast = true) if each replica gets its own copy");
+            + ", or add @ReceivesBroadcast if each replica gets its own copy");
   }
 
   /** The same for a kind of consumer that does not follow the leadership. */
@@ -76,6 +77,10 @@ public final class MessageRules {
    * @param beans the classes of all beans, which may feed the method's channel
    */
   public static Optional<String> problem(Class<?> bean, Method method, Collection<Class<?>> beans) {
+    if (method.isAnnotationPresent(ReceivesBroadcast.class)
+        || bean.isAnnotationPresent(ReceivesBroadcast.class)) {
+      return Optional.empty();
+    }
     boolean isConsumer =
         isMessageDriven(bean)
             ? isOfListenerInterface(bean, method) && !hasOwnSubscription(bean)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.ReceivesBroadcast;
 import io.quarkus.test.QuarkusUnitTest;
 import io.quarkus.vertx.ConsumeEvent;
 import jakarta.enterprise.inject.Stereotype;
@@ -59,7 +60,8 @@ class ConsumerRefusalTest {
     void localChannel(String text) {}
 
     @Incoming("prices")
-    @LeaderOnly(broadcast = true)
+    @LeaderOnly
+    @ReceivesBroadcast
     void copy(String text) {}
 
     @Incoming("retried")
