@@ -24,7 +24,7 @@ public final class LeaderCalls {
   private static final long FIRST_DECISION_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   final boolean areOfNode;
-  private final long enteredNanos = System.nanoTime();
+  private volatile long enteredNanos = System.nanoTime();
   private volatile boolean isDecided;
   private final Set<DrainHold> underWay = ConcurrentHashMap.newKeySet();
 
@@ -77,6 +77,11 @@ public final class LeaderCalls {
    */
   public boolean isNew() {
     return !isDecided && System.nanoTime() - enteredNanos < FIRST_DECISION_NANOS;
+  }
+
+  /** Notes the entry, which may come long after the replica began to watch the election. */
+  public void entered() {
+    enteredNanos = System.nanoTime();
   }
 
   void decided() {

@@ -11,6 +11,7 @@ import io.election.api.LeaderOnly;
 import io.election.api.LeadershipAcquired;
 import io.election.api.Partitions;
 import io.election.framework.ElectionHealth;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -191,6 +192,23 @@ class RolesTest {
   void unforeseenCallBeginsTheCampaign() {
     ConfigurableApplicationContext replica = replica(Runs.class, "only", "a=b");
     await("it leads", replica.getBean(Election.class)::isLeader);
+  }
+
+  @Test
+  void directCallOnALongIdleReplicaWaitsForItsCampaign() throws InterruptedException {
+    Duration wait = Duration.ofSeconds(3);
+    ConfigurableApplicationContext replica =
+        replica(Shop.class, "only", "spring.profiles.active=unscheduled");
+    Thread.sleep(wait.toMillis());
+
+    long endNanos = System.nanoTime() + wait.toNanos();
+    replica.getBean(Jobs.class).invoices();
+
+    assertThat(
+            replica.getBean(Runs.class).jobs.contains("invoices")
+                || System.nanoTime() - endNanos >= 0)
+        .as("the call ran, or a stall used up its wait")
+        .isTrue();
   }
 
   @Test

@@ -176,7 +176,9 @@ abstract class LeaseKeeper {
           name,
           () -> {
             LockSupport.unpark(thread);
-            return Objects.requireNonNullElseGet(watched.remove(name), fresh);
+            LeasedElection election = Objects.requireNonNullElseGet(watched.remove(name), fresh);
+            election.leaderCalls().entered();
+            return election;
           },
           clock.getAsLong());
     }

@@ -76,8 +76,12 @@ public final class LeaderOnlyMethod {
   /** Without this wait, the only replica would skip the calls that follow its start. */
   private void awaitFirstDecision() {
     LeaderCalls calls = LeaderCalls.of(election);
+    // The call of isLeader() begins the campaign of an idle replica.
+    if (calls == null || election.isLeader()) {
+      return;
+    }
     try {
-      while (calls != null && calls.isNew() && !isEventLoop() && !knowsLeader()) {
+      while (calls.isNew() && !isEventLoop() && !knowsLeader()) {
         if (election.awaitLeadership(LOOK).isPresent()) {
           return;
         }
