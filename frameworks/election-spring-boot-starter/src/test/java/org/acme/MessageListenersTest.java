@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Election;
+import io.election.api.Fenced;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
+import io.election.jdbc.JdbcFences;
 import io.election.test.FakeElection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -43,6 +45,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
@@ -115,12 +118,14 @@ class MessageListenersTest {
     DefaultJmsListenerContainerFactory jmsListenerContainerFactory(
         Seen seen,
         @Value("${topic:false}") boolean isTopic,
+        @Value("${transacted:false}") boolean isTransacted,
         @Value("${auto:true}") boolean isAuto) {
       var factory = new DefaultJmsListenerContainerFactory();
       factory.setConnectionFactory(CONNECTIONS);
       factory.setReceiveTimeout(20L);
       factory.setPubSubDomain(isTopic);
       factory.setAutoStartup(isAuto);
+      factory.setSessionTransacted(isTransacted);
       factory.setMessageConverter(
           new SimpleMessageConverter() {
             @Override
@@ -264,6 +269,55 @@ class MessageListenersTest {
     assertThat(seen(old).handled).containsExactly("0");
     assertThat(seen(old).tokens).containsExactly(7L);
     awaitHandled(next, 1, 10);
+  }
+
+  static class FencedReceiver {
+    @Autowired Ledger ledger;
+
+    @Bean
+    static JdbcTransactionManager manager(DataSource database) {
+      return new JdbcTransactionManager(database);
+    }
+
+    @JmsListener(destination = "${queue}")
+    @LeaderOnly
+    @Fenced
+    void receive(String text) {
+      ledger.write(text);
+    }
+  }
+
+  @Test
+  void fencedListenerNeedsTransactedSession() {
+    assertThat(contexts.refusal(beans(Contexts.Fake.class, FencedReceiver.class), "queue=" + queue))
+        .contains("cannot be fenced", "transacted JMS session");
+  }
+
+  @Test
+  void messageThatFenceRefusesGoesToSuccessor() throws Exception {
+    String[] keys = {"transacted=true", "spring.application.name=orders"};
+    send(0, 1);
+    var old = start(FencedReceiver.class, keys);
+    FakeElection election = old.getBean(FakeElection.class);
+    seen(old).gate = gate;
+    election.grant(7);
+    await("a message is taken", () -> !seen(old).received.isEmpty());
+    try (JdbcFences successor = JdbcFences.on(old.getBean(DataSource.class))) {
+      successor.raise("orders", 8);
+    }
+
+    election.subscribe(
+        event -> {
+          if (!election.isLeader()) {
+            gate.complete(null);
+          }
+        });
+    election.revoke();
+    var next = start(FencedReceiver.class, keys);
+    next.getBean(FakeElection.class).grant(8);
+
+    awaitHandled(next, 0, 1);
+    assertThat(seen(old).handled).isEmpty();
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
@@ -117,11 +118,15 @@ class SpringFenceTest {
 
   @EnableScheduling
   static class Job {
+    @Autowired DataSource database;
+
     @Scheduled(fixedRate = 1000)
     @LeaderOnly
     @Fenced
     @Transactional
-    void work() {}
+    void work() {
+      new JdbcTemplate(database).update("insert into entry values (1)");
+    }
   }
 
   private static List<Class<?>> with(Class<?>... more) {
@@ -214,6 +219,8 @@ class SpringFenceTest {
             "spring.application.name=orders");
     jdbc = new JdbcTemplate(context.getBean(DataSource.class));
     String rows = "select name from election_fence";
+    // A firing passes the fence twice: as the run, and as its inner call.
+    Contexts.await("a commit", () -> !jdbc.queryForList("select id from entry").isEmpty());
     Contexts.await("both rows", () -> jdbc.queryForList(rows).size() == 2);
     assertThat(jdbc.queryForList(rows, String.class))
         .containsExactlyInAnyOrder(

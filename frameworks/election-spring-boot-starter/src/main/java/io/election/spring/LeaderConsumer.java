@@ -3,6 +3,7 @@ package io.election.spring;
 import io.election.api.Election;
 import io.election.api.LeaderTask;
 import io.election.api.Leadership;
+import io.election.api.NotLeaderException;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.tasks.GuardedCall;
@@ -107,6 +108,15 @@ final class LeaderConsumer implements LeaderTask {
         DaemonThreads.named("election-consumer-stop", this::stopOnFollower).start();
       }
       return call.proceed(handler);
+    } catch (NotLeaderException refused) {
+      if (!container.redeliversAfterFailure()) {
+        LOG.log(
+            Level.WARNING,
+            description
+                + " did not handle a message, which is lost unless it is delivered again: "
+                + refused.getMessage());
+      }
+      throw refused;
     } finally {
       // Otherwise this thread could take many more messages before the task has noticed the loss.
       await(TIME_TO_BEGIN_STOP, () -> !runsOnFollower());

@@ -4,6 +4,7 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.MessageRules;
+import io.election.framework.fence.ApplicationFences;
 import io.election.member.keys.StartRefusedException;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.System.Logger.Level;
@@ -147,6 +148,13 @@ final class LeaderConsumers
   }
 
   private void control(ListenerContainer container, List<Use> uses) {
+    for (Use use : uses) {
+      if (use.isFenced() && !container.redeliversAfterFailure()) {
+        throw ApplicationFences.refusal(
+            use.description(),
+            "its container may discard a message that the fence refuses; use a transacted JMS session, or fence a method of another bean and have the message delivered again if that throws");
+      }
+    }
     LeaderConsumer consumer =
         new LeaderConsumer(
             container,

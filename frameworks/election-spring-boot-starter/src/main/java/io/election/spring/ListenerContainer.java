@@ -135,6 +135,11 @@ record ListenerContainer(SmartLifecycle lifecycle) {
     return Optional.empty();
   }
 
+  /** Returns whether an exception returns the message, whatever the error handler does. */
+  boolean redeliversAfterFailure() {
+    return is(JMS + BASE) && isOn("sessionTransacted");
+  }
+
   private boolean commitsAutomatically() {
     Object value = get("containerProperties.kafkaConsumerProperties[enable.auto.commit]");
     Object factory = field(lifecycle, "consumerFactory");
