@@ -361,6 +361,31 @@ class MessageListenersTest {
     awaitHandled(context, 0, 10);
   }
 
+  static class OnlyListening {
+    @Autowired Seen seen;
+
+    @JmsListener(id = "orders", destination = "${queue}")
+    @LeaderOnly
+    void receive(String text) {
+      seen.handled.add(text);
+    }
+  }
+
+  @Test
+  void replicaCampaignsOnlyOnceItsContainerIsStarted() {
+    List<Class<?>> beans =
+        List.of(Contexts.Real.class, Messaging.class, Seen.class, OnlyListening.class);
+    var idle = contexts.start(beans, "queue=" + queue, "election.engine=jdbc", "auto=false");
+    var worker = contexts.start(beans, "queue=" + queue, "election.engine=jdbc");
+    send(0, 3);
+    awaitHandled(worker, 0, 3);
+    worker.close();
+
+    send(3, 6);
+    container(idle).start();
+    awaitHandled(idle, 3, 6);
+  }
+
   @Test
   void restartedContextConsumesOnlyAsLeader() {
     var context = start(Annotated.class);

@@ -35,6 +35,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   /** Takes the guarded methods of the beans that exist, and of those that Spring may make later. */
   void enterElections(List<Use> present, List<Use> later) {
     LeaderOnlyAdvisor advisor = beans.getBean(LeaderOnlyAdvisor.class);
+    LeaderConsumers consumers = beans.getBean(LeaderConsumers.class);
     CampaignChoice choice =
         beans
             .getBean(RuntimeHolder.class)
@@ -46,7 +47,10 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
       if (use.isFenced()) {
         advisor.fence(use);
       }
-      if (choice == CampaignChoice.ALWAYS || !isJob(use) || (present.contains(use) && fires(use))) {
+      if (choice == CampaignChoice.ALWAYS
+          || (isJob(use)
+              ? present.contains(use) && fires(use)
+              : !consumers.postponeCampaign(use))) {
         Candidacy.use(advisor.election(use));
       }
     }

@@ -4,18 +4,23 @@ import io.election.api.Election;
 import io.election.api.LeaderTask;
 import io.election.api.Leadership;
 import io.election.api.NotLeaderException;
+import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.LeaderCalls;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Runs one listener container as a leader task, so a drain waits until the container has stopped
@@ -30,13 +35,16 @@ final class LeaderConsumer implements LeaderTask {
   /** A delivery waits so long for the stop to begin, which may need an answer from the broker. */
   private static final Duration TIME_TO_BEGIN_STOP = Duration.ofSeconds(5);
 
-  final Election election;
+  /** The first use enters the election, and registers this task. */
+  private final SingletonSupplier<Election> election;
+
   private final ListenerContainer container;
   private final SmartLifecycle lifecycle;
   private final String description;
   private final Duration drainTimeout;
   private final boolean isAutoStartup;
 
+  private volatile @Nullable Registration registration;
   private volatile @Nullable Leadership latest;
   private volatile boolean isTaskRunning;
 
@@ -44,14 +52,35 @@ final class LeaderConsumer implements LeaderTask {
   private volatile boolean wasRunning;
 
   LeaderConsumer(
-      ListenerContainer container, Election election, String description, Duration drainTimeout) {
+      ListenerContainer container,
+      Supplier<Election> entry,
+      String description,
+      Duration drainTimeout) {
     this.container = container;
     this.lifecycle = container.lifecycle();
-    this.election = election;
+    this.election = SingletonSupplier.of(() -> register(entry.get()));
     this.description = description;
     this.drainTimeout = drainTimeout;
     this.isAutoStartup = lifecycle.isAutoStartup();
     container.prepare(drainTimeout);
+  }
+
+  private Election register(Election entered) {
+    registration = entered.runAsLeader(this);
+    return entered;
+  }
+
+  /** Campaigns unless the container is still switched off, and returns whether it campaigns. */
+  boolean campaignIfStarted() {
+    boolean isStarted = isAutoStartup || lifecycle.isRunning() || wasRunning;
+    if (isStarted) {
+      election.obtain();
+    }
+    return isStarted;
+  }
+
+  void withdraw() {
+    Optional.ofNullable(registration).ifPresent(Registration::close);
   }
 
   @Override
@@ -98,7 +127,10 @@ final class LeaderConsumer implements LeaderTask {
 
   /** Handles one message, on a thread of the container. */
   @Nullable Object deliver(Callable<@Nullable Object> handler) throws Exception {
-    GuardedCall call = GuardedCall.ofDelivery(election, description, latest);
+    // If the application has just started the container, the campaign is still undecided.
+    LeaderCalls calls = LeaderCalls.of(election.obtain());
+    await(drainTimeout, () -> calls == null || !calls.isNew());
+    GuardedCall call = GuardedCall.ofDelivery(election.obtain(), description, latest);
     try {
       if (!isTaskRunning && runsOnFollower()) {
         LOG.log(
@@ -125,7 +157,7 @@ final class LeaderConsumer implements LeaderTask {
   }
 
   private boolean runsOnFollower() {
-    return !election.isLeader() && lifecycle.isRunning();
+    return !election.obtain().isLeader() && lifecycle.isRunning();
   }
 
   private static void await(Duration limit, BooleanSupplier condition) {

@@ -1,8 +1,10 @@
 package io.election.spring;
 
+import io.election.api.Election;
 import io.election.api.LeaderOnly.OnFollower;
-import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
+import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
 import io.election.framework.fence.ApplicationFences;
 import io.election.member.keys.StartRefusedException;
@@ -13,10 +15,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.Advised;
@@ -42,6 +45,8 @@ final class LeaderConsumers
         ApplicationListener<ApplicationContextEvent>,
         AutoCloseable {
 
+  private static final long LOOK_MILLIS = 200;
+
   private final GuardedMethods methods;
   private final ConfigurableApplicationContext context;
 
@@ -49,7 +54,11 @@ final class LeaderConsumers
   private final Map<Use, String> unmatched = new ConcurrentHashMap<>();
 
   private final List<LeaderConsumer> consumers = new ArrayList<>();
-  private final List<Registration> tasks = new ArrayList<>();
+
+  /** The listeners whose election is entered at the start, unless a consumer takes them. */
+  private final Set<Use> postponed = new HashSet<>();
+
+  private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean hasStarted;
 
   LeaderConsumers(GuardedMethods methods, ConfigurableApplicationContext context) {
@@ -80,6 +89,26 @@ final class LeaderConsumers
     return bean;
   }
 
+  /**
+   * Takes over the campaign for a listener, whose container may be switched off. Returns false for
+   * other methods.
+   */
+  boolean postponeCampaign(Use use) {
+    String name = unmatched.get(use);
+    boolean isListener =
+        name != null
+            && !GuardedMethods.isScheduled(use.method())
+            && ListenerMethods.isListener(use, name, context);
+    if (isListener) {
+      postponed.add(use);
+    }
+    return isListener;
+  }
+
+  private Election election(Use use) {
+    return context.getBean(LeaderOnlyAdvisor.class).election(use);
+  }
+
   @Override
   public int getPhase() {
     return Integer.MIN_VALUE;
@@ -90,6 +119,7 @@ final class LeaderConsumers
     if (!unmatched.isEmpty()) {
       takeContainers();
     }
+    postponed.forEach(use -> Candidacy.use(election(use)));
     hasStarted = true;
     unmatched.forEach(
         (use, name) -> {
@@ -158,10 +188,11 @@ final class LeaderConsumers
     LeaderConsumer consumer =
         new LeaderConsumer(
             container,
-            context.getBean(LeaderOnlyAdvisor.class).election(uses.get(0)),
+            () -> election(uses.get(0)),
             uses.get(0).description(),
             context.getBean(RuntimeHolder.class).drainTimeout());
     consumers.add(consumer);
+    uses.forEach(postponed::remove);
     Advised bean = container.handlers().get(0).bean();
     MethodInterceptor delivery =
         call ->
@@ -198,10 +229,25 @@ final class LeaderConsumers
   @Override
   public void onApplicationEvent(ApplicationContextEvent event) {
     if (event instanceof ContextRefreshedEvent && event.getSource().equals(context)) {
-      consumers.forEach(consumer -> tasks.add(consumer.election.runAsLeader(consumer)));
+      List<LeaderConsumer> off = new ArrayList<>(consumers);
+      off.removeIf(LeaderConsumer::campaignIfStarted);
+      if (!off.isEmpty()) {
+        DaemonThreads.named("election-consumer-watch", () -> awaitStarts(off)).start();
+      }
     } else if (event instanceof ContextStartedEvent) {
       // After the first start, Spring ignores autoStartup.
       consumers.forEach(LeaderConsumer::stopOnFollower);
+    }
+  }
+
+  /** Polls, because a JMS container does not report its start. */
+  private void awaitStarts(List<LeaderConsumer> off) {
+    try {
+      while (!off.isEmpty() && !closed.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        off.removeIf(LeaderConsumer::campaignIfStarted);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -216,7 +262,7 @@ final class LeaderConsumers
 
   @Override
   public void close() {
-    // A mock of Election returns no registration.
-    tasks.stream().filter(Objects::nonNull).forEach(Registration::close);
+    closed.countDown();
+    consumers.forEach(LeaderConsumer::withdraw);
   }
 }
