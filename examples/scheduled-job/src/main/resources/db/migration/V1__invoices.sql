@@ -1,3 +1,10 @@
+-- The highest term that has written to a resource. A lower one is refused.
+create table fence (
+  resource varchar(100) primary key,
+  term     bigint not null
+);
+insert into fence (resource, term) values ('invoices', 0);
+
 -- Numbered without a gap, which is why one replica alone may issue them.
 create table invoice (
   number    bigint primary key,
