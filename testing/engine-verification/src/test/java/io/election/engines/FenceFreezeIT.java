@@ -188,7 +188,10 @@ class FenceFreezeIT {
     Files.writeString(
         project.resolve("pom.xml"),
         new StringBuilder(pom).insert(pom.indexOf("</dependencies>"), dependencies));
-    OutsideBuild build = kind.equals("quarkus") ? new OutsideBuild(project, OutsideBuild.ROOT) : new OutsideBuild(project);
+    OutsideBuild build =
+        kind.equals("quarkus")
+            ? new OutsideBuild(project, OutsideBuild.ROOT)
+            : new OutsideBuild(project);
     build.run(project, "-Delection.version=" + build.version(), "package");
     return project.resolve("target");
   }
