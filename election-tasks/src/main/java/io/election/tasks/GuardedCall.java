@@ -101,9 +101,12 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
    * @param description names the call in the log
    */
   public static GuardedCall begin(Election election, String description) {
-    if (LeaderCall.find().orElse(null) instanceof GuardedCall around
-        && around.election.equals(election)) {
-      return new GuardedCall(election, description, around.run, around.due, around);
+    if (LeaderCall.find().orElse(null) instanceof GuardedCall innermost) {
+      for (GuardedCall around : withOuter(innermost)) {
+        if (around.election.equals(election)) {
+          return new GuardedCall(election, description, around.run, around.due, around);
+        }
+      }
     }
     return new GuardedCall(election, description, null, null, null);
   }
@@ -195,7 +198,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
 
   /** Returns whether it belongs to work that has begun, which must not take a skip for a result. */
   public boolean isOfRun() {
-    return run != null || isInner;
+    return run != null || isInner || ofThisThread().stream().anyMatch(call -> call.isOfDelivery);
   }
 
   @Override
@@ -220,10 +223,24 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
               + token()
               + " has ended; another replica may do the same work");
     }
-    if (isLost && wantsInterrupt) {
-      interrupt();
+    if (isLost) {
+      interruptIfWanted();
     }
     return isLost || end.isDone();
+  }
+
+  /** An inner call may have begun during the drain, when nothing began to watch it. */
+  private synchronized void interruptIfWanted() {
+    boolean isWanted = false;
+    for (GuardedCall call : withOuter(thread == null ? null : INNERMOST.get(thread))) {
+      if (call.wantsInterrupt && call.election.equals(election)) {
+        call.wantsInterrupt = false;
+        isWanted = true;
+      }
+    }
+    if (isWanted) {
+      interrupt();
+    }
   }
 
   @Override

@@ -294,6 +294,24 @@ class LifecycleTest {
   }
 
   @Test
+  void innerReactiveCallProceedsDuringADrain() throws Exception {
+    ConfigurableApplicationContext context =
+        replica(ReactiveWork.class, "election.drain-timeout=2m");
+    leading(context);
+    ReactiveWork bean = context.getBean(ReactiveWork.class);
+    Election election = context.getBean(Election.class);
+    CompletableFuture<String> first = new CompletableFuture<>();
+    var result = bean.one(Mono.fromFuture(first).then(bean.one(Mono.just("second")))).toFuture();
+
+    CompletableFuture<Void> stop = CompletableFuture.runAsync(context::stop);
+    await("the drain begins", () -> !election.isLeader());
+    first.complete("first");
+
+    assertThat(result).succeedsWithin(PATIENCE).isEqualTo("second");
+    assertThat(stop).succeedsWithin(PATIENCE);
+  }
+
+  @Test
   void reactiveWorkThatHasEndedHoldsNoStop() throws Exception {
     ConfigurableApplicationContext context =
         replica(ReactiveWork.class, "election.drain-timeout=2m");

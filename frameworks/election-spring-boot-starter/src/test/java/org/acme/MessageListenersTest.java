@@ -355,10 +355,69 @@ class MessageListenersTest {
 
     container(context).start();
     await("it is stopped", () -> !container(context).isRunning() && subscribers() == 0);
-    assertThat(seen(context).handled).containsExactly("0");
+    assertThat(seen(context).handled).isSubsetOf("0");
 
     election.grant();
     awaitHandled(context, 0, 10);
+  }
+
+  static class Forwarding {
+    @Autowired Annotated guarded;
+    @Autowired Seen seen;
+
+    @JmsListener(destination = "${queue}-copies")
+    void receive(String text) {
+      guarded.receive(text);
+      seen.received.add("forwarded");
+    }
+  }
+
+  @Test
+  void followerSkipsCallFromAnotherContainer() {
+    List<Class<?>> all = new ArrayList<>(beans(Contexts.Fake.class, Annotated.class));
+    all.add(Forwarding.class);
+    var context = contexts.start(all, "queue=" + queue);
+
+    new JmsTemplate(CONNECTIONS).convertAndSend(queue + "-copies", "0");
+
+    await("the call has ended", () -> seen(context).received.contains("forwarded"));
+    assertThat(seen(context).handled).isEmpty();
+  }
+
+  @Test
+  void leaderWhoseContainerHasStoppedHandsOver() {
+    List<Class<?>> beans = beans(Contexts.Real.class, Annotated.class);
+    String[] keys = {"queue=" + queue, "election.engine=jdbc", "election.client.ttl=10s"};
+    var old = contexts.start(beans, keys);
+    send(0, 1);
+    awaitHandled(old, 0, 1);
+    var next = contexts.start(beans, keys);
+
+    container(old).stop();
+    await("the other one leads", next.getBean(Election.class)::isLeader);
+    send(1, 3);
+
+    awaitHandled(next, 1, 3);
+  }
+
+  @Test
+  void followerUnsubscribesWithoutWaitingForMessage() {
+    var context = start(Annotated.class, "auto=false");
+
+    container(context).start();
+
+    await("it is stopped", () -> !container(context).isRunning() && subscribers() == 0);
+  }
+
+  static class FencedService {
+    @Bean
+    static JdbcTransactionManager manager(DataSource database) {
+      return new JdbcTransactionManager(database);
+    }
+
+    @LeaderOnly
+    @Fenced
+    void write() {}
   }
 
   static class OnlyListening {
@@ -374,7 +433,12 @@ class MessageListenersTest {
   @Test
   void replicaCampaignsOnlyOnceItsContainerIsStarted() {
     List<Class<?>> beans =
-        List.of(Contexts.Real.class, Messaging.class, Seen.class, OnlyListening.class);
+        List.of(
+            Contexts.Real.class,
+            Messaging.class,
+            Seen.class,
+            OnlyListening.class,
+            FencedService.class);
     var idle = contexts.start(beans, "queue=" + queue, "election.engine=jdbc", "auto=false");
     var worker = contexts.start(beans, "queue=" + queue, "election.engine=jdbc");
     send(0, 3);

@@ -3,11 +3,15 @@ package org.acme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.election.api.Elections;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
 import io.election.api.NotLeaderException;
 import io.election.jdbc.JdbcFences;
 import io.election.test.FakeElection;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +20,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -242,5 +247,44 @@ class SpringFenceTest {
         .contains("Reactive.work() cannot be fenced");
     assertThat(contexts.refusal(with(Transactions.class), "election.jdbc.create-table=false"))
         .contains("h2-fence.sql");
+  }
+
+  static class Namesake {
+    @LeaderOnly("orders")
+    @Fenced
+    @Transactional
+    void fenced(Runnable work) {
+      work.run();
+    }
+  }
+
+  @Test
+  void memberKeepsItsTermApartFromTheTokenOfAnEqualName(@TempDir Path directory) throws Exception {
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    context =
+        contexts.start(
+            List.of(
+                Contexts.Real.class,
+                Database.class,
+                Transactions.class,
+                Ledger.class,
+                Namesake.class),
+            "spring.application.name=orders",
+            "node.id=1",
+            "election.members.1=127.0.0.1:" + port,
+            "election.data-dir=" + directory,
+            "election.timeout.min=3s",
+            "election.timeout.max=4s");
+    jdbc = new JdbcTemplate(context.getBean(DataSource.class));
+    Contexts.await(
+        "it holds the name", context.getBean(Elections.class).election("orders")::isLeader);
+
+    context.getBean(Namesake.class).fenced(this::write);
+    context.getBean(Ledger.class).fenced(this::write);
+
+    assertThat(jdbc.update("delete from entry")).isEqualTo(2);
   }
 }

@@ -136,6 +136,10 @@ public final class JobDriver {
     return marks.reserve(election, time);
   }
 
+  boolean isStopping() {
+    return stopNanos.isDone();
+  }
+
   /** Runs an action when the stop begins, or at once if it has begun. */
   @SuppressWarnings("FutureReturnValueIgnored") // The actions only complete futures.
   public void onStop(Runnable action) {

@@ -35,6 +35,13 @@ public final class SingleFiring {
                   throw new IllegalStateException("runOnce needs a job store: " + cause);
                 });
         job.check();
+        if (driver.isStopping() || Thread.currentThread().isInterrupted()) {
+          new JobLog(id)
+              .warn(
+                  "leaves its firing of "
+                      + due
+                      + " to other replicas, because of a stop or an interrupt");
+        }
       }
       run.ifPresent(claimed -> run(claimed, task));
       return run.isPresent();

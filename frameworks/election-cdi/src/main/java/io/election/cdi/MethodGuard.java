@@ -95,7 +95,7 @@ final class MethodGuard {
   private @Nullable Object callDirectly(InvocationContext context) throws Exception {
     if (isEjb) {
       CompletionStage<Void> transaction = transaction();
-      GuardedCall hold = method.begin();
+      GuardedCall hold = GuardedCall.begin(election, method.description());
       transaction.whenComplete((committed, failure) -> hold.end());
     }
     return method.call(context::proceed);

@@ -131,6 +131,12 @@ final class ServerJob implements JobTimer {
       if (isDemandedByThisThread()) {
         // An outer interceptor has skipped the call or moved it, and must not get it again.
         job.fireOnDemand().ifPresent(Firing::skip);
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                "a catch-up of "
+                    + method
+                    + " is skipped, because another interceptor did not pass the call on");
       }
     } catch (Exception failure) {
       if (!hasWarned) {

@@ -47,7 +47,10 @@ public final class ApplicationElections {
   /** Asks for the description of the runtime only when that is needed. */
   public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
     this.description = description;
-    this.fences = new ApplicationFences(() -> description.get().surroundings());
+    this.fences =
+        new ApplicationFences(
+            () -> description.get().surroundings(),
+            () -> existing().filter(ElectionRuntime::isMember).isPresent());
   }
 
   /** Returns the fences, which need no runtime. */

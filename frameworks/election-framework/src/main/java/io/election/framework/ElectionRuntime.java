@@ -124,6 +124,11 @@ public final class ElectionRuntime {
     return new JobRecords(defaultName, elections.jobs);
   }
 
+  /** Returns whether the default election is that of embedded members. */
+  boolean isMember() {
+    return isMember;
+  }
+
   /** Among members, the default election differs from a named one with the application's name. */
   private Map<String, Election> electionsByMark(String name, Mode mode) {
     Map<String, Election> found = new HashMap<>();

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -131,5 +132,48 @@ class CallLeaseTest {
       method.call(() -> "ran");
       assertThat(log.told()).filteredOn(line -> line.contains("is skipped")).hasSize(1);
     }
+  }
+
+  @Test
+  void innerCallThatBeginsDuringTheDrainIsInterrupted() throws Exception {
+    start(false, "2s");
+    Elections elections = application.runtime().elections();
+    Election billing = application.declared(elections, "billing");
+    LeaderOnlyMethod method = guard(billing);
+    assertThat(billing.awaitLeadership(Duration.ofMinutes(1))).isPresent();
+    CountDownLatch draining = new CountDownLatch(1);
+    billing.subscribe(
+        event -> {
+          if (!billing.isLeader()) {
+            draining.countDown();
+          }
+        });
+
+    assertThatThrownBy(
+            () ->
+                method.call(
+                    () -> {
+                      elections.leave("billing");
+                      draining.await();
+                      return method.call(
+                          () -> {
+                            LeaderCall.current().interruptOnLoss();
+                            return new CountDownLatch(1).await(30, TimeUnit.SECONDS);
+                          });
+                    }))
+        .isInstanceOf(InterruptedException.class);
+  }
+
+  @Test
+  void deliveryDoesNotSkipCallOfAnotherElection() throws Exception {
+    start(false, "1m");
+    LeaderOnlyMethod other = guard(application.runtime().elections().election("other"));
+    application.stop();
+
+    assertThatThrownBy(
+            () ->
+                GuardedCall.ofDelivery(election, "listener", null)
+                    .proceed(() -> other.call(() -> "ran")))
+        .isInstanceOf(NotLeaderException.class);
   }
 }

@@ -35,7 +35,7 @@ class LeaderOnlyInterceptor {
   /** Security comes earlier, at 0; request contexts come at 100 and transactions at 200. */
   static final int OUTSIDE_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 50;
 
-  /** The key of a job's call in the context of its subscription, which outlasts the thread. */
+  /** The key of the outer call in the context of its subscription, which outlasts the thread. */
   private static final String RUN = "io.election.run";
 
   private final ElectionBeans beans;
@@ -59,7 +59,7 @@ class LeaderOnlyInterceptor {
     LeaderOnlyMethod method = method(context);
     GuardedCall run = shared.<Optional<GuardedCall>>getOrElse(RUN, Optional::empty).orElse(null);
     GuardedCall call = run == null ? method.begin() : run.include(method::begin);
-    if (run == null && call.isOfRun()) {
+    if (run == null && call.leads()) {
       shared.put(RUN, Optional.of(call));
       call.onEnd(() -> shared.delete(RUN));
     }

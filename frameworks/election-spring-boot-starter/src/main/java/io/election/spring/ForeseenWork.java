@@ -47,10 +47,11 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
       if (use.isFenced()) {
         advisor.fence(use);
       }
+      // A fenced method without a schedule usually serves a job or a listener, which may be absent.
       if (choice == CampaignChoice.ALWAYS
           || (isJob(use)
               ? present.contains(use) && fires(use)
-              : !consumers.postponeCampaign(use))) {
+              : !consumers.postponeCampaign(use) && !use.isFenced())) {
         Candidacy.use(advisor.election(use));
       }
     }

@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.api.Election;
 import io.election.api.LeaderTask;
+import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Leadership;
 import io.election.api.NotLeaderException;
 import io.election.api.Registration;
@@ -13,7 +14,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -35,6 +35,11 @@ final class LeaderConsumer implements LeaderTask {
   /** A delivery waits so long for the stop to begin, which may need an answer from the broker. */
   private static final Duration TIME_TO_BEGIN_STOP = Duration.ofSeconds(5);
 
+  private static final long LOOK_MILLIS = 200;
+
+  /** An application may restart its container, so a short stop does not count. */
+  private static final int LOOKS_UNTIL_HAND_OVER = 10;
+
   /** The first use enters the election, and registers this task. */
   private final SingletonSupplier<Election> election;
 
@@ -42,14 +47,16 @@ final class LeaderConsumer implements LeaderTask {
   private final SmartLifecycle lifecycle;
   private final String description;
   private final Duration drainTimeout;
-  private final boolean isAutoStartup;
 
   private volatile @Nullable Registration registration;
   private volatile @Nullable Leadership latest;
   private volatile boolean isTaskRunning;
 
-  /** Whether the application had started the container when it was last stopped here. */
-  private volatile boolean wasRunning;
+  /** Whether the container would run without Election. */
+  private volatile boolean isWanted;
+
+  /** Whether a thread of the container may still hold a message. */
+  private volatile boolean mayHoldMessage;
 
   LeaderConsumer(
       ListenerContainer container,
@@ -61,18 +68,18 @@ final class LeaderConsumer implements LeaderTask {
     this.election = SingletonSupplier.of(() -> register(entry.get()));
     this.description = description;
     this.drainTimeout = drainTimeout;
-    this.isAutoStartup = lifecycle.isAutoStartup();
+    this.isWanted = lifecycle.isAutoStartup();
     container.prepare(drainTimeout);
   }
 
   private Election register(Election entered) {
-    registration = entered.runAsLeader(this);
+    registration = entered.runAsLeader(this, OnFailure.RESIGN);
     return entered;
   }
 
   /** Campaigns unless the container is still switched off, and returns whether it campaigns. */
   boolean campaignIfStarted() {
-    boolean isStarted = isAutoStartup || lifecycle.isRunning() || wasRunning;
+    boolean isStarted = isWanted || lifecycle.isRunning();
     if (isStarted) {
       election.obtain();
     }
@@ -87,7 +94,16 @@ final class LeaderConsumer implements LeaderTask {
   public void run(Leadership leadership) throws InterruptedException {
     try {
       start(leadership);
-      new CountDownLatch(1).await();
+      for (int stopped = 0;
+          stopped < LOOKS_UNTIL_HAND_OVER;
+          stopped = lifecycle.isRunning() ? 0 : stopped + 1) {
+        Thread.sleep(LOOK_MILLIS);
+      }
+      isWanted = false;
+      throw new IllegalStateException(
+          "the container of "
+              + description
+              + " has stopped, so this replica offers the leadership to others until it is started again");
     } finally {
       // A broker's client refuses the calls of an interrupted thread.
       Thread.interrupted();
@@ -102,19 +118,23 @@ final class LeaderConsumer implements LeaderTask {
   private synchronized void start(Leadership leadership) {
     latest = leadership;
     isTaskRunning = true;
-    if (isAutoStartup || wasRunning) {
+    mayHoldMessage = true;
+    if (isWanted) {
       LOG.log(Level.INFO, "this replica leads, so it starts the consumer of " + description);
       lifecycle.start();
     }
   }
 
   private synchronized void stop() {
-    wasRunning = lifecycle.isRunning();
-    if (wasRunning) {
+    if (lifecycle.isRunning()) {
+      isWanted = true;
+      mayHoldMessage = true;
       LOG.log(Level.INFO, "stopping the consumer of " + description);
       AtomicBoolean stopped = new AtomicBoolean();
       lifecycle.stop(() -> stopped.set(true));
-      await(drainTimeout, () -> stopped.get() || container.hasStoppedSilently());
+      BooleanSupplier hasStopped = () -> stopped.get() || container.hasStoppedSilently();
+      await(drainTimeout, hasStopped);
+      mayHoldMessage = !hasStopped.getAsBoolean();
     }
   }
 
@@ -125,8 +145,14 @@ final class LeaderConsumer implements LeaderTask {
     }
   }
 
+  /** Returns false if a call on a listener's thread must come from another container. */
+  boolean mayDeliver() {
+    return lifecycle.isRunning() || mayHoldMessage;
+  }
+
   /** Handles one message, on a thread of the container. */
   @Nullable Object deliver(Callable<@Nullable Object> handler) throws Exception {
+    mayHoldMessage = true;
     // If the application has just started the container, the campaign is still undecided.
     LeaderCalls calls = LeaderCalls.of(election.obtain());
     await(drainTimeout, () -> calls == null || !calls.isNew());

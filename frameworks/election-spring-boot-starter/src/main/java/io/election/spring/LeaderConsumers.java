@@ -196,7 +196,9 @@ final class LeaderConsumers
     Advised bean = container.handlers().get(0).bean();
     MethodInterceptor delivery =
         call ->
-            use(bean, call.getMethod()).anyMatch(uses::contains) && ListenerContainer.isDelivering()
+            use(bean, call.getMethod()).anyMatch(uses::contains)
+                    && consumer.mayDeliver()
+                    && ListenerContainer.isDelivering()
                 ? consumer.deliver(() -> LeaderOnlyAdvisor.proceed(call))
                 : call.proceed();
     bean.addAdvice(0, delivery);
@@ -231,6 +233,7 @@ final class LeaderConsumers
     if (event instanceof ContextRefreshedEvent && event.getSource().equals(context)) {
       List<LeaderConsumer> off = new ArrayList<>(consumers);
       off.removeIf(LeaderConsumer::campaignIfStarted);
+      consumers.forEach(LeaderConsumer::stopOnFollower);
       if (!off.isEmpty()) {
         DaemonThreads.named("election-consumer-watch", () -> awaitStarts(off)).start();
       }
@@ -244,7 +247,10 @@ final class LeaderConsumers
   private void awaitStarts(List<LeaderConsumer> off) {
     try {
       while (!off.isEmpty() && !closed.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        off.removeIf(LeaderConsumer::campaignIfStarted);
+        List<LeaderConsumer> started =
+            off.stream().filter(LeaderConsumer::campaignIfStarted).toList();
+        off.removeAll(started);
+        started.forEach(LeaderConsumer::stopOnFollower);
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -44,7 +44,10 @@ final class ReactorCalls {
     return Flux.deferContextual(
         context -> {
           GuardedCall call = begin(guard, context);
-          return follow(begun(guard, call, body), isMono, call, drainTimeout);
+          return follow(begun(guard, call, body), isMono, call, drainTimeout)
+              .contextWrite(
+                  inner ->
+                      inner.hasKey(GuardedCall.class) ? inner : inner.put(GuardedCall.class, call));
         });
   }
 
@@ -71,7 +74,9 @@ final class ReactorCalls {
     return work instanceof Mono ? Mono.fromDirect(runs) : runs;
   }
 
-  /** J13: a guarded publisher inside a run is a part of it, on whatever thread it is subscribed. */
+  /**
+   * J13: a guarded publisher inside a call is a part of it, on whatever thread it is subscribed.
+   */
   private static GuardedCall begin(LeaderOnlyMethod guard, ContextView context) {
     try {
       return context.hasKey(GuardedCall.class)

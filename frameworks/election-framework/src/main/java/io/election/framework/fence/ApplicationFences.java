@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -56,10 +57,12 @@ public final class ApplicationFences {
       String firstMethod, String defaultElection, FenceStore store, TransactionHook hook) {}
 
   private final Supplier<Surroundings> surroundings;
+  private final BooleanSupplier isMember;
   private volatile @Nullable OpenFences opened;
 
   /** Asks for the surroundings at the first fenced method. */
-  public ApplicationFences(Supplier<Surroundings> surroundings) {
+  public ApplicationFences(Supplier<Surroundings> surroundings, BooleanSupplier isMember) {
+    this.isMember = isMember;
     this.surroundings = surroundings;
   }
 
@@ -78,9 +81,10 @@ public final class ApplicationFences {
           "its work may go on in other threads, which the fence does not cover; fence a blocking method that does the writing");
     }
     OpenFences fences = open(description, hooking);
-    String row = election.isEmpty() ? fences.defaultElection() : election;
+
     AtomicBoolean hasWarned = new AtomicBoolean();
     return (call, body) -> {
+      String row = row(election, fences.defaultElection());
       FencedCall fenced = new FencedCall(raise(fences.store(), row, call), fences.hook());
       Object result = fenced.run(body);
       if (!fenced.hadTransaction() && !hasWarned.getAndSet(true)) {
@@ -92,6 +96,16 @@ public final class ApplicationFences {
       }
       return result;
     };
+  }
+
+  /** Among members, a name has other tokens than the default election, even if both read alike. */
+  private String row(String election, String defaultElection) {
+    if (election.isEmpty()) {
+      return defaultElection;
+    }
+    return election.equals(defaultElection) && isMember.getAsBoolean()
+        ? "name:" + election
+        : election;
   }
 
   private static Fence raise(FenceStore store, String election, LeaderCall call) {
@@ -168,6 +182,11 @@ public final class ApplicationFences {
       throw refusal(method, "the application has several data sources" + remedy);
     }
     Optional<String> name = dataSourceName(settings);
+    if (name.isEmpty() && beans == 0 && resources instanceof ApplicationBeans) {
+      // A server's default data source is often a private database, in which no fence would meet
+      // another.
+      throw refusal(method, "the application has no data source bean" + remedy);
+    }
     String missing = name.map(text -> " '" + text + "'").orElse("");
     return resources
         .find(DataSource.class, name)

@@ -1,5 +1,6 @@
 package io.election.quarkus.deployment;
 
+import io.election.api.Fenced;
 import io.election.framework.Candidacy;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.processor.DotNames;
@@ -17,6 +18,8 @@ import org.jboss.jandex.MethodInfo;
 
 /** Finds the elections that a replica uses even if its scheduler is off. */
 record UsesBesideJobs(BeanDiscoveryFinishedBuildItem beans, IndexView index) {
+
+  private static final String NOT_LEADER = "io.election.quarkus.runtime.NotLeader";
 
   /** Returns those of these names, and the empty one, that have no such use. */
   Set<String> missingAmong(Set<String> names) {
@@ -50,9 +53,10 @@ record UsesBesideJobs(BeanDiscoveryFinishedBuildItem beans, IndexView index) {
     }
     // A job that names NotLeader itself would enter only at its first firing.
     if (Stream.of(ElectionProcessor.SCHEDULED, ElectionProcessor.SCHEDULES)
-        .flatMap(kind -> index.getAnnotations(kind).stream())
-        .anyMatch(
-            schedule -> schedule.toString().contains("io.election.quarkus.runtime.NotLeader"))) {
+            .flatMap(kind -> index.getAnnotations(kind).stream())
+            .anyMatch(schedule -> schedule.toString().contains(NOT_LEADER))
+        || index.getKnownUsers(NOT_LEADER).stream()
+            .anyMatch(user -> !isOurs(user.name().toString()))) {
       unused.remove("");
     }
     return unused;
@@ -75,10 +79,11 @@ record UsesBesideJobs(BeanDiscoveryFinishedBuildItem beans, IndexView index) {
                 .anyMatch(this::isCalled));
   }
 
-  /** A build profile may have left the bean out. */
+  /** A build profile may have left the bean out. A fenced method usually serves a job. */
   private boolean isCalled(MethodInfo method) {
     DotName owner = method.declaringClass().name();
-    return !method.hasAnnotation(ElectionProcessor.SCHEDULED)
+    return !method.hasAnnotation(Fenced.class)
+        && !method.hasAnnotation(ElectionProcessor.SCHEDULED)
         && !method.hasAnnotation(ElectionProcessor.SCHEDULES)
         && (Modifier.isStatic(method.flags())
             || beans.getBeans().stream()
