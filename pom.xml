@@ -559,8 +559,10 @@
                 <sourceFileExclude>io/election/engine/named/*</sourceFileExclude>
                 <sourceFileExclude>io/election/framework/**</sourceFileExclude>
                 <sourceFileExclude>io/election/http/**</sourceFileExclude>
+                <sourceFileExclude>io/election/member/keys/CampaignChoice.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/keys/KeyFormat.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/keys/KeySpelling.java</sourceFileExclude>
+                <sourceFileExclude>io/election/member/keys/ListKeys.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/keys/MemberAddresses.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/keys/Settings.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/peer/*</sourceFileExclude>

@@ -24,7 +24,8 @@ class ReleasedJavaApiTest {
           .forEach(lines::add);
     }
 
-    Baseline.ofProject().isKeptBy("java.txt", lines);
+    // JLS 13.4.20: this modifier affects neither compiling nor linking.
+    Baseline.ofProject().isKeptBy("java.txt", lines, line -> line.replace(" synchronized ", " "));
   }
 
   private static Stream<Class<?>> withNested(Class<?> type) {
