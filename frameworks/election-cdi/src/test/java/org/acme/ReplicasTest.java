@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.LeaderOnly;
 import io.election.api.LeadershipAcquired;
+import io.election.api.MembersControl;
+import io.election.fixtures.Awaiting;
 import io.election.fixtures.servers.Ports;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
@@ -82,6 +84,17 @@ class ReplicasTest {
               "election.members.2=127.0.0.1:" + ports.get(1),
               "election.members.3=127.0.0.1:" + ports.get(2)));
     }
+    MembersControl control = members.get(0).select(MembersControl.class).get();
+    Awaiting.await(
+        "the bean reaches the node",
+        () ->
+            members.get(0).select(Election.class).get().leader().isPresent()
+                && control
+                    .init()
+                    .toCompletableFuture()
+                    .join()
+                    .toString()
+                    .contains("founded already"));
 
     await(() -> members.stream().anyMatch(member -> election(member).isLeader()));
 

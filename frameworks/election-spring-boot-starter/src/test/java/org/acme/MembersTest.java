@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.api.MembersControl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -69,13 +70,18 @@ class MembersTest {
     awaitLeader(billing);
     ConfigurableApplicationContext first = awaitLeader(member -> member.getBean(Election.class));
 
+    MembersControl control = first.getBean(MembersControl.class);
     first.stop();
+    assertThat(control.init().toCompletableFuture().join())
+        .asString()
+        .contains("not a running member");
 
     assertThat(awaitLeader(member -> member.getBean(Election.class))).isNotSameAs(first);
     assertThat(awaitLeader(billing)).isNotSameAs(first);
     first.start();
     ElectionMonitor monitor = first.getBean(ElectionMonitor.class);
     await("the member hears a leader again", () -> monitor.status().leader() != null);
+    assertThat(control.init().toCompletableFuture().join()).asString().contains("founded already");
     members.forEach(ConfigurableApplicationContext::close);
   }
 }

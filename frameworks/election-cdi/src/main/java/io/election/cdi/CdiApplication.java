@@ -5,6 +5,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
+import io.election.api.MembersControl;
 import io.election.api.Registration;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
@@ -78,6 +79,7 @@ final class CdiApplication {
     addDefault(missing, Election.class, () -> runtime().election());
     addDefault(missing, Elections.class, () -> runtime().elections());
     addDefault(missing, ElectionMonitor.class, () -> runtime().monitor());
+    addDefault(missing, MembersControl.class, () -> runtime().members());
     for (String written : found.names().keySet()) {
       if (!found.hasOwn(written)) {
         missing.add(

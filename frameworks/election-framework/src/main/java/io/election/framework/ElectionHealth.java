@@ -4,6 +4,8 @@ import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
 import io.election.api.Leader;
+import io.election.member.runtime.MemberRuntime;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * replica whose server or peers are away: that concerns all replicas at once, and none would serve
  * any request.
  *
- * @param isUp false only for a fault of this member that does not end by waiting for others
+ * @param isUp false for a fault of this replica, and for a member that is not admitted yet
  * @param details strings, numbers and booleans, in the order for people
  */
 public record ElectionHealth(boolean isUp, Map<String, Object> details) {
@@ -28,7 +30,12 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
           Impediment.Kind.STORE,
           Impediment.Kind.STALL,
           Impediment.Kind.TOLD_TO_STOP,
-          Impediment.Kind.SUPERSEDED);
+          Impediment.Kind.SUPERSEDED,
+          Impediment.Kind.NO_MEMBER,
+          Impediment.Kind.OTHER_DIRECTORY,
+          Impediment.Kind.LEARNING);
+
+  private static final Duration SHORTEST_SEARCH = Duration.ofSeconds(10);
 
   /** Looks at an election. It answers from memory. */
   public static ElectionHealth of(ElectionMonitor monitor) {
@@ -42,7 +49,22 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
     if (leader != null) {
       details.put("leader", leader.id());
     }
-    return of(status.impediment(), OWN_FAULTS, details);
+    return searchesForCluster(status)
+        ? of(MemberRuntime.impediment(status), EnumSet.allOf(Impediment.Kind.class), details)
+        : of(status.impediment(), OWN_FAULTS, details);
+  }
+
+  /**
+   * A member with a new data directory may have lost its vote (rule C11), and learns that from its
+   * peers. It gives up if they stay away: at a first deployment, they may start only when it is
+   * ready.
+   */
+  private static boolean searchesForCluster(ElectionStatus status) {
+    long heard = status.members().stream().filter(ElectionStatus.MemberStatus::reachable).count();
+    return status.configuration().birth() == 0
+        && !status.members().isEmpty()
+        && heard <= status.members().size() / 2
+        && (status.impediment() == null || status.uptime().compareTo(SHORTEST_SEARCH) < 0);
   }
 
   /** Adds the overdue jobs. They turn no replica down, since a restart of all would not help. */

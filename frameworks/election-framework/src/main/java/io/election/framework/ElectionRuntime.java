@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
+import io.election.api.MembersControl;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
@@ -138,6 +139,15 @@ public final class ElectionRuntime {
   /** Returns the monitor of the default election. */
   public ElectionMonitor monitor() {
     return monitor;
+  }
+
+  /** Returns the control of the members. It refuses while this replica is not a running member. */
+  public MembersControl members() {
+    return new RuntimeMembers(this::runningMembers);
+  }
+
+  private synchronized Optional<MembersControl> runningMembers() {
+    return participant == null ? Optional.empty() : participant.members();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
 import io.election.api.HandOverResult;
+import io.election.api.MembersControl;
 import io.election.api.lease.LeaseException;
 import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
@@ -27,13 +28,15 @@ import java.util.function.Supplier;
  * @param transfer hands the default election over; see {@link ElectionRuntime#transfer}
  * @param close drains, releases and frees all resources
  * @param jobs is empty without a job store
+ * @param members is empty unless this replica is a member
  */
 record Participant(
     Supplier<Entered> watch,
     Supplier<Elections> elections,
     Consumer<String> transfer,
     Runnable close,
-    Optional<JobDriver> jobs) {
+    Optional<JobDriver> jobs,
+    Optional<MembersControl> members) {
 
   /** The default election and its monitor. */
   record Entered(Election election, ElectionMonitor monitor) {}
@@ -44,7 +47,8 @@ record Participant(
         node::elections,
         target -> transfer(node.control(), target),
         node::close,
-        Optional.empty());
+        Optional.empty(),
+        Optional.of(node.members()));
   }
 
   /** Leaves the node running after the drain: the next leader may need its vote. */
@@ -54,7 +58,8 @@ record Participant(
         named::get,
         target -> transfer(node.control(), target),
         named::drain,
-        Optional.empty());
+        Optional.empty(),
+        Optional.of(node.control()));
   }
 
   static Participant of(ElectionClient client, String name) {
@@ -70,6 +75,7 @@ record Participant(
               "a client of a cluster cannot choose the next leader; use the command `election elections`");
         },
         client::close,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -91,7 +97,8 @@ record Participant(
         () -> client,
         target -> transfer(client, name, target),
         client::close,
-        client.jobDriver());
+        client.jobDriver(),
+        Optional.empty());
   }
 
   private static void transfer(ElectionControl control, String target) {

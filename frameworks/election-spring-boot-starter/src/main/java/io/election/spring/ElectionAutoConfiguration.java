@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
+import io.election.api.MembersControl;
 import io.election.framework.ElectionRuntime;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
@@ -63,6 +64,13 @@ public class ElectionAutoConfiguration {
   @ConditionalOnMissingBean
   Elections elections(RuntimeHolder holder) {
     return holder.application().runtime().elections();
+  }
+
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  MembersControl electionMembersControl(RuntimeHolder holder) {
+    return holder.application().runtime().members();
   }
 
   @Bean
