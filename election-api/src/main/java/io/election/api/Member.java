@@ -83,6 +83,11 @@ public record Member(
     return List.of("localhost", "127.0.0.1", "::1").contains(lower) ? "localhost" : lower;
   }
 
+  /** Whether its host is {@code 0.0.0.0} or {@code ::}, at which no other machine can reach it. */
+  public boolean hasWildcardAddress() {
+    return host.chars().allMatch(character -> "0.:".indexOf(character) >= 0);
+  }
+
   /** Whether it counts in elections. */
   public boolean votes() {
     return kind != Kind.LEARNER;

@@ -16,8 +16,19 @@ final class Addresses {
   private final List<Member> files;
   private final Map<Integer, Candidates> byId = new ConcurrentHashMap<>();
 
-  /** Where a member is called, and where it would be called next. */
-  private record Candidates(Member called, Member other) {}
+  /** Where a member is called, and where it would be called next, under this entry of the list. */
+  private record Candidates(Member called, Member other, Member listed) {
+
+    /** A wildcard address is used only if there is no other. */
+    static Candidates of(Member listed, Member filed) {
+      Member first = listed.hasWildcardAddress() ? filed : listed;
+      return new Candidates(first, filed.hasWildcardAddress() ? first : filed, listed);
+    }
+
+    Candidates swapped() {
+      return new Candidates(other, called, listed);
+    }
+  }
 
   /**
    * @param files the members with the addresses that this node is configured with
@@ -35,13 +46,34 @@ final class Addresses {
       byId.compute(
           listed.id(),
           (id, known) ->
-              known != null && isAmong(listed, known) ? known : new Candidates(listed, filed));
+              known != null && known.listed().address().equals(listed.address())
+                  ? known
+                  : Candidates.of(listed, filed));
     }
   }
 
-  private static boolean isAmong(Member listed, Candidates known) {
-    return listed.address().equals(known.called().address())
-        || listed.address().equals(known.other().address());
+  /** Returns the addresses to try if the list and the files disagree; otherwise none. */
+  List<Member> inDoubt(int id) {
+    Candidates known = byId.get(id);
+    if (known == null) {
+      return List.of();
+    }
+    if (!known.called().address().equals(known.other().address())) {
+      return List.of(known.called(), known.other());
+    }
+    return known.called().address().equals(known.listed().address())
+        ? List.of()
+        : List.of(known.called());
+  }
+
+  /** A call has reached a member at this address. An unknown address replaces only a wildcard. */
+  void reached(Member member) {
+    byId.computeIfPresent(
+        member.id(),
+        (id, known) ->
+            known.called().hasWildcardAddress()
+                ? Candidates.of(known.listed(), member)
+                : known.other().address().equals(member.address()) ? known.swapped() : known);
   }
 
   /**
@@ -71,8 +103,6 @@ final class Addresses {
       return;
     }
     byId.computeIfPresent(
-        member.id(),
-        (id, known) ->
-            known.called() == member ? new Candidates(known.other(), known.called()) : known);
+        member.id(), (id, known) -> known.called() == member ? known.swapped() : known);
   }
 }

@@ -1,5 +1,6 @@
 package io.election.engine.driver;
 
+import io.election.api.Configuration;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Leader;
@@ -67,6 +68,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
   private final ApplicationWork work;
   private final LiveElection election;
   private final Addresses addresses;
+  private final AddressCheck addressCheck;
   private final ElectionLog log;
   private final ElectionMeter meter;
   private final ElectionCourse course;
@@ -163,6 +165,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
             nodeStarted(machine.view()),
             () -> driver.control().resign());
     this.addresses = new Addresses(node.members(), restored.state().configuration());
+    this.addressCheck = new AddressCheck(self, addresses, transport, driver.control());
     this.election =
         new LiveElection(
             node,
@@ -194,6 +197,11 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
    */
   public void keepSupersessionBy(Consumer<@Nullable Supersession> keeper) {
     supersessions = keeper;
+  }
+
+  /** Returns the current list of members, at less cost than a status. */
+  public Configuration configuration() {
+    return driver.shown().view().configuration();
   }
 
   /** Sets the node going. To be called once. */
@@ -337,6 +345,7 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
           addresses.learn(known.configuration());
         }
       }
+      addressCheck.stepped(input, driver.shown().view(), nowNanos);
       driver.shown().draining(driver.drainUntilNanos() != null);
       endReportOfDrain(nowNanos);
     }

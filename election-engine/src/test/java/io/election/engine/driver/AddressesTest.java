@@ -44,4 +44,11 @@ class AddressesTest {
 
     assertThat(addresses.of(2)).isEqualTo(called);
   }
+
+  @Test
+  void aMemberThatIsMovedToTheAddressInTheFilesIsPublishedThere() {
+    addresses.learn(Configuration.first(List.of(Member.of(2, "10.0.0.2:7101"))));
+
+    assertThat(addresses.of(2).address()).isEqualTo("10.0.0.2:7101");
+  }
 }
