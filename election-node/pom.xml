@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>election.node</module.name>
-    <slow.tests>ElectionNodeTest</slow.tests>
+    <slow.tests>ElectionNodeTest,CertifiedMembersTest,OperatedMembersTest,PublishedAddressesTest</slow.tests>
     <smoke.its>PlainMembersIT</smoke.its>
   </properties>
 

@@ -8,6 +8,7 @@ import io.election.fixtures.certificates.CertificateAuthority.Identity;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -62,18 +63,20 @@ class MutualTlsIT {
     return identity;
   }
 
-  private void start(int node) {
+  private void start(int node, String... more) {
     String[] settings =
-        Stream.of(
-                NodeJar.mixedTransports(node),
-                "election.heartbeat-interval=500ms",
-                "election.timeout.min=6s",
-                "election.timeout.max=10s",
-                "election.security.tls-configuration=peers",
-                "quarkus.tls.peers.key-store.pem.0.cert=node-%d.crt".formatted(node),
-                "quarkus.tls.peers.key-store.pem.0.key=node-%d.key".formatted(node),
-                "quarkus.tls.peers.trust-store.pem.certs=ca.crt",
-                "quarkus.tls.peers.reload-period=2s")
+        Stream.concat(
+                Stream.of(more),
+                Stream.of(
+                    NodeJar.mixedTransports(node),
+                    "election.heartbeat-interval=500ms",
+                    "election.timeout.min=6s",
+                    "election.timeout.max=10s",
+                    "election.security.tls-configuration=peers",
+                    "quarkus.tls.peers.key-store.pem.0.cert=node-%d.crt".formatted(node),
+                    "quarkus.tls.peers.key-store.pem.0.key=node-%d.key".formatted(node),
+                    "quarkus.tls.peers.trust-store.pem.certs=ca.crt",
+                    "quarkus.tls.peers.reload-period=2s"))
             .map(setting -> "-D" + setting)
             .toArray(String[]::new);
     running.put(node, NodeJar.run(directory, NodeJar.node(node, ports, settings)));
@@ -86,6 +89,19 @@ class MutualTlsIT {
     strangersChangeNothing(leader);
     handsOverAndFailsOver(leader);
     assertThat(running.values()).noneMatch(node -> node.output().contains("by the transport"));
+  }
+
+  @Test
+  @Tag("long")
+  void membersWithCertificatesForTheirHostElectAndHandOverAndFailOver() throws Exception {
+    authority.write(directory.resolve("ca.crt"));
+    Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef");
+    for (int node = 1; node <= NODES; node++) {
+      authority.issue(ADDRESS).write(directory, "node-" + node);
+      start(node, "election.security.shared-secret-file=" + secret);
+    }
+
+    handsOverAndFailsOver(observer.awaitAgreement(running));
   }
 
   private void strangersChangeNothing(NodeAnswer leader) throws IOException {
@@ -245,7 +261,7 @@ class MutualTlsIT {
     assertThat(running.get(2).exitCode()).isEqualTo(1);
     assertThat(running.get(2).errors())
         .isEqualTo(
-            "election: cannot start: the certificate of quarkus.tls.peers names node-1 and not node-2; give this node one with the DNS name node-2\n");
+            "election: cannot start: the certificate of quarkus.tls.peers names node-1 and not node-2; give this node one with the DNS name node-2 or its host name; one that covers other members too needs a shared secret\n");
     assertThat(directory.resolve("data")).doesNotExist();
   }
 

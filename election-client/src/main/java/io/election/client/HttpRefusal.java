@@ -65,7 +65,12 @@ record HttpRefusal(URI url, String path, int httpStatus, JsonValue problem) {
       case HttpURLConnection.HTTP_FORBIDDEN -> failure(Problem.LOGIN_REFUSED, words());
       case HttpURLConnection.HTTP_NOT_FOUND ->
           failure(
-              Problem.NOT_OFFERED, "does not offer " + path + ", it may be of an older version");
+              Problem.NOT_OFFERED,
+              "does not offer "
+                  + path
+                  + (reason().equals("EMBEDDED")
+                      ? ": " + words()
+                      : ", it may be of an older version"));
       case HttpURLConnection.HTTP_CONFLICT -> conflict();
       case HttpURLConnection.HTTP_PRECON_FAILED ->
           failure(

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeAccess {
 
   /** As nobody; of nodes with https those are trusted that Java trusts. */
-  public static final NodeAccess ANONYMOUS = new NodeAccess(null, null, null, "", "");
+  public static final NodeAccess ANONYMOUS = new NodeAccess(null, null, null, null, "", "");
 
   /** The longest wait for the connection of a stream. */
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -74,6 +74,7 @@ public final class NodeAccess {
     }
   }
 
+  private final @Nullable SharedSecret operatorSecret;
   private final String loginAdvice;
   private final String trustAdvice;
 
@@ -81,11 +82,13 @@ public final class NodeAccess {
       @Nullable Supplier<String> authorization,
       @Nullable Set<String> hosts,
       @Nullable Supplier<Tls> tls,
+      @Nullable SharedSecret operatorSecret,
       String loginAdvice,
       String trustAdvice) {
     this.authorization = authorization;
     this.hosts = hosts;
     this.tls = tls;
+    this.operatorSecret = operatorSecret;
     this.loginAdvice = loginAdvice;
     this.trustAdvice = trustAdvice;
   }
@@ -150,8 +153,20 @@ public final class NodeAccess {
     return with(secret::login);
   }
 
+  /**
+   * Signs requests to members that run in an application without Quarkus, which allows controlling
+   * them. The secret is never sent, so {@link #onlyAt} does not limit it. Other nodes need a login.
+   */
+  public NodeAccess withOperatorSecret(SharedSecret secret) {
+    return new NodeAccess(authorization, hosts, tls, secret, loginAdvice, trustAdvice);
+  }
+
+  @Nullable SharedSecret operatorSecret() {
+    return operatorSecret;
+  }
+
   private NodeAccess with(Supplier<String> header) {
-    return new NodeAccess(header, hosts, tls, loginAdvice, trustAdvice);
+    return new NodeAccess(header, hosts, tls, operatorSecret, loginAdvice, trustAdvice);
   }
 
   /**
@@ -160,7 +175,7 @@ public final class NodeAccess {
    */
   public NodeAccess onlyAt(Collection<URI> nodes) {
     Set<String> named = nodes.stream().map(NodeAccess::hostOf).collect(Collectors.toSet());
-    return new NodeAccess(authorization, named, tls, loginAdvice, trustAdvice);
+    return new NodeAccess(authorization, named, tls, operatorSecret, loginAdvice, trustAdvice);
   }
 
   /** All names by which a machine calls itself are one. */
@@ -183,7 +198,8 @@ public final class NodeAccess {
   public NodeAccess withCertificates(
       @Nullable String authority, @Nullable String certificate, @Nullable String privateKey) {
     Tls fixed = tls(authority, certificate, privateKey, text -> TextFile.of("the text", text));
-    return new NodeAccess(authorization, hosts, () -> fixed, loginAdvice, trustAdvice);
+    return new NodeAccess(
+        authorization, hosts, () -> fixed, operatorSecret, loginAdvice, trustAdvice);
   }
 
   /**
@@ -198,7 +214,7 @@ public final class NodeAccess {
         Reloading.of(
             Stream.of(authority, certificate, privateKey).filter(Objects::nonNull).toList(),
             files -> tls(authority, certificate, privateKey, files));
-    return new NodeAccess(authorization, hosts, current, loginAdvice, trustAdvice);
+    return new NodeAccess(authorization, hosts, current, operatorSecret, loginAdvice, trustAdvice);
   }
 
   private static <S> Tls tls(
@@ -245,7 +261,7 @@ public final class NodeAccess {
    * @param trust for who does not trust a node
    */
   public NodeAccess withAdvice(String login, String trust) {
-    return new NodeAccess(authorization, hosts, tls, "; " + login, "; " + trust);
+    return new NodeAccess(authorization, hosts, tls, operatorSecret, "; " + login, "; " + trust);
   }
 
   /** The header {@code Authorization} of a request to this node; null for none. */

@@ -1,8 +1,10 @@
 package io.election.client;
 
 import io.election.api.Role;
+import io.election.api.internal.OperatorSignature;
 import io.election.api.json.JsonValue;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.transport.SharedSecret;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
@@ -400,9 +402,8 @@ public final class NodeClient {
       String method, String path, @Nullable JsonValue order, Duration patience)
       throws NodeException {
     try {
-      byte[] body = order == null ? new byte[0] : order.toString().getBytes(StandardCharsets.UTF_8);
-      HttpURLConnection connection = connect(path, patience);
-      connection.setRequestMethod(method);
+      byte[] body = bytesOf(order);
+      HttpURLConnection connection = prepare(method, path, order, patience);
       connection.setFixedLengthStreamingMode(body.length);
       send(connection, body);
       if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
@@ -438,10 +439,9 @@ public final class NodeClient {
       Predicate<Answer> isOfFollower)
       throws NodeException {
     try {
-      HttpURLConnection connection = connect(path, patience);
-      connection.setRequestMethod(method);
+      HttpURLConnection connection = prepare(method, path, order, patience);
       if (order != null) {
-        send(connection, order.toString().getBytes(StandardCharsets.UTF_8));
+        send(connection, bytesOf(order));
       }
       return receive(connection, isOfFollower);
     } catch (IOException exception) {
@@ -475,6 +475,29 @@ public final class NodeClient {
       }
       return answer;
     }
+  }
+
+  private static byte[] bytesOf(@Nullable JsonValue order) {
+    return order == null ? new byte[0] : order.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Signs the request if there is a secret, and the node offers a challenge. */
+  private HttpURLConnection prepare(
+      String method, String path, @Nullable JsonValue order, Duration patience) throws IOException {
+    HttpURLConnection connection = connect(path, patience);
+    connection.setRequestMethod(method);
+    SharedSecret secret = access.operatorSecret();
+    if (secret != null) {
+      Duration wait = patience.compareTo(HAND_OVER_TIMEOUT) < 0 ? patience : HAND_OVER_TIMEOUT;
+      Answer offer = receive(connect(OperatorSignature.CHALLENGE_PATH, wait), answer -> false);
+      String challenge = NodeJson.object(offer.body()).get("challenge").text();
+      if (challenge.matches("[0-9a-f]{32}")) {
+        connection.setRequestProperty(
+            OperatorSignature.HEADER,
+            OperatorSignature.of(secret.bytes().get(0), challenge, method, path, bytesOf(order)));
+      }
+    }
+    return connection;
   }
 
   private HttpURLConnection connect(String path, Duration patience) throws IOException {

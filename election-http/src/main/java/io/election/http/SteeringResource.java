@@ -2,15 +2,7 @@ package io.election.http;
 
 import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
-import io.election.api.ElectionStatus;
-import io.election.api.ElectionStatus.MemberStatus;
-import io.election.api.HandOverResult;
-import io.election.api.HandOverResult.HandedOver;
-import io.election.api.HandOverResult.NotHandedOver;
-import io.election.api.HandOverResult.NotLeading;
-import io.election.api.HandOverResult.UnknownMember;
-import io.election.api.Leader;
-import io.election.api.internal.StatusDocument;
+import io.election.api.internal.OperatorRoutes;
 import io.election.http.access.Demand;
 import io.election.http.access.Takes;
 import io.election.http.json.Json;
@@ -27,10 +19,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +38,11 @@ public class SteeringResource {
   private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
   private final ElectionControl control;
-  private final ElectionMonitor monitor;
+  private final OperatorRoutes routes;
 
   SteeringResource(ElectionControl control, ElectionMonitor monitor) {
     this.control = control;
-    this.monitor = monitor;
+    this.routes = new OperatorRoutes(monitor);
   }
 
   /** Hands leadership to the member {@code to}, or to the best follower. */
@@ -60,13 +50,7 @@ public class SteeringResource {
   @Path("/transfer")
   public Uni<Response> transfer(
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
-    JsonFields fields = read(contentType, body);
-    fields.allowOnly("to");
-    if (fields.has("to")) {
-      int member = fields.id("to");
-      return answer(() -> control.transfer(member));
-    }
-    return answer(control::transfer);
+    return answer(() -> routes.transfer(control, read(contentType, body).toValue()));
   }
 
   /** Hands leadership to the best follower. */
@@ -74,8 +58,7 @@ public class SteeringResource {
   @Path("/resign")
   public Uni<Response> resign(
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
-    read(contentType, body).allowOnly();
-    return answer(control::resign);
+    return answer(() -> routes.resign(control, read(contentType, body).toValue()));
   }
 
   /** From now on this node does not stand. */
@@ -83,9 +66,8 @@ public class SteeringResource {
   @Path("/pause")
   public Response pause(
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
-    read(contentType, body).allowOnly();
-    control.pause();
-    return Json.ok(Json.object().put("paused", true)).build();
+    return toHttp(
+        checked(() -> routes.setPaused(control, true, read(contentType, body).toValue())));
   }
 
   /** From now on this node stands again. */
@@ -93,9 +75,8 @@ public class SteeringResource {
   @Path("/resume")
   public Response resume(
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
-    read(contentType, body).allowOnly();
-    control.resume();
-    return Json.ok(Json.object().put("paused", false)).build();
+    return toHttp(
+        checked(() -> routes.setPaused(control, false, read(contentType, body).toValue())));
   }
 
   /** No body says the same as an empty object, whatever type a client gives to nothing. */
@@ -107,50 +88,24 @@ public class SteeringResource {
     return Json.read(body);
   }
 
-  private Uni<Response> answer(Supplier<CompletionStage<HandOverResult>> handOver) {
-    return Uni.createFrom().completionStage(handOver).map(this::toHttp);
+  static Uni<Response> answer(Supplier<CompletionStage<OperatorRoutes.Result>> route) {
+    return Uni.createFrom().completionStage(checked(route)).map(SteeringResource::toHttp);
   }
 
-  private Response toHttp(HandOverResult result) {
-    if (result instanceof HandedOver handedOver) {
-      return Json.ok(
-              Json.object().put("leaderId", handedOver.leaderId()).put("term", handedOver.term()))
-          .build();
+  private static <T> T checked(Supplier<T> route) {
+    try {
+      return route.get();
+    } catch (IllegalArgumentException wrongBody) {
+      throw new UnreadableMessageException(String.valueOf(wrongBody.getMessage()));
     }
-    if (result instanceof NotLeading) {
-      return notLeading(monitor.status());
-    }
-    if (result instanceof UnknownMember unknown) {
-      return new Problem(404, unknownMember(unknown.id(), monitor.status())).toResponse();
-    }
-    return new Problem(504, ((NotHandedOver) result).reason()).toResponse();
   }
 
-  static Response notLeading(ElectionStatus status) {
-    Leader leader = status.leader();
-    String detail =
-        leader == null || leader.id().equals(String.valueOf(status.nodeId()))
-            ? String.format(
-                Locale.ROOT, "node %d does not lead, or is already handing over", status.nodeId())
-            : String.format(
-                Locale.ROOT,
-                "node %d does not lead; node %s at %s does",
-                status.nodeId(),
-                leader.id(),
-                leader.address());
-    Problem problem = new Problem(409, detail);
-    return problem.toResponse(problem.toJson().setAll(Json.object(StatusDocument.leader(leader))));
-  }
-
-  static String unknownMember(int id, ElectionStatus status) {
-    return String.format(
-        Locale.ROOT,
-        "node %d is not a member; the members are %s",
-        id,
-        status.members().stream()
-            .map(MemberStatus::id)
-            .map(String::valueOf)
-            .collect(Collectors.joining(", ")));
+  static Response toHttp(OperatorRoutes.Result result) {
+    if (result.status() == 200) {
+      return Json.ok(Json.object(result.body())).build();
+    }
+    Problem problem = new Problem(result.status(), result.body().get("detail").text());
+    return problem.toResponse(problem.toJson().setAll(Json.object(result.body())));
   }
 
   /** Declared here and not in a provider: it must not see a host application's exceptions. */

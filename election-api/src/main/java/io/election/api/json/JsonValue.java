@@ -70,6 +70,13 @@ public final class JsonValue {
     throw new IllegalArgumentException("JSON has no value of " + value.getClass());
   }
 
+  /** Returns an object with the members of this one, followed by those of the other. */
+  public JsonValue with(JsonValue other) {
+    Map<String, JsonValue> all = new LinkedHashMap<>(members());
+    all.putAll(other.members());
+    return new JsonValue(all);
+  }
+
   /** Returns a member of this object, or the JSON null if there is no such member. */
   public JsonValue get(String name) {
     return members().getOrDefault(name, NULL);

@@ -1,5 +1,7 @@
 package io.election.api.transport;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -22,6 +24,8 @@ public final class MemberCertificate {
   /** The type of a DNS name among the subject alternative names (RFC 5280 §4.2.1.6). */
   private static final int DNS_NAME = 2;
 
+  private static final int IP_ADDRESS = 7;
+
   private static final Pattern NAME = Pattern.compile("node-[1-9][0-9]*");
 
   private final X509Certificate certificate;
@@ -43,6 +47,30 @@ public final class MemberCertificate {
   /** Whether it belongs to a member, whichever that is. */
   public boolean namesMember() {
     return names().stream().anyMatch(name -> NAME.matcher(name).matches());
+  }
+
+  /**
+   * Whether a host name or an IP address is among its subject alternative names.
+   *
+   * @param byWildcard whether {@code *} may stand for the first label of a name
+   */
+  public boolean covers(String host, boolean byWildcard) {
+    boolean isAddress = host.matches("[0-9.]+|.*:.*");
+    String exact = host.contains(":") ? fullForm(host) : host;
+    String wildcard = byWildcard ? exact.replaceFirst("^[^.]+\\.", "*.") : exact;
+    return alternativeNames().stream()
+        .filter(name -> name.get(0).equals(isAddress ? IP_ADDRESS : DNS_NAME))
+        .map(name -> (String) name.get(1))
+        .anyMatch(name -> name.equalsIgnoreCase(exact) || name.equalsIgnoreCase(wildcard));
+  }
+
+  /** The brackets rule out a name look-up. */
+  private static String fullForm(String ipv6) {
+    try {
+      return InetAddress.getAllByName("[" + ipv6 + "]")[0].getHostAddress();
+    } catch (UnknownHostException malformed) {
+      return ipv6;
+    }
   }
 
   /** Whether it is valid at this time. A connection may be older than the end of a certificate. */

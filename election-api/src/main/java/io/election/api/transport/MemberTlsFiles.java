@@ -28,24 +28,31 @@ public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities
    * @throws IllegalArgumentException if they cannot be used; one line names the file and the cause
    */
   public Reloading<SSLContext> open(int nodeId) {
+    return open(nodeId, KnownMembers.ANY);
+  }
+
+  /** The same for any certificate that {@link KnownMembers#acceptOwn} accepts. */
+  public Reloading<SSLContext> open(int nodeId, KnownMembers members) {
     return Reloading.of(
         List.of(certificate, privateKey, authorities),
         files ->
             context(
                 nodeId,
+                members,
                 files.apply(certificate),
                 files.apply(privateKey),
                 files.apply(authorities)));
   }
 
-  private static SSLContext context(int nodeId, TextFile own, TextFile key, TextFile trusted) {
+  private static SSLContext context(
+      int nodeId, KnownMembers members, TextFile own, TextFile key, TextFile trusted) {
     List<X509Certificate> chain = Pem.certificates(own);
     MemberCertificate leaf = new MemberCertificate(chain.get(0));
-    if (!leaf.names(nodeId)) {
+    if (!members.acceptOwn(leaf, nodeId)) {
       throw own.refusal(
           String.format(
               Locale.ROOT,
-              "names %s; give this node a certificate with the DNS name %s",
+              "names %s; give this node a certificate with the DNS name %s or its host name; one that covers other members too needs a shared secret",
               leaf.description(),
               MemberCertificate.nameOf(nodeId)));
     }

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.node.ContainerNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.election.api.internal.FieldErrors;
 import io.election.api.json.JsonValue;
 import jakarta.ws.rs.NotSupportedException;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -206,7 +207,7 @@ public final class Json {
     } catch (MismatchedInputException e) {
       // A tree takes any value, so a key that stands twice is all that can mismatch.
       throw new UnreadableMessageException(
-          JsonFields.quoted(parser.currentName()) + " appears twice");
+          FieldErrors.quoted(parser.currentName()) + " appears twice");
     }
   }
 }

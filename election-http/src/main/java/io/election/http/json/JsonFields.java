@@ -3,14 +3,15 @@ package io.election.http.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.Configuration;
+import io.election.api.internal.FieldErrors;
+import io.election.api.json.JsonValue;
 import io.election.api.transport.ClusterId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * over, so that a node of the next version may send more than this one knows.
  */
 public final class JsonFields {
-
-  /** What may be shown of a stranger's words, in a log or on a terminal. */
-  private static final Pattern HARMLESS = Pattern.compile("[ -~]{1,60}");
 
   private final ObjectNode object;
   private final Supplier<String> path;
@@ -61,23 +59,26 @@ public final class JsonFields {
         .forEachRemaining(
             name -> {
               if (!names.contains(name)) {
-                throw new UnreadableMessageException(
-                    String.format(
-                        Locale.ROOT,
-                        "%s is not known here; %s",
-                        quoted(path.get() + name),
-                        names.isEmpty()
-                            ? "this request has no fields"
-                            : "there is only \"" + String.join("\", \"", names) + "\""));
+                throw new UnreadableMessageException(FieldErrors.unknown(path.get() + name, known));
               }
             });
   }
 
-  /** A field's name that a stranger chose, to be shown to people. */
-  static String quoted(@Nullable String name) {
-    return name != null && HARMLESS.matcher(name).matches()
-        ? "\"" + name + "\""
-        : "a field with a long or unprintable name";
+  /** Returns the fields without Jackson. Only strings, flags and ints keep their values. */
+  public JsonValue toValue() {
+    return JsonValue.object(
+        object.properties().stream()
+            .flatMap(field -> Stream.of(field.getKey(), scalar(field.getValue())))
+            .toArray());
+  }
+
+  private static Object scalar(JsonNode value) {
+    if (value.isInt()) {
+      return value.intValue();
+    } else if (value.isBoolean()) {
+      return value.booleanValue();
+    }
+    return value.isTextual() ? value.textValue() : JsonValue.object();
   }
 
   /** The fields of an object that may be left out; null says the same as leaving it out. */
@@ -251,10 +252,7 @@ public final class JsonFields {
   }
 
   private UnreadableMessageException wrong(String name, @Nullable JsonNode value, String expected) {
-    String field = "\"" + path.get() + name + "\"";
     return new UnreadableMessageException(
-        value == null
-            ? field + " is missing; it must be " + expected
-            : field + " must be " + expected);
+        FieldErrors.wrong(path.get() + name, value != null, expected));
   }
 }

@@ -1,7 +1,5 @@
 package io.election.member.runtime;
 
-import io.election.api.ElectionStatus;
-import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Elections;
 import io.election.api.named.Client;
 import io.election.api.thread.DaemonThreads;
@@ -67,14 +65,8 @@ public final class MemberElections {
       if (isClosed) {
         throw new IllegalStateException("the node is closed");
       }
-      ElectionStatus status = node.monitor().status();
-      String address =
-          status.members().stream()
-              .filter(MemberStatus::self)
-              .map(MemberStatus::address)
-              .findFirst()
-              .orElse("");
-      client = opener.apply(route.get().name(String.valueOf(status.nodeId())).address(address));
+      String name = String.valueOf(node.monitor().status().nodeId());
+      client = opener.apply(route.get().name(name).address(node.ownAddress()));
     }
     return client;
   }

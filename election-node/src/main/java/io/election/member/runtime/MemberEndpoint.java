@@ -16,14 +16,18 @@ import java.util.Optional;
  *
  * @param address empty if a server of the application owns the port, or the member is alone
  * @param tls empty without TLS
- * @param protectsReads whether the status needs a login, which nobody has at this port
+ * @param protectsReads whether the status needs the members' credentials
+ * @param opensSteering whether everybody may control a member that has no credentials
  */
 public record MemberEndpoint(
-    Optional<InetSocketAddress> address, Optional<MemberTlsFiles> tls, boolean protectsReads) {
+    Optional<InetSocketAddress> address,
+    Optional<MemberTlsFiles> tls,
+    boolean protectsReads,
+    boolean opensSteering) {
 
   /** The member opens no port. */
   public static final MemberEndpoint NONE =
-      new MemberEndpoint(Optional.empty(), Optional.empty(), false);
+      new MemberEndpoint(Optional.empty(), Optional.empty(), false, false);
 
   static final String LISTEN = "election.listen";
   static final String CERTIFICATE = "election.security.certificate";
@@ -54,7 +58,8 @@ public record MemberEndpoint(
             keys.optional(LISTEN, KeyFormat::listenAddress)
                 .orElseGet(() -> defaultAddress(host, self, members))),
         tls(keys),
-        keys.flag("election.security.protect-reads"));
+        keys.flag("election.security.protect-reads"),
+        keys.flag("election.security.open-steering"));
   }
 
   private static void refuse(Settings keys, String key, String reason) {

@@ -1,17 +1,22 @@
 package io.election.member.runtime;
 
 import io.election.api.Election;
+import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.HandOverResult;
 import io.election.api.Impediment;
+import io.election.api.Member;
 import io.election.api.MembersChanged;
+import io.election.api.MembersControl;
 import io.election.api.file.Reloading;
+import io.election.api.internal.OperatedNode;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.LocalNode;
 import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerTransport;
@@ -27,7 +32,10 @@ import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.peer.ObservedTransport;
 import io.election.tasks.ListenerFailures;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -93,6 +101,7 @@ public final class MemberRuntime implements AutoCloseable {
     }
     NodeTokenFloor floor = new NodeTokenFloor(configuration.tokenFloor());
     this.configuration = configuration;
+    KnownMembers known = configuration.security().members();
     Optional<Reloading<SSLContext>> openedTls = Optional.empty();
     PeerTransport openedTransport = null;
     ElectionStore openedStore = null;
@@ -111,7 +120,10 @@ public final class MemberRuntime implements AutoCloseable {
       try {
         tls =
             openedTls =
-                configuration.endpoint().tls().map(files -> files.open(configuration.nodeId()));
+                configuration
+                    .endpoint()
+                    .tls()
+                    .map(files -> files.open(configuration.nodeId(), known));
         transport =
             openedTransport =
                 transportFactory.open(configuration.transportSettings(), new Receiver());
@@ -144,6 +156,9 @@ public final class MemberRuntime implements AutoCloseable {
               metrics.electionMeter(),
               random,
               application);
+      if (known instanceof MemberIdentities identities) {
+        identities.follow(loop::configuration);
+      }
       warmUp = configuration.warmsUp() ? new EngineWarmUp(configuration.nodeId(), transport) : null;
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
       founding = new FoundingWatch(monitor, configuration);
@@ -308,6 +323,36 @@ public final class MemberRuntime implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the address that the holders of names publish; empty if only a wildcard is known. It is
+   * often needed before a peer has said whether the list or the files are right.
+   */
+  String ownAddress() {
+    int id = configuration.nodeId();
+    Stream<Member> filed = configuration.members().stream().filter(member -> member.id() == id);
+    Stream<Member> shown =
+        monitor.status().members().stream()
+            .filter(member -> member.id() == id)
+            .map(member -> Member.of(id, member.address()));
+    List<Member> known =
+        Stream.concat(filed, shown)
+            .filter(member -> !member.hasWildcardAddress())
+            .distinct()
+            .toList();
+    return known.isEmpty()
+        ? ""
+        : known.get(known.size() == 1 || isOnThisMachine(known.get(0)) ? 0 : 1).address();
+  }
+
+  private static boolean isOnThisMachine(Member member) {
+    try {
+      InetAddress address = InetAddress.getAllByName(member.host())[0];
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
   public PeerRequestHandler requestHandler() {
     return loop;
   }
@@ -363,7 +408,29 @@ public final class MemberRuntime implements AutoCloseable {
   }
 
   /** This node as its transport sees it. */
-  private final class Receiver implements LocalNode {
+  private final class Receiver implements LocalNode, OperatedNode {
+
+    @Override
+    public ElectionMonitor fullMonitor() {
+      return founding;
+    }
+
+    @Override
+    public ElectionControl control() {
+      return loop.control();
+    }
+
+    @Override
+    public MembersControl members() {
+      return loop.control();
+    }
+
+    /** Without credentials and without {@code insecure}, all members are on loopback. */
+    @Override
+    public boolean admitsAnonymous(boolean isForwarded) {
+      return configuration.endpoint().opensSteering()
+          || !(configuration.isDoorOpen() || isForwarded);
+    }
 
     @Override
     public Optional<InetSocketAddress> listenAddress() {

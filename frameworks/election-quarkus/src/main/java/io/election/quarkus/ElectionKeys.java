@@ -343,7 +343,7 @@ public interface ElectionKeys {
 
     /**
      * With Quarkus: the {@code NAME} in {@code quarkus.tls.NAME.*}. The node speaks only TLS, with
-     * a certificate that names it {@code node-ID}.
+     * a certificate that names {@code node-ID} or its host.
      */
     // Spring: unused
     ConfigValue tlsConfiguration();

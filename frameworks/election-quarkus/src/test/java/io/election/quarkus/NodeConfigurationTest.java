@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +78,8 @@ class NodeConfigurationTest {
                 false,
                 "file",
                 "rest",
-                PeerSecurity.NONE,
+                new PeerSecurity(
+                    Optional.empty(), Optional.empty(), configuration.security().members()),
                 false,
                 LastWords.OFF,
                 Path.of("data", "node-2"),

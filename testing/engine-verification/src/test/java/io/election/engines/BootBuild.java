@@ -45,6 +45,8 @@ final class BootBuild {
     KAFKA,
     /** No database: it is a member or a client. */
     BARE,
+    /** No database, but a web server and Actuator. */
+    MEMBER,
     /** No database, but the backends for etcd and Kubernetes. */
     BACKENDS,
     /** Its build runs the starter's own tests. */
@@ -140,7 +142,7 @@ final class BootBuild {
     boolean isBoot3 = variant.boot().equals(BOOT_3);
     String starter = "org.springframework.boot:spring-boot-starter";
     List<String> artifacts = new ArrayList<>(List.of(starter));
-    if (variant.kind() != Kind.BARE && variant.kind() != Kind.BACKENDS) {
+    if (!List.of(Kind.BARE, Kind.MEMBER, Kind.BACKENDS).contains(variant.kind())) {
       artifacts.addAll(
           List.of(
               starter + "-jdbc",
@@ -149,7 +151,7 @@ final class BootBuild {
     }
     artifacts.addAll(
         switch (variant.kind()) {
-          case BASELINE, WEB, AOT ->
+          case BASELINE, WEB, AOT, MEMBER ->
               List.of(starter + (isBoot3 ? "-web" : "-webmvc"), starter + "-actuator");
           case WORKLOAD ->
               List.of(

@@ -7,7 +7,9 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shared parts of all outbound connections of a transport.
@@ -28,9 +30,30 @@ record Dialer(
     }
   }
 
-  /** May block. */
-  InetAddress[] resolve(Member peer) throws UnknownHostException {
-    return resolver.resolve(peer.host());
+  /**
+   * May block. DNS and the JVM cache the old address of a name for many seconds, so the address
+   * from which the peer has called follows those of its name. The handshake checks who answers
+   * there.
+   */
+  InetAddress[] resolve(Member peer, @Nullable String callerAddress) throws UnknownHostException {
+    if (callerAddress == null || peer.host().matches("[0-9.]+|.*:.*")) {
+      return resolver.resolve(peer.host());
+    }
+    InetAddress caller = InetAddress.getAllByName(callerAddress)[0];
+    // Calls through a sidecar proxy come from loopback, where the peer is not.
+    try {
+      InetAddress[] named = resolver.resolve(peer.host());
+      return caller.isLoopbackAddress() && !named[0].isLoopbackAddress()
+          ? named
+          : Stream.concat(Arrays.stream(named), Stream.of(caller))
+              .distinct()
+              .toArray(InetAddress[]::new);
+    } catch (UnknownHostException unknown) {
+      if (caller.isLoopbackAddress()) {
+        throw unknown;
+      }
+      return new InetAddress[] {caller};
+    }
   }
 
   Credentials credentials() {

@@ -1,6 +1,7 @@
 package io.election.transport.stream;
 
 import io.election.api.internal.Digests;
+import io.election.api.transport.KnownMembers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -56,6 +57,21 @@ record Hello(int from, int to, String nonce, String proof) {
     return "from=" + from + " to=" + to + " nonce=" + nonce + " proof=" + proof;
   }
 
+  /** The header of an offer also names the cluster, in case two clusters share credentials. */
+  String toHeader(KnownMembers members) {
+    return toHeader() + members.clusterId().map(id -> " cluster=" + id).orElse("");
+  }
+
+  /** Version 0.2.0 names no cluster. */
+  static boolean namesOtherCluster(@Nullable String header, KnownMembers members) {
+    return header != null
+        && header.contains(" cluster=")
+        && members
+            .clusterId()
+            .filter(id -> !(header + " ").contains(" cluster=" + id + " "))
+            .isPresent();
+  }
+
   /** An offer can be replayed, so this only selects the secret. The first frame authenticates. */
   boolean isOfferWith(byte[] secret) {
     return hasProof(secret, "offer");
@@ -93,7 +109,7 @@ record Hello(int from, int to, String nonce, String proof) {
     return Digests.hmac(secret).doFinal(text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  private static String drawNonce() {
+  static String drawNonce() {
     byte[] nonce = new byte[16];
     RANDOM.nextBytes(nonce);
     return HexFormat.of().formatHex(nonce);

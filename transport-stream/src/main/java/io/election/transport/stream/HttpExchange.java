@@ -1,34 +1,42 @@
 package io.election.transport.stream;
 
+import io.election.api.ElectionMonitor;
+import io.election.api.json.JsonValue;
 import io.election.api.transport.LocalNode;
 import io.election.api.transport.TransferToken;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to a member's own listener: an upgrade, a crash notification or a status page.
- * Anything else gets a fixed error. There is no keep-alive and no chunked body.
+ * One request to a member's own listener: an upgrade, a crash notification, a status page or an
+ * operator's request. Anything else gets a fixed error. There is no keep-alive and no chunked body.
  */
 final class HttpExchange implements Wire.Receiver {
 
   private static final int MOST_BODY_BYTES = 1024;
   private static final Pattern REQUEST_LINE =
       Pattern.compile("([A-Z]{1,10}) (/[^ \t?]*)(?:\\?[^ \t]*)? HTTP/1\\.[01]");
-  private static final Pattern LENGTH = Pattern.compile("[1-9][0-9]{0,3}");
+  private static final Pattern LENGTH = Pattern.compile("[0-9]{1,4}");
   private static final Pattern LAST_WORDS =
       Pattern.compile(
           "\\{\"leaderId\":([0-9]{1,10}),\"term\":([0-9]{1,19}),\"number\":\"([^\"\\\\]*)\"[,}].*");
 
   private static final HttpReply NO_API =
-      HttpReply.problem(
+      HttpReply.of(
           404,
-          "this member runs inside an application and has no HTTP API; it answers only GET"
-              + " /election, /leader and /follower");
+          JsonValue.object(
+              "detail",
+              "this member runs inside an application, and has no HTTP API beyond status, hand-over, pause and members",
+              "reason",
+              "EMBEDDED"));
 
   /** A node with both transports changes to this one when it gets this status. */
   private static final HttpReply STREAM_ONLY =
@@ -40,12 +48,16 @@ final class HttpExchange implements Wire.Receiver {
   private final HttpHead.Reader reader = new HttpHead.Reader();
   private @Nullable ByteBuffer body;
   private Wire.@Nullable Receiver stream;
+  private OperatorPort.@Nullable Request operation;
   private boolean isRead;
 
   /** The other end of the exchange. */
   interface Client {
     /** Sends the response, and ends the output. May be called by any thread. */
     void reply(ByteBuffer response);
+
+    /** Answers a request that needs an operator's rights. */
+    CompletionStage<HttpReply> operate(OperatorPort.Request request, byte[] body);
 
     /** Decides on an upgrade request with this hello. */
     StreamUpgrade negotiate(@Nullable String hello);
@@ -98,8 +110,14 @@ final class HttpExchange implements Wire.Receiver {
     String method = request.group(1);
     String path = request.group(2);
     boolean withBody = !method.equals("HEAD");
-    if (StatusPages.PATHS.contains(path) && Set.of("GET", "HEAD", "OPTIONS").contains(method)) {
-      reply(status(path, head), withBody);
+    boolean reads =
+        StatusPages.PATHS.contains(path) && Set.of("GET", "HEAD", "OPTIONS").contains(method);
+    Optional<ElectionMonitor> monitor = node.monitor();
+    if (reads && monitor.isPresent()) {
+      reply(StatusPages.answer(path, head.header("Host"), monitor.get()), withBody);
+    } else if (reads || OperatorPort.ROUTES.matcher(method + " " + path).matches()) {
+      operation = new OperatorPort.Request(method, path, head, reads);
+      body = ByteBuffer.allocate(contentLength(head));
     } else if (!path.contains("/raft/v1/")) {
       reply(NO_API, withBody);
     } else if (head.isFromBrowser()) {
@@ -113,17 +131,6 @@ final class HttpExchange implements Wire.Receiver {
     } else {
       reply(STREAM_ONLY, withBody);
     }
-  }
-
-  private HttpReply status(String path, HttpHead head) {
-    return node.monitor()
-        .map(monitor -> StatusPages.answer(path, head.header("Host"), monitor))
-        .orElseGet(
-            () ->
-                HttpReply.problem(
-                    403,
-                    "this member has no logins, so it shows no status"
-                        + " (election.security.protect-reads=true)"));
   }
 
   private void upgrade(HttpHead head) {
@@ -152,17 +159,15 @@ final class HttpExchange implements Wire.Receiver {
   }
 
   private static int contentLength(HttpHead head) throws ProtocolException {
-    String length = head.header("Content-Length");
-    if (length == null
-        || head.header("Transfer-Encoding") != null
+    String length = Objects.requireNonNullElse(head.header("Content-Length"), "0");
+    if (head.header("Transfer-Encoding") != null
         || !LENGTH.matcher(length).matches()
         || Integer.parseInt(length) > MOST_BODY_BYTES) {
-      throw new ProtocolException("Content-Length must be 1 to " + MOST_BODY_BYTES);
+      throw new ProtocolException("Content-Length must be 0 to " + MOST_BODY_BYTES);
     }
     return Integer.parseInt(length);
   }
 
-  /** The number is the proof, so the sender needs no certificate and no secret (rule H5). */
   private void readBody(ByteBuffer bytes, ByteBuffer json) throws ProtocolException {
     while (json.hasRemaining() && bytes.hasRemaining()) {
       json.put(bytes.get());
@@ -170,6 +175,15 @@ final class HttpExchange implements Wire.Receiver {
     if (json.hasRemaining()) {
       return;
     }
+    if (operation != null) {
+      isRead = true;
+      boolean withBody = !operation.method().equals("HEAD");
+      byte[] content = new byte[json.capacity()];
+      json.get(0, content);
+      client.operate(operation, content).thenAccept(reply -> client.reply(reply.toBytes(withBody)));
+      return;
+    }
+    // The number is the proof, so the sender needs no certificate and no secret (rule H5).
     TransferToken token = lastWords(StandardCharsets.UTF_8.decode(json.flip()).toString());
     isRead = true;
     node.peerRequests()

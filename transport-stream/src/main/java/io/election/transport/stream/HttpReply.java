@@ -18,7 +18,15 @@ record HttpReply(int status, String headers, String json) {
 
   /** An error in the form of RFC 9457, as {@code node.jar} sends it. */
   static HttpReply problem(int status, String detail) {
-    JsonValue json = JsonValue.object("status", status, "title", title(status), "detail", detail);
+    return of(status, JsonValue.object("detail", detail));
+  }
+
+  /** A result if the status is 200, and otherwise an error with these fields. */
+  static HttpReply of(int status, JsonValue fields) {
+    if (status == 200) {
+      return json(status, fields.toString());
+    }
+    JsonValue json = JsonValue.object("status", status, "title", title(status)).with(fields);
     return new HttpReply(status, "", json.toString())
         .with("Content-Type", "application/problem+json");
   }
@@ -46,9 +54,11 @@ record HttpReply(int status, String headers, String json) {
       case 403 -> "Forbidden";
       case 404 -> "Not Found";
       case 409 -> "Conflict";
+      case 412 -> "Precondition Failed";
       case 421 -> "Misdirected Request";
       case 426 -> "Upgrade Required";
       case 503 -> "Service Unavailable";
+      case 504 -> "Gateway Timeout";
       default -> "Bad Request";
     };
   }

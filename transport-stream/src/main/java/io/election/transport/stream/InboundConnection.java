@@ -163,6 +163,10 @@ final class InboundConnection implements Wire.Receiver {
 
   /** A member has the same rights as in the HTTP API, where only a certificate is a login. */
   private void requireMemberRights(String principal, NamedRequest request) {
+    if (!connections.isOfMember(admission)) {
+      throw new IllegalArgumentException(
+          "node " + admission.member() + " is not a member of this cluster");
+    }
     if (!principal.isEmpty()) {
       throw new IllegalArgumentException("a member may not act for a user");
     }

@@ -1,5 +1,6 @@
 package io.election.transport.stream;
 
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.LocalNode;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.Refusal;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -40,10 +41,11 @@ final class InboundConnections {
 
   private final int self;
   private final Optional<SharedSecret> secret;
+  private final KnownMembers members;
   private final LocalNode node;
   private final LongSupplier clock;
   private final InstantSource wallClock;
-  private final IntConsumer memberConnected;
+  private final Consumer<Admission> memberConnected;
   private final long mostBufferedBytes;
   private final LongLists lists;
 
@@ -59,20 +61,21 @@ final class InboundConnections {
    */
   record Admission(
       int member,
+      boolean isOfOtherCluster,
       String address,
       Optional<byte[]> secret,
       Optional<MemberCertificate> certificate,
       Optional<SSLContext> tls) {}
 
   /**
-   * @param memberConnected is told the id of a member whose connection was authenticated
+   * @param memberConnected is told of each connection that was authenticated
    */
   InboundConnections(
       TransportSettings settings,
       LocalNode node,
       LongSupplier clock,
       InstantSource wallClock,
-      IntConsumer memberConnected) {
+      Consumer<Admission> memberConnected) {
     this(settings, node, clock, wallClock, memberConnected, Runtime.getRuntime().maxMemory());
   }
 
@@ -81,10 +84,11 @@ final class InboundConnections {
       LocalNode node,
       LongSupplier clock,
       InstantSource wallClock,
-      IntConsumer memberConnected,
+      Consumer<Admission> memberConnected,
       long heapBytes) {
     this.self = settings.nodeId();
     this.secret = settings.security().sharedSecret();
+    this.members = settings.security().members();
     this.node = node;
     this.clock = clock;
     this.wallClock = wallClock;
@@ -110,7 +114,7 @@ final class InboundConnections {
       return unproven(
           connection + " came with a certificate valid until " + certificate.get().validUntil());
     }
-    if (certificate.isPresent() && !certificate.get().names(offer.from())) {
+    if (certificate.isPresent() && !members.identifies(certificate.get(), offer.from())) {
       String detail =
           connection + " came with the certificate of " + certificate.get().description();
       return StreamUpgrade.refused(
@@ -130,7 +134,13 @@ final class InboundConnections {
     }
     Hello answer = offer.accept(key);
     Admission admission =
-        new Admission(offer.from(), address, key, certificate, node.tls().map(Supplier::get));
+        new Admission(
+            offer.from(),
+            Hello.namesOtherCluster(header, members),
+            address,
+            key,
+            certificate,
+            node.tls().map(Supplier::get));
     return StreamUpgrade.accepted(
         answer,
         wire ->
@@ -142,6 +152,11 @@ final class InboundConnections {
                     wire,
                     new FrameReader(offer.macTowards(answer, key)),
                     new FrameWriter(answer.macTowards(offer, key)))));
+  }
+
+  /** Asked for each request, because a connection outlasts changes of the members. */
+  boolean isOfMember(Admission admission) {
+    return !admission.isOfOtherCluster() && members.isListed(admission.member());
   }
 
   boolean requiresProof() {
@@ -193,7 +208,7 @@ final class InboundConnections {
         evictLongestSilent(authenticated);
       }
     }
-    memberConnected.accept(member);
+    memberConnected.accept(connection.admission());
   }
 
   private void evictLongestSilent(List<InboundConnection> candidates) {

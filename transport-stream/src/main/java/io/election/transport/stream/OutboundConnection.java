@@ -1,6 +1,7 @@
 package io.election.transport.stream;
 
 import io.election.api.Member;
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,14 +86,14 @@ final class OutboundConnection implements SocketWire.Endpoint {
             "Host: " + peer.address(),
             "Connection: upgrade",
             "Upgrade: " + StreamTransport.PROTOCOL,
-            StreamTransport.HEADER + ": " + offer.toHeader(),
+            StreamTransport.HEADER + ": " + offer.toHeader(dialer.settings().security().members()),
             "\r\n");
     socket.write(StandardCharsets.US_ASCII.encode(request));
   }
 
-  /** The certificate names the member. The host name has no part in it. */
   private void requirePeer(Optional<MemberCertificate> shown) throws SSLException {
-    if (shown.filter(certificate -> certificate.names(peer.id())).isEmpty()) {
+    KnownMembers members = dialer.settings().security().members();
+    if (shown.filter(certificate -> members.identifies(certificate, peer.id())).isEmpty()) {
       throw new SSLPeerUnverifiedException(
           String.format(
               Locale.ROOT,

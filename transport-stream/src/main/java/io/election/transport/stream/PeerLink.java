@@ -53,6 +53,7 @@ final class PeerLink {
   private final List<OutboundConnection> retired = new ArrayList<>();
 
   private @Nullable OutboundConnection current;
+  private volatile @Nullable String callerAddress;
   private boolean isSilent;
   private boolean isResolving;
   private boolean isClosed;
@@ -121,6 +122,11 @@ final class PeerLink {
     return current != null && !isSilent;
   }
 
+  /** Notes the IP address from which the peer has connected to this node. */
+  void calledFrom(String address) {
+    callerAddress = address;
+  }
+
   /** Connects now, or tests the connection: the peer may have restarted without closing it. */
   synchronized void refresh() {
     if (current != null && !isSilent) {
@@ -163,7 +169,7 @@ final class PeerLink {
   private void resolve(OutboundConnection attempt, int turn) {
     Runnable next;
     try {
-      InetAddress[] addresses = dialer.resolve(peer);
+      InetAddress[] addresses = dialer.resolve(peer, callerAddress);
       next = () -> attempt.connect(addresses[Math.floorMod(turn, addresses.length)]);
     } catch (UnknownHostException unknown) {
       next = () -> lost(attempt, unknown);

@@ -1,7 +1,9 @@
 package io.election.transport.stream;
 
+import io.election.api.internal.OperatedNode;
 import io.election.api.log.QueuedLogger;
 import io.election.api.transport.LocalNode;
+import io.election.api.transport.PeerSecurity;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -13,6 +15,8 @@ import java.nio.channels.SocketChannel;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +30,7 @@ final class PortListener {
   private final Reactor reactor;
   private final LocalNode node;
   private final InboundConnections inbound;
+  private final @Nullable OperatorPort operators;
   private final ServerSocketChannel server;
   private final SelectionKey key;
 
@@ -37,11 +42,17 @@ final class PortListener {
 
   /** Binds the port. Connections wait in its backlog until {@link #start}. */
   PortListener(
-      Reactor reactor, InetSocketAddress address, LocalNode node, InboundConnections inbound)
+      Reactor reactor,
+      InetSocketAddress address,
+      LocalNode node,
+      InboundConnections inbound,
+      PeerSecurity security)
       throws IOException {
     this.reactor = reactor;
     this.node = node;
     this.inbound = inbound;
+    operators =
+        node instanceof OperatedNode own ? new OperatorPort(own, security, reactor::now) : null;
     if (address.isUnresolved()) {
       throw new UnknownHostException("the host name cannot be resolved");
     }
@@ -63,7 +74,8 @@ final class PortListener {
   /** Closes the connections whose time is up, and accepts again after a failure. */
   void sweep(long nowNanos) {
     for (Visitor visitor : List.copyOf(visitors)) {
-      if (nowNanos - visitor.sinceNanos > InboundConnections.HANDSHAKE_NANOS) {
+      if (!visitor.awaitsNode
+          && nowNanos - visitor.sinceNanos > InboundConnections.HANDSHAKE_NANOS) {
         visitor.dismiss();
       }
     }
@@ -103,7 +115,8 @@ final class PortListener {
   }
 
   private final class Visitor implements SocketWire.Endpoint, HttpExchange.Client {
-    private final long sinceNanos = reactor.now();
+    private volatile long sinceNanos = reactor.now();
+    private volatile boolean awaitsNode;
     private final HttpExchange exchange = new HttpExchange(node, this);
     private final String address;
     private final SocketWire wire;
@@ -137,6 +150,19 @@ final class PortListener {
     public void reply(ByteBuffer response) {
       wire.write(response);
       wire.endOutput();
+      if (awaitsNode) {
+        sinceNanos = reactor.now();
+        awaitsNode = false;
+      }
+    }
+
+    @Override
+    public CompletionStage<HttpReply> operate(OperatorPort.Request request, byte[] body) {
+      // A hand-over lasts as long as its drain, so the deadline waits.
+      awaitsNode = true;
+      return operators == null
+          ? CompletableFuture.completedStage(HttpReply.problem(403, "this member has no logins"))
+          : operators.answer(request, body, wire.certificate());
     }
 
     @Override

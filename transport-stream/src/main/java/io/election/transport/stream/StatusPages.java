@@ -9,10 +9,10 @@ import io.election.api.transport.Loopback;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /election}, {@code /leader} and {@code /follower}, as {@code node.jar} answers them. */
+/** The status, the members and the role, as {@code node.jar} answers them. */
 final class StatusPages {
 
-  static final Set<String> PATHS = Set.of("/election", "/leader", "/follower");
+  static final Set<String> PATHS = Set.of("/election", "/election/members", "/leader", "/follower");
 
   private StatusPages() {}
 
@@ -34,6 +34,7 @@ final class StatusPages {
               + " localhost or 127.0.0.1 may read its status");
     }
     return switch (path) {
+      case "/election/members" -> HttpReply.of(200, StatusDocument.members(status));
       case "/leader" -> role(status, status.isLeader());
       case "/follower" -> role(status, status.followsLiveLeader());
       default ->

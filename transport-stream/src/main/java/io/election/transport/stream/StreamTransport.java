@@ -107,7 +107,10 @@ public final class StreamTransport implements PeerTransport {
         new InboundConnections(settings, node, reactor::now, Instant::now, this::memberConnected);
     InetSocketAddress address = node.listenAddress().orElse(null);
     try {
-      listener = address == null ? null : new PortListener(reactor, address, node, inbound);
+      listener =
+          address == null
+              ? null
+              : new PortListener(reactor, address, node, inbound, settings.security());
     } catch (IOException unusable) {
       reactor.close();
       throw new IllegalArgumentException(
@@ -206,10 +209,15 @@ public final class StreamTransport implements PeerTransport {
   }
 
   /** A member that connects has often just started, so its port is worth trying at once. */
-  private void memberConnected(int id) {
+  private void memberConnected(InboundConnections.Admission admission) {
+    int id = admission.member();
+    boolean isMember = inbound.isOfMember(admission);
     links.forEach(
         (route, link) -> {
           if (route.id() == id) {
+            if (isMember) {
+              link.calledFrom(admission.address());
+            }
             link.refresh();
           }
         });

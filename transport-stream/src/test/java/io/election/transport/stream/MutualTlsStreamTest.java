@@ -227,7 +227,8 @@ class MutualTlsStreamTest {
   void filesWithTheCertificateOfAnotherMemberAreRefused() {
     assertThatThrownBy(() -> context(authority.issue("node-3"), 1))
         .hasMessageContaining("node0.crt")
-        .hasMessageEndingWith("give this node a certificate with the DNS name node-1");
+        .hasMessageEndingWith(
+            "give this node a certificate with the DNS name node-1 or its host name; one that covers other members too needs a shared secret");
   }
 
   @Test

@@ -145,7 +145,7 @@ class PortListenerTest {
   @Test
   void aRestMessageIsToldToUpgradeAndAnyOtherRequestGetsAFixedError() throws IOException {
     assertThat(post("/raft/v1/named-table", "x".repeat(60_000))).startsWith("HTTP/1.1 426 ");
-    assertThat(post("/election/resign", "{}")).startsWith("HTTP/1.1 404 ").contains("no HTTP API");
+    assertThat(post("/named/sessions", "{}")).startsWith("HTTP/1.1 404 ").contains("no HTTP API");
   }
 
   @ParameterizedTest

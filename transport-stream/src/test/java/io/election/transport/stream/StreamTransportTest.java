@@ -252,4 +252,17 @@ class StreamTransportTest {
     assertThat(two.requests).singleElement().isEqualTo(request).isNotSameAs(request);
     assertThat(one.requests).isEmpty();
   }
+
+  @Test
+  void aPeerWhoseNameHasAnOldAddressIsCalledWhereItCallsFrom() {
+    one.resolver = host -> InetAddress.getAllByName("127.0.0.2");
+    one.timeout = Duration.ofSeconds(1);
+    Member moved = new Member(2, "two.test", two.port);
+    one.start(moved);
+    assertThat(one.call(moved)).failsWithin(PATIENCE);
+
+    two.start(one.member());
+
+    TestMember.await(() -> one.call(moved).handle((response, failure) -> failure == null).join());
+  }
 }

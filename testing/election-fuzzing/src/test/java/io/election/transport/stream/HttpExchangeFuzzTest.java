@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,7 @@ class HttpExchangeFuzzTest {
     "GET /raft/v1/stream HTTP/1.1",
     "POST /raft/v1/last-words HTTP/1.1",
     "HEAD /leader HTTP/1.0",
+    "POST /election/transfer HTTP/1.1",
     "Upgrade: election-stream/1",
     "X-Election-Stream: from=2 to=1 nonce=00000000000000000000000000000000 proof=none",
     "Content-Length: 36",
@@ -87,6 +89,12 @@ class HttpExchangeFuzzTest {
     @Override
     public void reply(ByteBuffer response) {
       responses.add(StandardCharsets.ISO_8859_1.decode(response).toString());
+    }
+
+    @Override
+    public CompletionStage<HttpReply> operate(OperatorPort.Request request, byte[] body) {
+      return CompletableFuture.completedStage(
+          HttpReply.problem(403, HexFormat.of().formatHex(body)));
     }
 
     @Override

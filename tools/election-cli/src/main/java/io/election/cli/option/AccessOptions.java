@@ -1,6 +1,7 @@
 package io.election.cli.option;
 
 import io.election.api.file.Reloading;
+import io.election.api.transport.SharedSecret;
 import io.election.cli.output.InteractiveTerminal;
 import io.election.client.NodeAccess;
 import java.io.Console;
@@ -80,6 +81,12 @@ public final class AccessOptions {
       description = "The private key (PEM) of that certificate.")
   private @Nullable Path privateKey;
 
+  @Option(
+      names = "--shared-secret-file",
+      paramLabel = "FILE",
+      description = "The members' secret, to control members in Spring, Jakarta EE or plain Java.")
+  private @Nullable Path sharedSecretFile;
+
   /** A person is asked for a password once, however often the command asks for it. */
   private @Nullable NodeAccess known;
 
@@ -110,7 +117,17 @@ public final class AccessOptions {
         NodeAccess.ANONYMOUS.withAdvice(
             "log in with --user NAME, --token-file FILE or --certificate FILE",
             "name the certificate of the cluster's own authority with --certificate-authority FILE");
-    return withCertificates(withLogin(anonymous, environment, person));
+    return withSecret(withCertificates(withLogin(anonymous, environment, person)));
+  }
+
+  private NodeAccess withSecret(NodeAccess access) {
+    try {
+      return sharedSecretFile == null
+          ? access
+          : access.withOperatorSecret(SharedSecret.inFile(sharedSecretFile));
+    } catch (IllegalArgumentException unusable) {
+      throw refusal("--shared-secret-file: " + unusable.getMessage());
+    }
   }
 
   private NodeAccess withLogin(

@@ -2,6 +2,7 @@ package io.election.transport.rest.client;
 
 import io.election.api.Member;
 import io.election.api.file.Pem;
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.TransportSettings;
 import io.quarkus.tls.TlsConfiguration;
@@ -15,6 +16,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -40,9 +42,15 @@ class MemberTls {
   /** The latest state of each configuration that has passed the checks. */
   private final Map<String, TlsConfiguration> inUse = new ConcurrentHashMap<>();
 
+  private volatile KnownMembers members = KnownMembers.ANY;
+
   MemberTls(TlsConfigurationRegistry registry, Vertx vertx) {
     this.registry = registry;
     this.vertx = vertx;
+  }
+
+  void identifyBy(KnownMembers known) {
+    members = known;
   }
 
   /**
@@ -57,7 +65,11 @@ class MemberTls {
         .map(
             name ->
                 new PeerTlsConfiguration(
-                    usable(name, settings.nodeId()), peer.id(), settings.rpcTimeout(), vertx));
+                    usable(name, settings.nodeId()),
+                    peer.id(),
+                    members,
+                    settings.rpcTimeout(),
+                    vertx));
   }
 
   /** The configuration for sockets of the JDK; it follows the certificates that are in use. */
@@ -143,7 +155,7 @@ class MemberTls {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "the certificate of quarkus.tls.%s names %s and not %s; give this node one with the DNS name %s",
+              "the certificate of quarkus.tls.%s names %s and not %s; give this node one with the DNS name %s or its host name; one that covers other members too needs a shared secret",
               name,
               own(tls).stream().map(MemberTls::description).findFirst().orElse("nobody"),
               MemberCertificate.nameOf(nodeId),
@@ -189,10 +201,11 @@ class MemberTls {
     return new MemberCertificate(certificate).description();
   }
 
-  private static Optional<MemberCertificate> ownCertificate(TlsConfiguration tls, int nodeId) {
+  private Optional<MemberCertificate> ownCertificate(TlsConfiguration tls, int nodeId) {
     return own(tls).stream()
         .map(MemberCertificate::new)
-        .filter(certificate -> certificate.names(nodeId))
+        .sorted(Comparator.comparing(certificate -> !certificate.names(nodeId)))
+        .filter(certificate -> members.acceptOwn(certificate, nodeId))
         .findFirst();
   }
 

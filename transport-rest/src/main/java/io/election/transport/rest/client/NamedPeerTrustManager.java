@@ -1,5 +1,6 @@
 package io.election.transport.rest.client;
 
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -7,19 +8,20 @@ import java.util.Locale;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Trusts a server that others trust, too, and whose certificate names the peer that is called.
- * Under which host name or address it was reached has no part in it.
+ * Trusts a server that others trust, too, and whose certificate identifies the peer that is called.
  */
 final class NamedPeerTrustManager implements X509TrustManager {
 
   private final X509TrustManager chain;
   private final int peer;
+  private final KnownMembers members;
 
   /**
    * @param chain says whether a certificate comes from whom this node trusts
    * @param peer the node that is called
    */
-  NamedPeerTrustManager(X509TrustManager chain, int peer) {
+  NamedPeerTrustManager(X509TrustManager chain, int peer, KnownMembers members) {
+    this.members = members;
     this.chain = chain;
     this.peer = peer;
   }
@@ -29,7 +31,7 @@ final class NamedPeerTrustManager implements X509TrustManager {
       throws CertificateException {
     chain.checkServerTrusted(certificates, type);
     MemberCertificate shown = new MemberCertificate(certificates[0]);
-    if (!shown.names(peer)) {
+    if (!members.identifies(shown, peer)) {
       throw new CertificateException(
           String.format(
               Locale.ROOT,

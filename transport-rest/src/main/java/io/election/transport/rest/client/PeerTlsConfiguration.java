@@ -1,5 +1,6 @@
 package io.election.transport.rest.client;
 
+import io.election.api.transport.KnownMembers;
 import io.quarkus.tls.BaseTlsConfiguration;
 import io.quarkus.tls.TlsConfiguration;
 import io.vertx.core.Vertx;
@@ -29,9 +30,10 @@ final class PeerTlsConfiguration extends BaseTlsConfiguration {
    * @param patience how long shaking hands may take; a peer that falls silent in the middle would
    *     keep its connection, of which there are few
    */
-  PeerTlsConfiguration(TlsConfiguration own, int peer, Duration patience, Vertx vertx) {
+  PeerTlsConfiguration(
+      TlsConfiguration own, int peer, KnownMembers members, Duration patience, Vertx vertx) {
     this.own = own;
-    this.trust = TrustOptions.wrap(new NamedPeerTrustManager(chain(own, vertx), peer));
+    this.trust = TrustOptions.wrap(new NamedPeerTrustManager(chain(own, vertx), peer, members));
     this.patience = patience;
   }
 

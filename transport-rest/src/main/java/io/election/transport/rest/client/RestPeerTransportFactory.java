@@ -120,6 +120,7 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
     if (configuration.isEmpty()) {
       return start(settings);
     }
+    tls.identifyBy(settings.security().members());
     String name = configuration.get();
     TlsFiles files = new TlsFiles(config, name);
     watches.add(

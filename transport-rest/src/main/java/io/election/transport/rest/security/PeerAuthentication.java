@@ -1,5 +1,6 @@
 package io.election.transport.rest.security;
 
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.Refusal;
@@ -22,6 +23,7 @@ public class PeerAuthentication {
 
   private final int self;
   private final boolean certificates;
+  private final KnownMembers members;
 
   /** Follows its file; empty if members do not sign. */
   private final Optional<SharedSecret> secret;
@@ -50,6 +52,7 @@ public class PeerAuthentication {
    */
   PeerAuthentication(int self, PeerSecurity security, InstantSource wallClock, LongSupplier clock) {
     this.self = self;
+    this.members = security.members();
     this.certificates = security.tlsConfiguration().isPresent();
     this.secret = security.sharedSecret();
     this.wallClock = wallClock;
@@ -66,13 +69,14 @@ public class PeerAuthentication {
     Optional<MemberCertificate> certificate =
         certificates ? Optional.of(certificate(request)) : Optional.empty();
     if (secret.isEmpty()) {
-      return new ProvenSender(request.address(), certificate, Optional.empty(), Optional.empty());
+      return new ProvenSender(
+          request.address(), certificate, Optional.empty(), Optional.empty(), members);
     }
     RequestSignature signature = signature(request);
     SigningKey key = keyOf(signature, request);
     requireFresh(signature, key);
     return new ProvenSender(
-        request.address(), certificate, Optional.of(signature), Optional.of(key));
+        request.address(), certificate, Optional.of(signature), Optional.of(key), members);
   }
 
   /**

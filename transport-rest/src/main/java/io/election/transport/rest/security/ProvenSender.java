@@ -1,5 +1,6 @@
 package io.election.transport.rest.security;
 
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.Refusal;
 import java.util.Locale;
@@ -17,7 +18,8 @@ public record ProvenSender(
     String address,
     Optional<MemberCertificate> certificate,
     Optional<RequestSignature> signature,
-    Optional<SigningKey> key) {
+    Optional<SigningKey> key,
+    KnownMembers members) {
 
   /**
    * Refuses a message that one member sends in the name of another.
@@ -27,7 +29,7 @@ public record ProvenSender(
    */
   public void mustBe(int nodeId) {
     certificate
-        .filter(shown -> !shown.names(nodeId))
+        .filter(shown -> !members.identifies(shown, nodeId))
         .ifPresent(
             shown -> {
               throw new UnprovenSenderException(

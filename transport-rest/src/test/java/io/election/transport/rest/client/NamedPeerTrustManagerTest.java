@@ -3,6 +3,7 @@ package io.election.transport.rest.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.transport.KnownMembers;
 import io.election.fixtures.certificates.CertificateAuthority;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -14,7 +15,8 @@ class NamedPeerTrustManagerTest {
 
   private static final CertificateAuthority AUTHORITY = new CertificateAuthority("the members' CA");
   private static final NamedPeerTrustManager TRUST =
-      new NamedPeerTrustManager(CertificateAuthority.trusting(AUTHORITY.certificate()), 2);
+      new NamedPeerTrustManager(
+          CertificateAuthority.trusting(AUTHORITY.certificate()), 2, KnownMembers.ANY);
 
   private static void reach(CertificateAuthority.Identity shown) throws CertificateException {
     TRUST.checkServerTrusted(new X509Certificate[] {shown.certificate()}, "ECDHE_ECDSA");

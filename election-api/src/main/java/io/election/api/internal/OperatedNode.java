@@ -1,0 +1,19 @@
+package io.election.api.internal;
+
+import io.election.api.ElectionControl;
+import io.election.api.ElectionMonitor;
+import io.election.api.MembersControl;
+
+/** A node that operators can control at the port of its transport. */
+public interface OperatedNode {
+
+  /** Returns the monitor, even if reads are protected. */
+  ElectionMonitor fullMonitor();
+
+  ElectionControl control();
+
+  MembersControl members();
+
+  /** Whether a caller may control a member that has neither a secret nor a certificate. */
+  boolean admitsAnonymous(boolean isForwarded);
+}

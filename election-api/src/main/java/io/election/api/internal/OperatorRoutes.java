@@ -1,0 +1,209 @@
+package io.election.api.internal;
+
+import io.election.api.ElectionControl;
+import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus;
+import io.election.api.HandOverResult;
+import io.election.api.Leader;
+import io.election.api.Member;
+import io.election.api.MembersChange;
+import io.election.api.MembersControl;
+import io.election.api.MembersResult;
+import io.election.api.json.JsonValue;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The requests that control a member, for every HTTP server. A method that takes a body throws an
+ * {@link IllegalArgumentException} if the body is not exactly right, and then changes nothing.
+ */
+public final class OperatorRoutes {
+
+  private final ElectionMonitor monitor;
+
+  /** An answer. Unless the status is 200, the body has the fields of a problem after its title. */
+  public record Result(int status, JsonValue body) {}
+
+  public OperatorRoutes(ElectionMonitor monitor) {
+    this.monitor = monitor;
+  }
+
+  public CompletionStage<Result> transfer(ElectionControl control, JsonValue body) {
+    allowOnly(body, "to");
+    return (body.members().containsKey("to")
+            ? control.transfer(id(body, "to"))
+            : control.transfer())
+        .thenApply(this::handOverResult);
+  }
+
+  public CompletionStage<Result> resign(ElectionControl control, JsonValue body) {
+    allowOnly(body);
+    return control.resign().thenApply(this::handOverResult);
+  }
+
+  public Result setPaused(ElectionControl control, boolean paused, JsonValue body) {
+    allowOnly(body);
+    if (paused) {
+      control.pause();
+    } else {
+      control.resume();
+    }
+    return new Result(200, JsonValue.object("paused", paused));
+  }
+
+  public Result members() {
+    return new Result(200, StatusDocument.members(monitor.status()));
+  }
+
+  public CompletionStage<Result> add(MembersControl control, JsonValue body) {
+    allowOnly(body, "id", "address", "learner", "witness");
+    boolean learner = flag(body, "learner");
+    boolean witness = flag(body, "witness");
+    if (learner && witness) {
+      throw new IllegalArgumentException("a member is a learner or a witness, not both");
+    }
+    Member.Kind kind =
+        learner ? Member.Kind.LEARNER : witness ? Member.Kind.WITNESS : Member.Kind.VOTER;
+    Member member = member(id(body, "id"), body).as(kind);
+    return control.change(new MembersChange.Add(member)).thenApply(this::changeResult);
+  }
+
+  public CompletionStage<Result> init(MembersControl control, JsonValue body) {
+    allowOnly(body);
+    return control.init().thenApply(this::changeResult);
+  }
+
+  public CompletionStage<Result> promote(MembersControl control, int id, JsonValue body) {
+    allowOnly(body);
+    return change(control, id, () -> new MembersChange.Become(id, Member.Kind.VOTER));
+  }
+
+  public CompletionStage<Result> move(MembersControl control, int id, JsonValue body) {
+    allowOnly(body, "address");
+    return change(
+        control,
+        id,
+        () -> {
+          Member moved = member(id, body);
+          return new MembersChange.Move(id, moved.host(), moved.port());
+        });
+  }
+
+  public CompletionStage<Result> remove(MembersControl control, int id) {
+    return change(control, id, () -> new MembersChange.Remove(id));
+  }
+
+  private CompletionStage<Result> change(
+      MembersControl control, int id, Supplier<MembersChange> change) {
+    return monitor.status().configuration().member(id).isEmpty()
+        ? CompletableFuture.completedStage(unknownMember(id))
+        : control.change(change.get()).thenApply(this::changeResult);
+  }
+
+  private Result handOverResult(HandOverResult result) {
+    if (result instanceof HandOverResult.HandedOver done) {
+      return new Result(200, JsonValue.object("leaderId", done.leaderId(), "term", done.term()));
+    } else if (result instanceof HandOverResult.UnknownMember unknown) {
+      return unknownMember(unknown.id());
+    } else if (result instanceof HandOverResult.NotHandedOver failed) {
+      return new Result(504, JsonValue.object("detail", failed.reason()));
+    }
+    return notLeading();
+  }
+
+  private Result changeResult(MembersResult result) {
+    if (result instanceof MembersResult.Changed) {
+      return members();
+    } else if (result instanceof MembersResult.NotLeading) {
+      return notLeading();
+    } else if (result instanceof MembersResult.ChangeInProgress) {
+      return refused(
+          409,
+          "CHANGE_IN_PROGRESS",
+          "the last change of the members is not on the disks of a majority yet; try again in a moment");
+    } else if (result instanceof MembersResult.WouldLoseMajority lost) {
+      return refused(
+          412,
+          "WOULD_LOSE_MAJORITY",
+          lost.answering() > lost.voters() / 2
+              ? "the voters of the new list answer too slowly right now; nothing was changed, try again in a moment"
+              : String.format(
+                  Locale.ROOT,
+                  "only %d of the %d voters of the new list answer, so nobody could lead; nothing was changed",
+                  lost.answering(),
+                  lost.voters()));
+    } else if (result instanceof MembersResult.Impossible impossible) {
+      return refused(409, "IMPOSSIBLE", impossible.reason());
+    }
+    return refused(
+        504,
+        "UNKNOWN",
+        "this node ceased to lead before a majority had the new list; list the members of the next leader to see whether the change was made");
+  }
+
+  private static Result refused(int status, String reason, String detail) {
+    return new Result(status, JsonValue.object("detail", detail, "reason", reason));
+  }
+
+  private Result notLeading() {
+    ElectionStatus status = monitor.status();
+    Leader leader = status.leader();
+    String instead =
+        leader == null || leader.id().equals(String.valueOf(status.nodeId()))
+            ? ", or is already handing over"
+            : "; node " + leader.id() + " at " + leader.address() + " does";
+    String detail = "node " + status.nodeId() + " does not lead" + instead;
+    return new Result(409, JsonValue.object("detail", detail).with(StatusDocument.leader(leader)));
+  }
+
+  private Result unknownMember(int id) {
+    String known = monitor.status().configuration().idsInWords();
+    String detail = "node " + id + " is not a member; the members are " + known;
+    return new Result(404, JsonValue.object("detail", detail));
+  }
+
+  private static void allowOnly(JsonValue body, String... known) {
+    if (!body.isObject()) {
+      throw new IllegalArgumentException("the body must be a JSON object");
+    }
+    for (String name : body.members().keySet()) {
+      if (!List.of(known).contains(name)) {
+        throw new IllegalArgumentException(FieldErrors.unknown(name, known));
+      }
+    }
+  }
+
+  private static int id(JsonValue body, String name) {
+    if (body.get(name).scalar() instanceof Long id && id >= 1 && id <= Integer.MAX_VALUE) {
+      return id.intValue();
+    }
+    throw wrong(body, name, "a whole number from 1 to " + Integer.MAX_VALUE);
+  }
+
+  private static boolean flag(JsonValue body, String name) {
+    if (body.members().containsKey(name) && !(body.get(name).scalar() instanceof Boolean)) {
+      throw wrong(body, name, "true or false");
+    }
+    return body.get(name).scalar() instanceof Boolean flag && flag;
+  }
+
+  private static Member member(int id, JsonValue body) {
+    if (body.get("address").text().isEmpty()) {
+      throw wrong(body, "address", "a string that is not empty");
+    }
+    try {
+      return Member.of(id, body.get("address").text());
+    } catch (IllegalArgumentException unusable) {
+      throw new IllegalArgumentException(
+          "\"address\" cannot be used: " + unusable.getMessage(), unusable);
+    }
+  }
+
+  private static IllegalArgumentException wrong(JsonValue body, String name, String expected) {
+    return new IllegalArgumentException(
+        FieldErrors.wrong(name, body.members().containsKey(name), expected));
+  }
+}

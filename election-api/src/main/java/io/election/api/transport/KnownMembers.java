@@ -1,0 +1,36 @@
+package io.election.api.transport;
+
+import java.util.Optional;
+
+/**
+ * Tells a transport which members exist at present, and which certificates are theirs. No method
+ * blocks, and any thread may call them.
+ */
+public interface KnownMembers {
+
+  /** For a transport without a node: every id is listed, and only {@code node-ID} identifies it. */
+  KnownMembers ANY = new KnownMembers() {};
+
+  /** Returns the id of the cluster; empty if it is unknown. */
+  default Optional<String> clusterId() {
+    return Optional.empty();
+  }
+
+  /** Whether the current list of members has this id. */
+  default boolean isListed(int nodeId) {
+    return true;
+  }
+
+  /** Whether the holder of a certificate from a trusted authority may speak for this node. */
+  default boolean identifies(MemberCertificate certificate, int nodeId) {
+    return certificate.names(nodeId);
+  }
+
+  /**
+   * Whether this node, which has the given id, can use a certificate. The first one that it accepts
+   * decides which kinds {@link #identifies} accepts.
+   */
+  default boolean acceptOwn(MemberCertificate certificate, int nodeId) {
+    return certificate.names(nodeId);
+  }
+}

@@ -1,0 +1,159 @@
+package io.election.member;
+
+import static io.election.member.LocalMembers.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.ElectionMonitor;
+import io.election.api.Member;
+import io.election.api.file.Reloading;
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedRequestHandler;
+import io.election.api.named.NamedResponse;
+import io.election.api.transport.KnownMembers;
+import io.election.api.transport.LastWords;
+import io.election.api.transport.LocalNode;
+import io.election.api.transport.MemberTlsFiles;
+import io.election.api.transport.PeerRequestHandler;
+import io.election.api.transport.PeerSecurity;
+import io.election.api.transport.TransportSettings;
+import io.election.client.NodeAccess;
+import io.election.client.NodeClient;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.certificates.CertificateAuthority;
+import io.election.transport.stream.StreamTransport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members with certificates, and callers that the same authority has certified. */
+class CertifiedMembersTest {
+
+  private final CertificateAuthority authority = new CertificateAuthority("members");
+
+  @TempDir private Path directory;
+  @AutoClose private LocalMembers members;
+
+  @BeforeEach
+  void prepare() {
+    members = new LocalMembers(directory);
+  }
+
+  private MemberTlsFiles issue(String name) throws IOException {
+    Path folder = Files.createTempDirectory(directory, "tls");
+    authority.issue(name).write(folder, "own");
+    authority.write(folder.resolve("ca.crt"));
+    return new MemberTlsFiles(
+        folder.resolve("own.crt"), folder.resolve("own.key"), folder.resolve("ca.crt"));
+  }
+
+  private ElectionNode start(ElectionNode.Builder builder, String name) throws IOException {
+    MemberTlsFiles files = issue(name);
+    return members.start(builder.tls(files.certificate(), files.privateKey(), files.authorities()));
+  }
+
+  private NodeClient operator(String name) throws IOException {
+    MemberTlsFiles files = issue(name);
+    return new NodeClient(
+        URI.create("https://" + members.address(1)),
+        NodeAccess.ANONYMOUS.withCertificates(
+            Files.readString(files.authorities()),
+            Files.readString(files.certificate()),
+            Files.readString(files.privateKey())),
+        Awaiting.LIMIT);
+  }
+
+  @Test
+  void aMemberWithACertificateForItsHostJoinsAndLeadsAName() throws Exception {
+    String second = "localhost:" + members.port(2);
+    start(members.builder(1, members.address(1)), "127.0.0.1");
+    ElectionNode two =
+        start(
+            members
+                .builder(2, second)
+                .members("2=" + second)
+                .set("election.join", members.address(1)),
+            "localhost");
+    NodeClient operator = operator("127.0.0.1");
+
+    assertThatThrownBy(operator("localhost")::pause)
+        .hasMessageContaining("certificate of a member");
+    until(
+        () -> two.monitor().status().leader() != null,
+        () -> operator.addMember(2, second, "LEARNER"));
+
+    assertThat(two.elections().election("billing").awaitLeadership(Awaiting.LIMIT)).isPresent();
+  }
+
+  @Test
+  void onlyListedMembersOfThisClusterAreServed() throws Exception {
+    ElectionNode one = start(members.builder(1, members.address(1)), "node-1");
+    NodeClient operator = operator("node-1");
+    BooleanSupplier isListed = () -> one.monitor().status().configuration().member(9).isPresent();
+    String refusal = "node 9 is not a member of this cluster";
+
+    try (Reloading<SSLContext> tls = issue("node-9").open(9);
+        StreamTransport nine = caller(tls, one.monitor().status().clusterId());
+        StreamTransport ofOlderVersion = caller(tls, null);
+        StreamTransport foreign = caller(tls, "other")) {
+      assertThatThrownBy(() -> ask(nine)).hasMessageContaining(refusal);
+      assertThatThrownBy(operator("node-9")::pause).hasMessageContaining("certificate of a member");
+
+      until(isListed, () -> operator.addMember(9, members.address(2), "LEARNER"));
+      assertThat(ask(nine)).isNotNull();
+      assertThat(ask(ofOlderVersion)).isNotNull();
+      assertThatThrownBy(() -> ask(foreign)).hasMessageContaining(refusal);
+
+      until(() -> !isListed.getAsBoolean(), () -> operator.removeMember(9));
+      assertThatThrownBy(() -> ask(nine)).hasMessageContaining(refusal);
+    }
+  }
+
+  private NamedResponse ask(StreamTransport caller) {
+    return caller
+        .sendNamed(
+            Member.of(1, members.address(1)), "", new NamedRequest.Show("billing"), Awaiting.LIMIT)
+        .toCompletableFuture()
+        .join();
+  }
+
+  private static StreamTransport caller(Supplier<SSLContext> tls, @Nullable String cluster) {
+    CallingNode node =
+        new CallingNode(
+            Optional.of(tls),
+            Optional.ofNullable(cluster),
+            Optional.empty(),
+            Optional.empty(),
+            null,
+            null);
+    PeerSecurity security = new PeerSecurity(Optional.empty(), Optional.empty(), node);
+    return StreamTransport.open(
+        new TransportSettings(
+            9, List.of(), Awaiting.LIMIT, Awaiting.LIMIT, security, LastWords.OFF),
+        node,
+        "",
+        InetAddress::getAllByName);
+  }
+
+  private record CallingNode(
+      Optional<Supplier<SSLContext>> tls,
+      Optional<String> clusterId,
+      Optional<InetSocketAddress> listenAddress,
+      Optional<ElectionMonitor> monitor,
+      PeerRequestHandler peerRequests,
+      NamedRequestHandler namedRequests)
+      implements LocalNode, KnownMembers {}
+}

@@ -1,0 +1,58 @@
+package io.election.member.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Member;
+import io.election.api.transport.MemberCertificate;
+import io.election.fixtures.certificates.CertificateAuthority;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MemberIdentitiesTest {
+
+  private static final CertificateAuthority AUTHORITY = new CertificateAuthority("members");
+  private static final List<Member> MEMBERS =
+      List.of(Member.of(1, "a.shop.test:7101"), Member.of(2, "b.shop.test:7101"));
+
+  private static MemberCertificate of(String names) {
+    return new MemberCertificate(AUTHORITY.issue(names.split(" ", -1)).certificate());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "A.shop.test, false, true",
+    "b.shop.test, true, false",
+    "*.shop.test, false, false",
+    "*.shop.test, true, true",
+    "*.test, true, false",
+    "a.shop.test b.shop.test, false, false",
+    "a.shop.test b.shop.test, true, true",
+    "a.shop.test node-2, true, false"
+  })
+  void aCertificateForSeveralMembersNeedsTheSecret(
+      String own, boolean hasSecret, boolean isAccepted) {
+    assertThat(new MemberIdentities("shop", MEMBERS, List.of(), hasSecret).acceptOwn(of(own), 1))
+        .isEqualTo(isAccepted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a.shop.test, b.shop.test, false, true",
+    "a.shop.test, node-2, false, true",
+    "a.shop.test, a.shop.test, true, false",
+    "a.shop.test, *.shop.test, false, false",
+    "*.shop.test, *.shop.test, true, true",
+    "a.shop.test, b.shop.test node-3, true, false",
+    "node-1, b.shop.test, false, false",
+    "node-1 a.shop.test, *.shop.test, true, false"
+  })
+  void hostNamesCountOnlyWhereTheOwnCertificateHasNoId(
+      String own, String shown, boolean hasSecret, boolean isNodeTwo) {
+    MemberIdentities identities =
+        new MemberIdentities("shop", MEMBERS, List.of("a.shop.test:7101"), hasSecret);
+
+    assertThat(identities.acceptOwn(of(own), 1)).isTrue();
+    assertThat(identities.identifies(of(shown), 2)).isEqualTo(isNodeTwo);
+  }
+}
