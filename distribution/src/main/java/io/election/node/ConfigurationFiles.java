@@ -17,6 +17,7 @@ import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import io.smallrye.config.SysPropConfigSource;
+import io.smallrye.config.common.MapBackedConfigSource;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,7 +85,7 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
     String replaced = PropertiesLocationConfigSourceFactory.class.getName();
     builder.getSources().removeIf(source -> replaced.equals(source.getName()));
     builder.withSources((ConfigSourceFactory) context -> refusing(() -> locations(context)));
-    builder.withInterceptors(new RoleLists());
+    builder.withInterceptors(new RoleLists(), MovedDataDirectory.interceptor());
   }
 
   /** The files that were read for this configuration, in the order of their precedence. */
@@ -96,37 +97,57 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
         .toList();
   }
 
+  /** Why each file that seems meant for this node was not read. */
+  static List<String> skippedFor(Config config) {
+    return StreamSupport.stream(config.getConfigSources().spliterator(), false)
+        .filter(SkippedFile.class::isInstance)
+        .map(ConfigSource::getName)
+        .distinct()
+        .toList();
+  }
+
   /** A directory of that name is a virtual environment of Python. */
   private List<ConfigSource> dotEnv() {
     Path file = directory.resolve(".env");
-    return Files.isDirectory(file) || !Files.exists(file, LinkOption.NOFOLLOW_LINKS)
-        ? List.of()
-        : new Loader("").file(file, DOT_ENV_ORDINAL);
+    if (Files.isDirectory(file) || !Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      return List.of();
+    }
+    return Files.isReadable(file)
+        ? new Loader("").file(file, DOT_ENV_ORDINAL)
+        : skipped(file, "cannot be read");
   }
 
   private List<ConfigSource> mainFile() {
     Path file = directory.resolve(MAIN_FILE);
-    refuseYaml(file.resolveSibling("application.yaml"));
-    refuseYaml(file.resolveSibling("application.yml"));
-    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      return new Loader("properties").file(file, MAIN_FILE_ORDINAL);
-    }
     Path fromNotepad = directory.resolve(MAIN_FILE + ".txt");
-    if (Files.exists(fromNotepad)) {
-      throw new IllegalArgumentException(fromNotepad + " is not read; remove .txt from its name");
+    List<ConfigSource> sources = new ArrayList<>();
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      sources.addAll(new Loader("properties").file(file, MAIN_FILE_ORDINAL));
+    } else if (Files.exists(fromNotepad)) {
+      sources.addAll(skipped(fromNotepad, "is not read; remove .txt from its name"));
     }
-    return List.of();
-  }
-
-  /** A file without our keys belongs to another program in the same directory. */
-  private static void refuseYaml(Path file) {
-    if (Files.isRegularFile(file) && Files.isReadable(file)) {
-      TextFile yaml = TextFile.read(file);
-      if (yaml.lines(line -> true).stream()
-          .anyMatch(line -> line.matches("\\s*\"?(election|node)\\b[\\w.\"-]*:.*"))) {
-        throw yaml.refusal("is not read: a node reads no YAML; write the keys into " + MAIN_FILE);
+    for (String name : List.of("application.yaml", "application.yml")) {
+      Path yaml = file.resolveSibling(name);
+      if (Files.isRegularFile(yaml) && hasOurKeys(yaml)) {
+        sources.addAll(
+            skipped(yaml, "is not read: a node reads no YAML; write the keys into " + MAIN_FILE));
       }
     }
+    return sources;
+  }
+
+  /** A file without our keys at its top level belongs to another program. */
+  private static boolean hasOurKeys(Path yaml) {
+    try {
+      return TextFile.read(yaml).lines(line -> true).stream()
+          .anyMatch(line -> line.matches("\"?(election|election\\.[\\w.-]+|node\\.id)\"?:.*"));
+    } catch (IllegalArgumentException unreadable) {
+      return false;
+    }
+  }
+
+  private static List<ConfigSource> skipped(Path file, String cause) {
+    return List.of(new SkippedFile(file + " " + cause));
   }
 
   private List<ConfigSource> locations(ConfigSourceContext context) {
@@ -156,12 +177,7 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
     if (!Files.exists(path) && getClass().getClassLoader().getResource(uri.getPath()) != null) {
       return loader.location(uri, ordinal);
     }
-    try {
-      return loader.file(path, ordinal);
-    } catch (IllegalArgumentException unusable) {
-      throw new IllegalArgumentException(
-          "quarkus.config.locations: " + unusable.getMessage(), unusable);
-    }
+    return loader.file(path, ordinal);
   }
 
   private static URI asUri(String location) {
@@ -177,6 +193,16 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
       return reader.get();
     } catch (IllegalArgumentException unusable) {
       throw new StartRefused(unusable, "%s", unusable.getMessage());
+    }
+  }
+
+  /** A source without keys, whose name says why a file was not read. */
+  private static final class SkippedFile extends MapBackedConfigSource {
+
+    private static final long serialVersionUID = 1L;
+
+    SkippedFile(String cause) {
+      super(cause, Map.of());
     }
   }
 
@@ -200,19 +226,18 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
       return loadConfigSources(location.toString(), ordinal);
     }
 
-    /** Quarkus would skip a file that it cannot use. */
+    /** Skips the same files as Quarkus, but keeps the cause. */
     List<ConfigSource> file(Path file, int ordinal) {
+      if (!Files.exists(file)) {
+        return skipped(file, "does not exist");
+      }
       if (!Files.isRegularFile(file)) {
-        // Refuses what is missing or a directory. A pipe could not be read a second time.
-        throw Files.exists(file) && !Files.isDirectory(file)
-            ? new IllegalArgumentException(file + " is not a regular file")
-            : TextFile.read(file).refusal("is not a regular file");
+        // A pipe could not be read a second time.
+        return skipped(file, Files.isDirectory(file) ? "is a directory" : "is not a regular file");
       }
-      if (!file.toString().endsWith(extension)) {
-        throw new IllegalArgumentException(
-            file + " is not read: its name must end in ." + extension);
-      }
-      return location(file.toUri(), ordinal);
+      return file.toString().endsWith(extension)
+          ? location(file.toUri(), ordinal)
+          : skipped(file, "is not read: its name must end in ." + extension);
     }
 
     @Override

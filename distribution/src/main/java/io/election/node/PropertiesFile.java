@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -57,7 +58,7 @@ final class PropertiesFile {
   /** A node's configuration. A line that misses one of its keys by its spelling is refused. */
   static Map<String, String> configuration(TextFile file) {
     Map<String, String> values = new LinkedHashMap<>();
-    List<Line> lines = lines(file);
+    List<Line> lines = lines(file, PropertiesFile::isForeign);
     Set<String> referredTo =
         lines.stream()
             .flatMap(line -> EXPRESSION.matcher(line.text()).results())
@@ -80,7 +81,7 @@ final class PropertiesFile {
   /** A file {@code .env}, which may have {@code export} and quotes as for a shell. */
   static Map<String, String> environment(TextFile file) {
     Map<String, String> values = new LinkedHashMap<>();
-    for (Line line : lines(file)) {
+    for (Line line : lines(file, PropertiesFile::isForeign)) {
       String text = EXPORT.matcher(line.text()).replaceFirst("");
       Matcher quoted = QUOTED_VARIABLE.matcher(text);
       if (quoted.matches()) {
@@ -105,7 +106,7 @@ final class PropertiesFile {
   /** Any other file in the format of {@link Properties}, whose values are lists of names. */
   static Map<String, String> plain(TextFile file) {
     Map<String, String> values = new LinkedHashMap<>();
-    for (Line line : lines(file)) {
+    for (Line line : lines(file, text -> false)) {
       if (line.text().codePoints().anyMatch(TextFile::isInvisible)) {
         throw file.refusal(line.number(), "the line has an invisible character; type it again");
       }
@@ -114,8 +115,13 @@ final class PropertiesFile {
     return values;
   }
 
-  private static List<Line> lines(TextFile file) {
-    List<String> all = file.lines(line -> COMMENT.matcher(line).matches());
+  /** Other programs may share the file, and write their lines in another encoding. */
+  private static boolean isForeign(String line) {
+    return !MEANT_FOR_US.matcher(line).lookingAt();
+  }
+
+  private static List<Line> lines(TextFile file, Predicate<String> hasAnyEncoding) {
+    List<String> all = file.lines(hasAnyEncoding.or(COMMENT.asMatchPredicate()));
     List<Line> lines = new ArrayList<>();
     int next = 0;
     while (next < all.size()) {

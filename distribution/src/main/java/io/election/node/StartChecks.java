@@ -3,6 +3,8 @@ package io.election.node;
 import io.election.api.file.TextFile;
 import io.election.api.log.QueuedLogger;
 import io.election.http.access.TlsFiles;
+import io.election.quarkus.MovedDataDirectory;
+import io.election.quarkus.NodeStorage;
 import io.election.quarkus.StartRefused;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.SmallRyeConfig;
@@ -22,6 +24,8 @@ import org.eclipse.microprofile.config.Config;
 @Singleton
 class StartChecks {
 
+  private static final String SKIPPED = "the configuration file ";
+
   /** The roles are a parameter so that their file is read now, and not on an event loop. */
   void check(
       @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
@@ -35,9 +39,24 @@ class StartChecks {
       @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
       Config config) {
     QueuedLogger.create().log(Level.INFO, filesRead(config));
+    warnings(config).forEach(warning -> QueuedLogger.create().log(Level.WARNING, warning));
+  }
+
+  static List<String> warnings(Config config) {
+    List<String> warnings = new ArrayList<>();
+    ConfigurationFiles.skippedFor(config).forEach(cause -> warnings.add(SKIPPED + cause));
+    MovedDataDirectory.warning(config).ifPresent(warnings::add);
+    return warnings;
   }
 
   static void refuseMistakes(SmallRyeConfig config) {
+    List<String> skipped = ConfigurationFiles.skippedFor(config);
+    // With no other configuration, the node would found a cluster of the default members.
+    if (!skipped.isEmpty()
+        && ConfigurationFiles.readFor(config).isEmpty()
+        && NodeStorage.addressesIn(config).isEmpty()) {
+      throw new StartRefused("%s%s", SKIPPED, skipped.get(0));
+    }
     for (String profile : config.getProfiles()) {
       String store = profile.replaceAll("[\\h\"']|#.*", "").toLowerCase(Locale.ROOT);
       if (store.equals("h2")

@@ -224,7 +224,7 @@ class AsSavedTest {
   }
 
   @Test
-  void aLocationThatWouldBeSkippedIsRefused() throws IOException {
+  void aSkippedLocationIsRefusedIfNothingElseConfiguresTheNode() throws IOException {
     arguments.put("quarkus.config.locations", "nope.properties");
     assertRefused("nope.properties does not exist");
 
@@ -250,10 +250,60 @@ class AsSavedTest {
     Files.writeString(
         directory.resolve(".env"),
         "ELECTION_DATA_DIR=" + misread.getParent() + "\nexport ELECTION_DATA_DIR=" + state);
-    assertRefused("record in " + misread + "; move that directory to " + state.resolve("node-1"));
+    assertThat(node()).contains(misread.toString());
+    assertThat(StartChecks.warnings(config()))
+        .singleElement()
+        .asString()
+        .endsWith("stays in " + misread.getParent() + "; stop the node and move it to " + state);
 
     Files.move(misread, Files.createDirectory(state).resolve("node-1"));
     assertThat(node()).contains(state.toString());
+    assertThat(StartChecks.warnings(config())).isEmpty();
+  }
+
+  @Test
+  void aSkippedFileBesideOtherConfigurationGetsAWarning() throws IOException {
+    install("application.yaml");
+    Files.writeString(directory.resolve("node.properties"), "election.cluster-id=shop");
+    arguments.put("quarkus.config.locations", "node.properties,local.properties");
+
+    assertThat(node()).startsWith("shop");
+    assertThat(StartChecks.warnings(config()))
+        .hasSize(2)
+        .anyMatch(warning -> warning.endsWith("local.properties does not exist"))
+        .anyMatch(warning -> warning.contains("a node reads no YAML"));
+
+    arguments.put("quarkus.config.locations", "local.properties");
+    arguments.put("election.members.1", "127.0.0.1:9001");
+    assertThat(node()).isEqualTo("local data/node-1 file 1");
+  }
+
+  @Test
+  void filesOfOtherProgramsAreLeftAlone() throws IOException {
+    Files.writeString(
+        mainFile.resolveSibling("application.yaml"),
+        "node:\n  node-name: a\n  election: true\nelection-day: 3\n");
+    Files.write(mainFile.resolveSibling("application.yml"), new byte[8]);
+    assertThat(node()).startsWith("local");
+
+    Files.writeString(directory.resolve(".env"), "CITY=Köln\nELECTION_STORAGE=h2", ISO_8859_1);
+    Files.writeString(mainFile, "shop.city=Köln\nelection.cluster-id=shop", ISO_8859_1);
+    assertThat(node()).isEqualTo("shop data/node-1 h2 0");
+    assertThat(StartChecks.warnings(config())).isEmpty();
+  }
+
+  @Test
+  void aPathThatExistsIsTakenLiterally() throws IOException {
+    Path odd = Path.of("~" + directory.getFileName());
+    arguments.put("election.data-dir", odd.toString());
+    assertRefused("~ is not the home directory");
+
+    Files.createDirectory(odd);
+    try {
+      assertThat(node()).contains(odd + "/node-1");
+    } finally {
+      Files.delete(odd);
+    }
   }
 
   private static List<String> secrets(SharedSecret secret) {

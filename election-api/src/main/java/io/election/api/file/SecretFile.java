@@ -1,7 +1,10 @@
 package io.election.api.file;
 
+import io.election.api.log.QueuedLogger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads passwords, tokens and shared secrets. It refuses as {@link TextFile} does. */
@@ -22,8 +25,8 @@ public final class SecretFile {
   }
 
   /**
-   * Shared secrets: each line that is not blank. A comment is refused and not skipped, because
-   * version 0.1.0 signs with it, so the members of one cluster would read one file in two ways.
+   * Shared secrets: each line that is not blank, taken literally as version 0.1.0 does. A line that
+   * is only a comment is refused: it could be guessed, and that version signs with it.
    *
    * @param shortest the fewest characters of a secret
    */
@@ -32,19 +35,27 @@ public final class SecretFile {
     List<Integer> filled = filled(file, lines);
     List<String> secrets = new ArrayList<>();
     for (int index : filled) {
-      String secret = secret(file, lines, index);
+      String secret = lines.get(index).strip();
+      Matcher comment = COMMENT.matcher(secret);
+      boolean hasComment = comment.find();
       // A random secret may begin with #. Beside another one, it looks commented out.
-      if (COMMENT.matcher(secret).find()
+      if ((hasComment && comment.start() < shortest)
           || (filled.size() > 1 && lines.get(index).startsWith("#"))) {
         throw file.refusal(index + 1, "a comment would become part of a secret; remove it");
-      }
-      if (TextFile.isQuoted(secret)) {
-        throw file.refusal(index + 1, "the quotes would become part of the secret; remove them");
       }
       if (secret.length() < shortest) {
         throw file.refusal(
             index + 1,
             "a secret has at least " + shortest + " characters; openssl rand -hex 32 makes one");
+      }
+      if (hasComment || TextFile.isQuoted(secret) || !TextFile.visible(secret).equals(secret)) {
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                file
+                    + ":"
+                    + (index + 1)
+                    + ": quotes, comments and invisible characters are part of the secret, so all members need the same line");
       }
       secrets.add(secret);
     }

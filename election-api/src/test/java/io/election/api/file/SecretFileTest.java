@@ -34,6 +34,14 @@ class SecretFileTest {
     assertThat(secrets(secret + "\n")).containsExactly(secret);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\"S\"", "“S”", "S # the new one", "S\u00A0", "\u200BS"})
+  void aDecoratedSecretIsTakenLiterallyAsByTheFirstVersion(String form) {
+    String line = form.replace("S", SECRET);
+
+    assertThat(secrets(line + " \r\n")).containsExactly(line);
+  }
+
   @Test
   void aBlankMarksASecondSecretThatBeginsLikeAComment() {
     assertThat(secrets(SECRET + "\n #" + SECRET)).containsExactly(SECRET, "#" + SECRET);
@@ -44,11 +52,7 @@ class SecretFileTest {
         Arguments.of("# the secret of our cluster", ":1: a comment"),
         Arguments.of("S\n  // replaced last week", ":2: a comment"),
         Arguments.of("#S\nS", ":1: a comment"),
-        Arguments.of("S # the new one", ":1: a comment"),
-        Arguments.of("\"S\" \r\n", ":1: the quotes"),
-        Arguments.of("“S”", ":1: the quotes"),
-        Arguments.of("S\u00A0", ":1: the invisible character <U+00A0>"),
-        Arguments.of("\u200BS", ":1: the invisible character <U+200B>"),
+        Arguments.of("0123 # the new secret", ":1: a comment"),
         Arguments.of("S\n\n0123", ":3: a secret has at least 16 characters"),
         Arguments.of(" \n", " is empty"));
   }

@@ -7,8 +7,8 @@ import io.election.api.named.NamedRequest;
 import io.election.api.transport.ClusterId;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.LastWords;
+import java.io.File;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,19 +115,24 @@ public final class KeyFormat {
     return Double.parseDouble(text);
   }
 
-  /** Refuses what a shell would have read otherwise: it would silently be another directory. */
+  /**
+   * Refuses what a shell would have read otherwise: it would silently be another directory. A path
+   * that exists is taken literally.
+   */
   public static Path path(String text) {
+    if (new File(text).exists()) {
+      return representable(text);
+    }
     require(!TextFile.isQuoted(text), "the quotes would be part of the name; remove them");
     require(!text.startsWith("~"), "~ is not the home directory here; write the whole path");
     require(
         !TextFile.isInvisible(text.charAt(0))
             && !TextFile.isInvisible(text.charAt(text.length() - 1)),
         "an invisible character would be part of the name; remove it");
-    Path path = representable(text);
     require(
-        !text.matches("(?s).*\\s#.*") || Files.exists(path),
+        !text.matches("(?s).*\\s#.*"),
         "the comment would be part of the name; put it on a line of its own");
-    return path;
+    return representable(text);
   }
 
   private static Path representable(String text) {

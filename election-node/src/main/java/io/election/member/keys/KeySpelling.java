@@ -47,12 +47,30 @@ public final class KeySpelling {
       }
     }
     for (String variable : variables(config)) {
-      if (variable.matches("ELECTION_MEMBERS(|_0[0-9]*|_[0-9]{10,})")) {
+      if (dropsMembers(config, variable) && !isReferredTo(config, variable)) {
         throw new StartRefusedException(
             "unknown variable %s; give each member one like ELECTION_MEMBERS_1=host:port, with an ID from 1",
             variable);
       }
     }
+  }
+
+  /** {@code ELECTION_MEMBERS} does harm only if a node would take the default members instead. */
+  private static boolean dropsMembers(KeySource config, String variable) {
+    return variable.matches("ELECTION_MEMBERS_(0[0-9]*|[0-9]{10,})")
+        || (variable.equals("ELECTION_MEMBERS")
+            && config.isWritten("node.id")
+            && !config.isWritten("election.join")
+            && Settings.unchecked(config).otherEngine().isEmpty()
+            && Settings.unchecked(config).members().isEmpty());
+  }
+
+  private static boolean isReferredTo(KeySource config, String variable) {
+    return config.names().stream()
+        .filter(name -> name.startsWith(PREFIX))
+        .map(name -> String.valueOf(config.rawValue(name)))
+        .anyMatch(
+            raw -> raw.contains("${" + variable + "}") || raw.contains("${" + variable + ":"));
   }
 
   private static boolean isKnown(String name) {
@@ -105,6 +123,7 @@ public final class KeySpelling {
         nearest(variable)
             .map(KeySpelling::asVariable)
             .or(() -> memberFor(variable))
+            .filter(meant -> !isReferredTo(config, variable))
             .map(meant -> "the variable " + variable + " is ignored; did you mean " + meant + "?")
             .ifPresent(warnings::add);
       }
@@ -113,6 +132,9 @@ public final class KeySpelling {
   }
 
   private static Optional<String> memberFor(String variable) {
+    if (variable.equals("ELECTION_MEMBERS")) {
+      return Optional.of("ELECTION_MEMBERS_1");
+    }
     return variable.matches("ELECTION_(MEMBER_?|MEMBERS)[0-9]+")
         ? Optional.of("ELECTION_MEMBERS_" + variable.replaceAll("[^0-9]", ""))
         : Optional.empty();

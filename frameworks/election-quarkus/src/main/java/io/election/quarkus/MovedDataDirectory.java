@@ -2,17 +2,17 @@ package io.election.quarkus;
 
 import io.election.member.keys.KeySpelling;
 import io.election.member.keys.Settings;
+import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigValue;
-import io.smallrye.config.SmallRyeConfig;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
+import org.eclipse.microprofile.config.Config;
 
 /**
  * Keeps a node from leaving its record behind. Version 0.1.0 misread {@code election.data-dir} in
@@ -50,27 +50,40 @@ public final class MovedDataDirectory {
     return marked;
   }
 
-  /**
-   * Refuses a start in a new directory while the former one exists.
-   *
-   * @param directory of this node, below {@code election.data-dir}
-   */
-  static void refuse(SmallRyeConfig config, Path directory) {
-    ConfigValue former = config.getConfigValue(FORMER);
-    if (former.getValue() == null
-        || !Objects.equals(former.getSourceName(), config.getConfigValue(KEY).getSourceName())
-        || Files.exists(directory)) {
-      return;
-    }
-    try {
-      Path before = Path.of(former.getValue()).resolve(String.valueOf(directory.getFileName()));
-      if (Files.isDirectory(before)) {
-        throw new StartRefused(
-            "an earlier version misread %s and kept this node's record in %s; move that directory to %s",
-            KEY, before, directory);
+  /** Returns an interceptor that keeps the former directory for as long as only that one exists. */
+  public static ConfigSourceInterceptor interceptor() {
+    return (context, name) -> {
+      ConfigValue written = context.proceed(name);
+      if (written == null || !name.equals(KEY)) {
+        return written;
       }
-    } catch (InvalidPathException impossible) {
-      // No record can be in a directory that has no name here.
-    }
+      ConfigValue former = context.proceed(FORMER);
+      ConfigValue id = context.proceed("node.id");
+      return former != null
+              && id != null
+              && Objects.equals(former.getSourceName(), written.getSourceName())
+              && hasNode(former, id)
+              && !hasNode(written, id)
+          ? written.withValue(former.getValue())
+          : written;
+    };
+  }
+
+  private static boolean hasNode(ConfigValue directory, ConfigValue id) {
+    return new File(directory.getValue(), ("node-" + id.getValue()).strip()).isDirectory();
+  }
+
+  /** Returns a warning if the former directory is in use. */
+  public static Optional<String> warning(Config config) {
+    var used = config.getConfigValue(KEY);
+    return config
+        .getOptionalValue(FORMER, String.class)
+        .filter(former -> former.equals(used.getValue()) && !former.equals(used.getRawValue()))
+        .map(
+            former ->
+                "an earlier version misread election.data-dir, so this node's directory stays in "
+                    + former
+                    + "; stop the node and move it to "
+                    + used.getRawValue());
   }
 }

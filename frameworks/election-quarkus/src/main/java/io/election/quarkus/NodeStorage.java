@@ -6,7 +6,6 @@ import io.election.api.store.StoreLocation;
 import io.election.member.keys.Settings;
 import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
-import io.smallrye.config.SmallRyeConfig;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -29,7 +28,6 @@ public record NodeStorage(StoreLocation location, ElectionStoreFactory stores) {
   public static NodeStorage in(Config config, List<ElectionStoreFactory> choices) {
     Settings keys = KeyValues.settings(config);
     StoreLocation location = StartRefused.translate(() -> NodeConfiguration.storeLocation(keys));
-    MovedDataDirectory.refuse(config.unwrap(SmallRyeConfig.class), location.directory());
     return new NodeStorage(
         location,
         StartRefused.translate(

@@ -38,9 +38,6 @@ record QuarkusHosting(SmallRyeConfig config, Settings keys) implements Hosting {
           "election.security.tls-configuration needs %s=request in the application.properties that the application is built with, or members could not show their certificates",
           ASKS_FOR_CERTIFICATES);
     }
-    if (node.mode() != Mode.IN_MEMORY) {
-      MovedDataDirectory.refuse(config, node.directory());
-    }
     return node;
   }
 

@@ -59,7 +59,7 @@ class KeyNamesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ELECTION_MEMBERS", "ELECTION_MEMBERS_0", "ELECTION_MEMBERS_02"})
+  @ValueSource(strings = {"ELECTION_MEMBERS_0", "ELECTION_MEMBERS_02"})
   void aVariableThatWouldDropAMemberIsRefused(String variable) {
     SmallRyeConfig config =
         config(
@@ -68,6 +68,28 @@ class KeyNamesTest {
     assertThatThrownBy(() -> QuarkusHosting.read(config))
         .isInstanceOf(StartRefused.class)
         .hasMessageContaining("unknown variable " + variable + ";");
+  }
+
+  @Test
+  void aListOfMembersIsRefusedOnlyIfTheDefaultOnesWouldReplaceIt() {
+    Map<String, String> list = Map.of("ELECTION_MEMBERS", "127.0.0.1:9001");
+    assertThatThrownBy(() -> QuarkusHosting.read(config(Map.of(), list)))
+        .hasMessageContaining("unknown variable ELECTION_MEMBERS;");
+
+    SmallRyeConfig beside = config(Map.of("election.members.1", "127.0.0.1:9001"), list);
+    assertThat(KeyValues.settings(beside).warnings())
+        .containsExactly(
+            "the variable ELECTION_MEMBERS is ignored; did you mean ELECTION_MEMBERS_1?");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ELECTION_MEMBERS", "ELECTION_MEMBERS_0"})
+  void aKeyMayReferToAnyVariable(String variable) {
+    SmallRyeConfig config =
+        config(Map.of("election.join", "${" + variable + "}"), Map.of(variable, "127.0.0.1:9001"));
+
+    assertThat(KeyValues.settings(config).join()).containsExactly("127.0.0.1:9001");
+    assertThat(KeyNames.warnings(config)).isEmpty();
   }
 
   @Test
