@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * begins.
  *
  * <p>It stands outside transactions, request contexts, fault tolerance and metrics: a call that is
- * skipped begins no transaction and is no failure to retry. The build has seen to it that only what
- * can be skipped is.
+ * skipped begins no transaction and is no failure to retry.
  */
 @LeaderOnly
 @Interceptor

@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fails the build of an application with a {@link LeaderOnly} method that returns a value, since a
- * follower could not skip it. The extension {@code quarkus-election} checks this and more, so this
- * class acts only without it.
+ * Warns during the build of a {@link LeaderOnly} method that returns a value, since a follower
+ * could not skip it: the call throws, or its stage or {@code Uni} has the result null. The
+ * extension {@code quarkus-election} checks this and more, so this class acts only without it.
  */
 public class LeaderOnlyValidation implements BuildCompatibleExtension {
 
@@ -37,7 +37,7 @@ public class LeaderOnlyValidation implements BuildCompatibleExtension {
     if (!hasExtension
         && bean.isClassBean()
         && !bean.declaringClass().hasAnnotation(Interceptor.class)) {
-      problems(bean.declaringClass()).forEach(messages::error);
+      problems(bean.declaringClass()).forEach(messages::warn);
     }
   }
 

@@ -1,25 +1,29 @@
 package io.election.quarkus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quarkus.bootstrap.app.AdditionalDependency;
 import io.quarkus.bootstrap.app.CuratedApplication;
 import io.quarkus.bootstrap.app.QuarkusBootstrap;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An application with a {@code @LeaderOnly} method that cannot be skipped is not built. The test
- * compiles such an application and has Quarkus build it.
+ * An application with a {@code @LeaderOnly} method that cannot be skipped is built with a warning.
+ * The test compiles such an application and has Quarkus build it.
  */
 class LeaderOnlyRefusalTest {
 
@@ -31,12 +35,10 @@ class LeaderOnlyRefusalTest {
   @TempDir Path temporary;
 
   @Test
-  void methodsThatCannotBeSkippedAreNamed() {
-    Throwable refusal =
-        catchThrowable(
-            () ->
-                build(
-                    """
+  void methodsThatCannotBeSkippedAreNamed() throws Exception {
+    List<String> warnings =
+        build(
+            """
                     @Singleton
                     class Sweeper {
                       @LeaderOnly void sweep() {}
@@ -59,9 +61,9 @@ class LeaderOnlyRefusalTest {
                       void sweep() {}
                       String inherited() { return ""; }
                     }
-                    """));
+                    """);
 
-    assertThat(linesOf(refusal))
+    assertThat(warnings)
         .containsExactlyInAnyOrder(
             "Sweeper.count() cannot be @LeaderOnly: it returns int" + WAY_OUT,
             "Sweeper.name() cannot be @LeaderOnly: it returns java.lang.String" + WAY_OUT,
@@ -78,7 +80,8 @@ class LeaderOnlyRefusalTest {
             "Inheriting.inherited() cannot be @LeaderOnly: it returns java.lang.String" + WAY_OUT);
   }
 
-  private void build(String source) throws Exception {
+  /** Returns the distinct warnings about {@code @LeaderOnly}. */
+  private List<String> build(String source) throws Exception {
     Path classes = compile(source);
     QuarkusBootstrap bootstrap =
         QuarkusBootstrap.builder()
@@ -89,9 +92,22 @@ class LeaderOnlyRefusalTest {
             .setApplicationRoot(Path.of("target", "classes").toAbsolutePath())
             .addAdditionalApplicationArchive(new AdditionalDependency(classes, false, true))
             .build();
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
+    handler.setLevel(Level.WARNING);
+    Logger.getLogger("").addHandler(handler);
     try (CuratedApplication application = bootstrap.bootstrap()) {
       application.createAugmentor().createInitialRuntimeApplication();
+    } finally {
+      Logger.getLogger("").removeHandler(handler);
+      handler.close();
     }
+    return PROBLEM
+        .matcher(log.toString(StandardCharsets.UTF_8))
+        .results()
+        .map(MatchResult::group)
+        .distinct()
+        .toList();
   }
 
   private Path compile(String source) throws Exception {
@@ -121,14 +137,5 @@ class LeaderOnlyRefusalTest {
             file.toString());
     assertThat(result).as("compiled").isZero();
     return classes;
-  }
-
-  /** The distinct messages of the build about {@code @LeaderOnly}. */
-  private static List<String> linesOf(Throwable refusal) {
-    return Stream.iterate(refusal, failure -> failure != null, Throwable::getCause)
-        .flatMap(failure -> PROBLEM.matcher(String.valueOf(failure.getMessage())).results())
-        .map(MatchResult::group)
-        .distinct()
-        .toList();
   }
 }
