@@ -40,9 +40,6 @@ final class ConfiguredNode implements StoppedNode {
   }
 
   private static <T> T read(Function<Config, T> reader) {
-    // What a node is built of logs through it, and complains if it comes second.
-    System.getProperties()
-        .putIfAbsent("java.util.logging.manager", "org.jboss.logmanager.LogManager");
     try {
       return reader.apply(ConfigProvider.getConfig());
     } catch (StartRefused unusable) {

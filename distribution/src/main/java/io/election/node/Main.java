@@ -18,6 +18,9 @@ public final class Main {
     Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
     NodeArguments parsed = NodeArguments.parse(arguments);
     parsed.addTo(System.getProperties());
+    // Quarkus needs this manager. It also keeps the log of libraries out of the output of commands.
+    System.getProperties()
+        .putIfAbsent("java.util.logging.manager", "org.jboss.logmanager.LogManager");
     if (parsed.command().isEmpty()) {
       Runnable stopped = takeOverProcess();
       ExposedSecrets.in(System.getProperties()).forEach(System.err::println);
@@ -47,8 +50,6 @@ public final class Main {
       return () -> {};
     }
     Runnable stopped = QueuedOutput.install();
-    System.getProperties()
-        .putIfAbsent("java.util.logging.manager", "org.jboss.logmanager.LogManager");
     OutOfMemoryExit.install();
     return stopped;
   }

@@ -45,10 +45,8 @@ class NamedFaultIT {
   /** With the default of 5 s, these clients and a hand-over every few seconds fill two cores. */
   private static final Duration TTL = Duration.parse(System.getProperty("names.ttl", "PT10S"));
 
-  /** The log manager in {@code node.jar} would keep all lines until Quarkus starts. */
   private static final List<String> LOGGING =
       List.of(
-          "-Djava.util.logging.manager=java.util.logging.LogManager",
           "-Djava.util.logging.config.file="
               + Path.of("src/test/resources/candidates-logging.properties").toAbsolutePath());
 

@@ -16,6 +16,10 @@ public final class OutputReader implements AutoCloseable {
   private static final Path STANDARD_OUTPUT = Path.of("/proc/self/fd/1");
   private static final int ENDED_BY_SIGPIPE = 128 + 13;
 
+  /** The input ends when this process dies. {@code tail --pid} would wait until it is reaped. */
+  private static final String TAIL =
+      "exec 3<&0; (read -r line <&3; kill -KILL $$) >/dev/null & exec tail -f /dev/null";
+
   private final @Nullable Process tail;
 
   private OutputReader(@Nullable Process tail) {
@@ -37,7 +41,7 @@ public final class OutputReader implements AutoCloseable {
 
   /** Ends together with this process, however that ends. */
   private static Process startTail() throws IOException {
-    return new ProcessBuilder("tail", "-f", "--pid=" + ProcessHandle.current().pid(), "/dev/null")
+    return new ProcessBuilder("sh", "-c", TAIL)
         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
         .redirectError(ProcessBuilder.Redirect.DISCARD)
         .start();
@@ -50,7 +54,13 @@ public final class OutputReader implements AutoCloseable {
   /** Ends what this process waits for, as soon as nobody would read of it. */
   public void whenGone(Runnable end) {
     if (tail != null) {
-      tail.onExit().thenRun(end);
+      tail.onExit()
+          .thenRun(
+              () -> {
+                if (isGone()) {
+                  end.run();
+                }
+              });
     }
   }
 
