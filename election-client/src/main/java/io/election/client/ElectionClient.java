@@ -164,7 +164,8 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
     /**
      * How long everything stays this client's while nothing is heard of it: after a crash, so long
      * nobody leads. Five seconds unless this is called; the cluster may allow less ({@code
-     * election.named.max-ttl}).
+     * election.named.max-ttl}). It raises a ttl of exactly 5 or 10 seconds while {@code election
+     * run} prolongs its fail-over.
      */
     public Builder ttl(Duration ttl) {
       options.ttl = ttl;
@@ -204,8 +205,9 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
 
     /**
      * Who hears, besides the log, what keeps the client from taking part: a node that does not
-     * answer, a login that is missing, a name that it may not lead. Each cause is one line for
-     * people and is told once, on the client's thread, which must not be blocked.
+     * answer, a login that is missing, a name that it may not lead, the wait of a new leader. Each
+     * cause is one line for people and is told once, on the client's thread, which must not be
+     * blocked.
      */
     public Builder onTrouble(Consumer<? super String> listener) {
       this.troubleListener = listener;

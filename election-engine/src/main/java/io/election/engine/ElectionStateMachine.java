@@ -152,7 +152,7 @@ public final class ElectionStateMachine {
   public @Nullable Mandate mandate() {
     LeaderState leader = node.leading();
     return leader != null && leader.isAnnounced()
-        ? leader.mandate(node.membership().configuration().birth())
+        ? leader.mandate(node.membership().configuration().birth(), node.workLeaseNanos())
         : null;
   }
 

@@ -71,14 +71,15 @@ final class LeaderState implements RoleState {
   }
 
   /** As what it may decide about named elections, from when it was told that it leads. */
-  Mandate mandate(long birth) {
+  Mandate mandate(long birth, long workLeaseNanos) {
     return new Mandate(
         birth,
         token.term(),
         announcedAtNanos,
         lease.untilNanos(),
         inheritedLeaseCapMillis,
-        leaseCapMillis);
+        leaseCapMillis,
+        workLeaseNanos / 1_000_000);
   }
 
   /** A member says that it has the list of members on disk (rule C4). */

@@ -11,6 +11,7 @@ package io.election.engine;
  *     (rule N13)
  * @param leaseCapMillis the longest that every later leader will know of, and so the longest that
  *     may be given (rule N4)
+ * @param workLeaseMillis the lease that work in another process wants, or 0 (rule A4)
  */
 public record Mandate(
     long birth,
@@ -18,4 +19,17 @@ public record Mandate(
     long sinceNanos,
     long untilNanos,
     long inheritedLeaseCapMillis,
-    long leaseCapMillis) {}
+    long leaseCapMillis,
+    long workLeaseMillis) {
+
+  /** The mandate of a leader without work in another process. */
+  public Mandate(
+      long birth,
+      long term,
+      long sinceNanos,
+      long untilNanos,
+      long inheritedMillis,
+      long capMillis) {
+    this(birth, term, sinceNanos, untilNanos, inheritedMillis, capMillis, 0);
+  }
+}

@@ -127,7 +127,8 @@ public final class ClientSession implements Leases {
 
   @Override
   public long leaseNanos() {
-    return leaseNanos;
+    // N28: margins and waits do not grow with a ttl that the leader has raised.
+    return Math.min(leaseNanos, ttlMillis * 1_000_000);
   }
 
   /** What is new since this was last asked, in order. */
@@ -174,7 +175,7 @@ public final class ClientSession implements Leases {
    * half of it left the application is warned, and with a quarter its work is stopped.
    */
   private long waitMillis() {
-    long leaseMillis = leaseNanos / 1_000_000;
+    long leaseMillis = leaseNanos() / 1_000_000;
     return leaseMillis * leaseMillis / ttlMillis / 6;
   }
 

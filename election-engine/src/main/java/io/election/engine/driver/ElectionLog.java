@@ -137,6 +137,10 @@ final class ElectionLog {
         "no name is granted for " + millis + " ms, until the leases of earlier terms have expired");
   }
 
+  void namedWarning(String text) {
+    log.log(Level.WARNING, prefixed(text));
+  }
+
   void tableDropped(String cause) {
     log.log(
         Level.WARNING,

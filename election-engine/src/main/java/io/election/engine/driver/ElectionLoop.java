@@ -404,6 +404,8 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
         log.tableDropped(dropped.cause());
       } else if (effect instanceof NamedEffect.GrantsDelayed delay) {
         log.grantsDelayed(delay.millis());
+      } else if (effect instanceof NamedEffect.Warning warning) {
+        log.namedWarning(warning.text());
       }
     }
   }

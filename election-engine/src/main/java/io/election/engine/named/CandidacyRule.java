@@ -1,6 +1,7 @@
 package io.election.engine.named;
 
 import io.election.api.named.Client;
+import io.election.api.named.ElectionName;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
@@ -20,6 +21,7 @@ final class CandidacyRule {
   private final SessionRule sessionRule;
   private final OperationRule operationRule;
   private final InheritanceRule inheritanceRule;
+  private boolean hasWarned;
 
   CandidacyRule(
       Reign reign,
@@ -49,6 +51,11 @@ final class CandidacyRule {
           "another live instance is a candidate with the id '" + request.id() + "'",
           0,
           (session.endNanos() - reign.now()) / 1_000_000);
+    }
+    if (isNew || session.askedTtlMillis == request.ttlMillis()) {
+      // N28: each answer tells a script its lease, so that can grow at any call.
+      session.askedTtlMillis = request.ttlMillis();
+      session.ttlNanos = Math.max(session.ttlNanos, ttlMillis * 1_000_000);
     }
     // N3: a repeated call is answered with a whole lease too, so it renews the session too.
     session.attach = request.number();
@@ -148,6 +155,14 @@ final class CandidacyRule {
       // A grant that no answer has shown yet is under no lease.
       boolean isUntold = session.events.stream().anyMatch(SessionEvent.Granted.class::isInstance);
       sessionRule.giveUp(session, request.number() > session.attach || isUntold);
+      if (!session.hasEnded && !hasWarned) {
+        hasWarned = true;
+        reign.add(
+            new NamedEffect.Warning(
+                "'"
+                    + ElectionName.shown(request.name())
+                    + "' stays taken until its lease ends, since its script's DELETE could be a late one; give the DELETE a seq above that of the last PUT"));
+      }
     }
     return new NamedResponse.Ended();
   }

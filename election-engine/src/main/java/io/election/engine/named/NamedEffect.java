@@ -46,6 +46,9 @@ public sealed interface NamedEffect {
   /** This new leader grants nothing for so many milliseconds (rule N13). */
   record GrantsDelayed(long millis) implements NamedEffect {}
 
+  /** A line for the log, which names a cause and its remedy. */
+  record Warning(String text) implements NamedEffect {}
+
   /** This term has no number left for another grant: only another one has (rule N19). */
   record TermUsedUp() implements NamedEffect {}
 }

@@ -17,6 +17,7 @@ final class Office {
   private final CandidacyRule candidacyRule;
   private final QuestionRule questionRule;
   private final TtlRule ttlRule;
+  private final DefaultTtlRule defaultTtlRule;
 
   /** Who asks for a longer lease than there may be yet, or before the table is read. */
   private List<NamedInput.Asked> early = new ArrayList<>();
@@ -33,6 +34,7 @@ final class Office {
     candidacyRule = new CandidacyRule(reign, sessionRule, operationRule, inheritanceRule);
     questionRule = new QuestionRule(reign);
     ttlRule = new TtlRule(reign, mandate);
+    defaultTtlRule = new DefaultTtlRule(reign, ttlRule, sessionRule);
   }
 
   void hear(NamedInput.Asked asked) {
@@ -40,6 +42,7 @@ final class Office {
     if (reign.readsTable()) {
       early.add(asked);
     } else if (asked.request() instanceof NamedRequest.KeepAlive request) {
+      defaultTtlRule.retireIfTooShort(principal, request);
       sessionRule.keepAlive(asked.exchange(), principal, request);
     } else if (asked.request() instanceof NamedRequest.Attach request) {
       withLease(asked, request.ttlMillis(), ttl -> sessionRule.attach(principal, request, ttl));
@@ -65,7 +68,7 @@ final class Office {
 
   private void withLease(
       NamedInput.Asked asked, long wishedMillis, LongFunction<NamedResponse> answer) {
-    long ttlMillis = ttlRule.atMost(wishedMillis);
+    long ttlMillis = defaultTtlRule.ttlFor(wishedMillis, asked.request());
     if (ttlRule.allows(ttlMillis)) {
       reign.answer(asked.exchange(), answer.apply(ttlMillis));
     } else {

@@ -111,6 +111,10 @@ final class Reign {
     return nowNanos;
   }
 
+  long workLeaseMillis() {
+    return mandate.workLeaseMillis();
+  }
+
   /** The longest lease that may be given now, in milliseconds (rule N4). */
   long leaseCapMillis() {
     return mandate.leaseCapMillis();

@@ -24,7 +24,11 @@ final class Session implements Comparable<Session> {
   final String principal;
   final Client client;
   final long incarnation;
-  final long ttlNanos;
+
+  /** Only that of a script changes, and it only grows (rule N28). */
+  long ttlNanos;
+
+  long askedTtlMillis;
 
   /** Which of the scripts that go by its id it is; empty for a client with a session of its own. */
   String instance = "";
@@ -113,6 +117,7 @@ final class Session implements Comparable<Session> {
     this.client = client;
     this.incarnation = incarnation;
     this.ttlNanos = ttlNanos;
+    this.askedTtlMillis = ttlNanos / 1_000_000;
     this.renewedAtNanos = now;
   }
 

@@ -52,6 +52,7 @@ final class SessionRule {
         }
       }
       present = begin(key, principal, request.client(), "", ttlMillis);
+      present.askedTtlMillis = request.ttlMillis();
       present.attach = request.number();
       present.mayHaveReturned = replaces || reign.departures.include(present);
     } else if (present.urgentUpTo > present.acknowledged) {
@@ -137,7 +138,7 @@ final class SessionRule {
    * threads costs more than an answer does, so they wake once for many answers.
    */
   private long endOfWait(Session session, long waitMillis) {
-    long waitNanos = Math.min(waitMillis * 1_000_000, session.ttlNanos / 3);
+    long waitNanos = Math.min(waitMillis * 1_000_000, DefaultTtlRule.longestWaitNanos(session));
     long tickNanos = session.ttlNanos / TICKS_IN_TTL;
     long endNanos = reign.now() + waitNanos;
     return waitNanos > tickNanos * LEAST_TICKS_IN_WAIT
@@ -172,7 +173,7 @@ final class SessionRule {
   }
 
   /** N22: it wants and hears nothing more, and keeps its names until its time is over. */
-  private void retire(Session session) {
+  void retire(Session session) {
     if (session.leads.isEmpty()) {
       end(session);
       return;

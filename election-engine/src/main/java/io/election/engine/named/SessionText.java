@@ -9,7 +9,7 @@ import java.util.UUID;
 /**
  * A session as one leader tells it to the next (rule N17). What it leads, wants and has to hear is
  * all there; how long it lives is in the {@link Deadlines}. A node of version 0.1.0 ignores words
- * after the wishes.
+ * after the wishes, and one of 0.2.0 all but the first of those.
  */
 final class SessionText {
 
@@ -62,7 +62,7 @@ final class SessionText {
           .add(waiting.priority())
           .add(waiting.madeAtNanos());
     }
-    words.add(session.mayHaveReturned ? 1 : 0);
+    words.add(session.mayHaveReturned ? 1 : 0).add(session.askedTtlMillis);
     return text.toString();
   }
 
@@ -126,6 +126,9 @@ final class SessionText {
     }
     session.mayHaveReturned =
         words.isAtEnd() ? session.key instanceof Session.Key.OfScript : words.number() != 0;
+    if (!words.isAtEnd()) {
+      session.askedTtlMillis = words.number();
+    }
     reign.sessions.put(session.key, session);
     return session;
   }

@@ -171,6 +171,29 @@ class NamedElectionsTest {
     assertThat(leader.holder("billing")).isNull();
   }
 
+  /** The script may have sent it while it waited, and may count on the lease that it got later. */
+  @Test
+  void n23ResignationWithoutANumberWaitsAndWarnsIfTheScriptOnceWaited() {
+    leader.attach(ALICE);
+    leader.say(ALICE, want(1, "billing"));
+    leader.ask(candidacy("x", 1, null));
+    leader.ask(new NamedRequest.Detach(ALICE));
+    Hold hold = ((NamedResponse.Candidature) leader.ask(candidacy("x", 2, null))).held();
+    leader.ask(candidacy("x", 3, new NamedRequest.Held(7, hold.token(), hold.ticket())));
+
+    leader.ask(new NamedRequest.Resignation("billing", "job", "x"));
+
+    assertThat(leader.effects)
+        .filteredOn(NamedEffect.Warning.class::isInstance)
+        .singleElement()
+        .asString()
+        .contains("'billing' stays taken", "seq");
+    leader.after(TTL - 1);
+    assertThat(leader.holder("billing")).isEqualTo("job");
+    leader.after(1);
+    assertThat(leader.holder("billing")).isNull();
+  }
+
   @Test
   void n23RepeatedDetachDoesNotEndTheLeaseOfALaterIncarnation() {
     leader.attach(ALICE);

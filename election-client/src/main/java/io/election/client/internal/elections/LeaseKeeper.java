@@ -389,7 +389,12 @@ abstract class LeaseKeeper {
 
   /** On the keeper's thread. */
   final void warn(String word) {
-    say(Level.WARNING, word);
+    report(Level.WARNING, word);
+  }
+
+  /** Also tells the listener for trouble. On the keeper's thread. */
+  final void report(Level level, String word) {
+    say(level, word);
     troubleListener.accept(word);
   }
 

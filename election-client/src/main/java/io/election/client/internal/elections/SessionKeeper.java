@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionKeeper extends LeaseKeeper {
 
   private final Line line;
+  private final long ttlNanos;
   private volatile long leaseNanos;
   private volatile Consumer<? super String> refusalListener = reason -> {};
   private volatile Predicate<Throwable> isLoginRefused = failure -> false;
@@ -74,6 +75,7 @@ public final class SessionKeeper extends LeaseKeeper {
       Executor asking) {
     super(session, drainTimeout, client, clock, asking);
     this.session = session;
+    this.ttlNanos = ttlNanos;
     this.leaseNanos = ttlNanos;
     this.line = line;
   }
@@ -230,9 +232,16 @@ public final class SessionKeeper extends LeaseKeeper {
             : null;
     if (response instanceof NamedResponse.Attached attached) {
       warnIfShortened(attached.leaseMillis());
-      leaseNanos = attached.leaseMillis() * 1_000_000;
+      leaseNanos = Math.min(attached.leaseMillis() * 1_000_000, ttlNanos);
       hasNoTrouble();
-      say(Level.INFO, describe(attached));
+      if (attached.inheritingMillis() > 0) {
+        report(Level.INFO, describe(attached));
+      } else {
+        say(Level.INFO, describe(attached));
+      }
+      if (attached.leaseMillis() > ttlNanos / 1_000_000) {
+        say(Level.INFO, "its lease is " + attached.leaseMillis() + " ms, to outlast a fail-over");
+      }
     } else if (response instanceof NamedResponse.KeptAlive) {
       hasNoTrouble();
     } else if (response instanceof NamedResponse.Refused refused) {

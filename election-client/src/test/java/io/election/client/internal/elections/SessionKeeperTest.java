@@ -11,6 +11,8 @@ import io.election.api.LeadershipAtRisk;
 import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.named.Client;
+import io.election.api.named.NamedRequest;
+import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Attached;
 import io.election.api.named.Numbered;
 import io.election.client.ScriptedLine;
@@ -25,6 +27,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -104,7 +107,35 @@ class SessionKeeperTest {
     assertThat(keeper.trouble()).isEmpty();
   }
 
+  /** {@code election run} shows only what the listener hears. */
+  @Test
+  void theListenerForTroubleHearsTheWaitOfANewLeader() {
+    SessionKeeper.Line waiting =
+        new SessionKeeper.Line() {
+          @Override
+          public NamedResponse ask(NamedRequest request) {
+            return request instanceof NamedRequest.Attach
+                ? new NamedResponse.Attached(1, 4_750, 600_000)
+                : new NamedResponse.KeptAlive(1, 1, List.of());
+          }
+
+          @Override
+          public Optional<Leader> leaderOf(String name) {
+            return Optional.empty();
+          }
+        };
+
+    assertThat(warningsFor(Duration.ofSeconds(5), waiting))
+        .singleElement()
+        .asString()
+        .contains("no name is granted for 600000 ms");
+  }
+
   private List<String> warningsFor(Duration ttl) {
+    return warningsFor(ttl, new ScriptedLine(new ScriptedLeader(false)));
+  }
+
+  private List<String> warningsFor(Duration ttl, SessionKeeper.Line cluster) {
     SessionKeeper asking =
         new SessionKeeper(
             new ClientSession(UUID.randomUUID(), client, ttl.toMillis()),
@@ -112,7 +143,7 @@ class SessionKeeperTest {
             ttl.toNanos(),
             Draining.DEFAULT_TIMEOUT,
             clock::get,
-            new ScriptedLine(new ScriptedLeader(false)),
+            cluster,
             network::add);
     List<String> warnings = new ArrayList<>();
     asking.onTrouble(warnings::add);

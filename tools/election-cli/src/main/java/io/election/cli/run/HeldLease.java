@@ -8,11 +8,13 @@ import java.util.function.LongSupplier;
 final class HeldLease extends LeaseSource {
 
   private final Leadership leadership;
+  private final Duration ttl;
   private final LongSupplier clock;
 
-  HeldLease(Leadership leadership, WorkPermit permit, LongSupplier clock) {
+  HeldLease(Leadership leadership, Duration ttl, WorkPermit permit, LongSupplier clock) {
     super("held lease", permit);
     this.leadership = leadership;
+    this.ttl = ttl;
     this.clock = clock;
   }
 
@@ -23,7 +25,8 @@ final class HeldLease extends LeaseSource {
     if (remaining.isZero()) {
       permit.end(askedNanos, "leadership is lost");
     } else {
-      permit.vouched(remaining, askedNanos);
+      // N28: the margins must not grow with a raised ttl, which the next leader may not grant.
+      permit.vouched(remaining.compareTo(ttl) < 0 ? remaining : ttl, askedNanos);
     }
     afterAnswer.run();
   }

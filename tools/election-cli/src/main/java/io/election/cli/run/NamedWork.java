@@ -28,6 +28,7 @@ final class NamedWork {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
   private final String name;
+  private final Duration ttl;
   private final NameProbe probe;
   private final AtomicReference<@Nullable CommandFailure> givenUp;
   private final ElectionClient client;
@@ -47,6 +48,7 @@ final class NamedWork {
    */
   NamedWork(
       String name,
+      Duration ttl,
       ElectionClient client,
       NameProbe probe,
       AtomicReference<@Nullable CommandFailure> givenUp,
@@ -55,6 +57,7 @@ final class NamedWork {
       LongSupplier clock,
       Notices notices) {
     this.name = name;
+    this.ttl = ttl;
     this.client = client;
     this.program = job.program();
     this.probe = probe;
@@ -136,7 +139,7 @@ final class NamedWork {
       this.permit = WorkPermit.ofClient(leadership.term());
       this.supervision =
           Supervision.begin(
-              new HeldLease(leadership, permit, clock), program, permit, clock, notices);
+              new HeldLease(leadership, ttl, permit, clock), program, permit, clock, notices);
     }
 
     /**

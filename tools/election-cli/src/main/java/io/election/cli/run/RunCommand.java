@@ -170,13 +170,14 @@ public final class RunCommand implements Callable<Integer> {
       String name, List<URI> nodes, Job job, WaitLimit limit, LongSupplier clock, Notices notices)
       throws InterruptedException {
     NodeAccess access = login.access(nodes);
+    Duration wanted = ttl == null ? DEFAULT_TTL : ttl;
     String self = ClientOptions.nameOfProcess();
     AtomicReference<@Nullable CommandFailure> givenUp = new AtomicReference<>();
     ElectionClient.Builder builder =
         ElectionClient.connect(nodes)
             .access(access)
             .name(self)
-            .ttl(ttl == null ? DEFAULT_TTL : ttl)
+            .ttl(wanted)
             .onRefusal(
                 reason -> givenUp.compareAndSet(null, new CommandFailure(ExitCode.ERROR, reason)))
             .onTrouble(
@@ -190,7 +191,7 @@ public final class RunCommand implements Callable<Integer> {
       // Who is stopped while he waits must not be given what nobody then leads.
       Runtime.getRuntime().addShutdownHook(new Thread(client::close));
       NameProbe probe = new NameProbe(name, ClusterClient.of(nodes, access), self);
-      return new NamedWork(name, client, probe, givenUp, job, limit, clock, notices).run();
+      return new NamedWork(name, wanted, client, probe, givenUp, job, limit, clock, notices).run();
     }
   }
 
