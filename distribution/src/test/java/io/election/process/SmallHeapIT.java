@@ -99,19 +99,24 @@ class SmallHeapIT {
     ClusterObserver observer = start(ports, 64, timeout + "ms", 2 * timeout + "ms");
     int clients = Integer.getInteger("limits.clients", 1_000);
     try (SessionLoad load = new SessionLoad(port)) {
-      Map<String, String> tokens =
-          exceedLimits(observer, load, 64, clients, Integer.getInteger("limits.requests", 36_000));
-      observer.watch(
-          Duration.ofSeconds(Integer.getInteger("limits.seconds", 60)),
-          observer.look()::equals,
-          "the leader stays under load");
-
+      // The largest table that a leader with this heap hands over.
+      SessionLoad.Session large = load.attach();
+      while (load.names() < 9_000) {
+        assertThat(large.want("y".repeat(240) + load.names() + "-", 100).statusCode())
+            .isEqualTo(200);
+      }
+      Map<String, String> tokens = list();
       HttpResponse<String> handOver = load.post("/election/resign", "{}");
       assertThat(handOver.statusCode()).as(handOver.body()).isEqualTo(200);
       port = observer.port(observer.awaitAgreement(List.of(1, 2, 3)).nodeId());
       load.moveTo(port);
-
       assertThat(list()).as("the heir has the whole table").isEqualTo(tokens);
+
+      exceedLimits(observer, load, 64, clients, Integer.getInteger("limits.requests", 36_000));
+      observer.watch(
+          Duration.ofSeconds(Integer.getInteger("limits.seconds", 60)),
+          observer.look()::equals,
+          "the leader stays under load");
       assertThat(load.ended()).isEmpty();
       assertThat(nodes).allMatch(LoggedProcess::isAlive);
     }
@@ -133,8 +138,7 @@ class SmallHeapIT {
     return observer;
   }
 
-  /** Returns the token of each name. */
-  private Map<String, String> exceedLimits(
+  private void exceedLimits(
       ClusterObserver observer, SessionLoad load, int megabytes, int clients, int madeUp)
       throws Exception {
     List<NodeAnswer> before = observer.look();
@@ -164,7 +168,6 @@ class SmallHeapIT {
     Patiently.await("lists are served again").ignoreExceptions().until(() -> list().equals(tokens));
     assertThat(load.ended()).isEmpty();
     assertThat(observer.look()).isEqualTo(before);
-    return tokens;
   }
 
   private void assertAnswers(String path) throws IOException {

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The memory that a leader's names and sessions take, and whether more of them fit (rule N20).
  *
- * <p>The sizes include the copies that a hand-over makes, which are more than half. So a leader can
- * hold twice its limit as long as it ships no table. That reserve is for holders: they keep their
- * names under a new leader, even if wishes of others arrive first.
+ * <p>The sizes include the copies that a hand-over makes, and an unread event for each name. So a
+ * leader admits twice the memory that it may use, but then ships no table. A third share is for
+ * holders: they keep their names under a new leader, even if wishes of others arrive first.
  */
 final class Footprint {
 
@@ -54,20 +54,20 @@ final class Footprint {
   }
 
   boolean hasRoom(long more) {
-    return bytes + more <= limit;
-  }
-
-  boolean hasRoomForHolders(long more) {
     return (bytes + more) / 2 <= limit;
   }
 
-  /** A full table is a little over the limit, by its last session and by revoked names. */
+  boolean hasRoomForHolders(long more) {
+    return (bytes + more) / 3 <= limit;
+  }
+
+  /** The allowance of an eighth is for revoked names and the last session. */
   boolean hasRoomToShip() {
     return bytes - bytes / 8 <= limit;
   }
 
   double usage() {
-    return (double) bytes / limit;
+    return (double) bytes / 2 / limit;
   }
 
   NamedResponse refusal() {
@@ -77,7 +77,7 @@ final class Footprint {
             Locale.ROOT,
             "names and sessions would take more than %d KiB, the limit for the leader's heap; give"
                 + " the nodes a larger heap (-Xmx)",
-            limit / 1024),
+            limit / 1024 * 2),
         0,
         0);
   }

@@ -151,6 +151,11 @@ public final class NamedElections {
     if (present != null && wish.isFirst()) {
       // N20: without a table, the heir waits for the holders as after a crash.
       shipment = present.reign.footprint.hasRoomToShip() ? new Shipment(present.reign) : null;
+      if (shipment == null) {
+        effects.add(
+            new NamedEffect.Warning(
+                "the heap is too small to hand over all names, so holders must reassert them; raise -Xmx"));
+      }
     }
     NamedEffect part =
         shipment == null

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** N20: the memory of names and sessions is bounded, and holders keep what they have. */
 class FootprintTest {
 
-  private static final long BYTES = 32 * 1024;
+  private static final long BYTES = 16 * 1024;
 
   private static Leading leading(long bytes, long term, long inheritedMillis) {
     Leading leading = new Leading(NamedSettings.Limits.DEFAULT.withBytes(bytes));
@@ -42,6 +42,16 @@ class FootprintTest {
       }
     }
     throw new AssertionError("nothing was refused");
+  }
+
+  /** Takes the memory up to which a leader ships its table and has a reserve for the holders. */
+  private static int fillHalf(Leading leader, IntFunction<Operation> operation) {
+    int names = fill(leading(BYTES / 2, 7, 0), ALICE, operation);
+    leader.attach(ALICE);
+    for (int i = 1; i <= names; i++) {
+      leader.say(ALICE, operation.apply(i));
+    }
+    return names;
   }
 
   private static int room(IntFunction<Operation> operation) {
@@ -64,7 +74,7 @@ class FootprintTest {
   @Test
   void wishesForOneNameAndUnreadEventsAreBoundedToo() {
     assertThat(room(i -> want(i, "n"))).isEqualTo(48);
-    assertThat(room(i -> new Operation.Reassert(new Hold("n", i, 1, "forged")))).isEqualTo(98);
+    assertThat(room(i -> new Operation.Reassert(new Hold("n", i, 1, "forged")))).isEqualTo(73);
   }
 
   @Test
@@ -102,7 +112,7 @@ class FootprintTest {
   @Test
   void holdersKeepTheirNamesAfterACrashThoughOthersHaveFilledTheNewLeader() {
     Leading old = leading(BYTES, 7, 0);
-    int names = fill(old, ALICE, i -> want(i, "n" + i));
+    int names = fillHalf(old, i -> want(i, "n" + i));
     Operation[] claims =
         old.say(ALICE).stream()
             .map(event -> new Operation.Reassert(((SessionEvent.Granted) event).hold()))
@@ -116,12 +126,13 @@ class FootprintTest {
         .hasSize(names)
         .hasOnlyElementsOfType(SessionEvent.Kept.class);
     assertThat(table(next)).as("it has no room for the copies").containsExactly("");
+    assertThat(next.effects).hasAtLeastOneElementOfType(NamedEffect.Warning.class);
   }
 
   @Test
-  void anEqualHeirTakesAFullTableAndASmallOneWaitsAsAfterACrash() {
+  void anEqualHeirTakesTheLargestTableAndASmallOneWaitsAsAfterACrash() {
     Leading leader = leading(BYTES, 7, 0);
-    fill(leader, ALICE, i -> want(i, "n".repeat(200) + i));
+    fillHalf(leader, i -> want(i, "n".repeat(200) + i));
     List<String> parts = table(leader);
     Leading equal = leading(BYTES, 8, 5_000);
     Leading small = leading(BYTES / 4, 8, 5_000);
@@ -146,5 +157,17 @@ class FootprintTest {
         .isGreaterThan(
             100_000 * Footprint.ofName("n".repeat(20))
                 + 20_000L * (Footprint.SESSION_BYTES + 8 * 40));
+  }
+
+  @Test
+  void theSmallestHeapHoldsTenThousandNamesOfAThousandSessions() {
+    Leading leader = leading(NamedSettings.Limits.ofHeap(30L << 20).bytes(), 7, 0);
+    for (int client = 0; client < 1_000; client++) {
+      UUID session = new UUID(1, client);
+      leader.attach(session);
+      for (int i = 1; i <= 10; i++) {
+        assertThat(leader.say(session, want(i, "reports/tenant-" + client + "/" + i))).hasSize(i);
+      }
+    }
   }
 }
