@@ -11,6 +11,7 @@ import io.election.client.NodeReply.Answered;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class WatchedNode {
 
   private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(100);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(700);
+  private static final int PAUSE_FACTOR = 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /** Long enough for a busy machine's pauses; a node that hangs longer is worth a line. */
@@ -53,11 +56,17 @@ final class WatchedNode {
           latest = new Answer(answered.status(), askedNanos, System.nanoTime());
           everAnswered = true;
         }
-        Thread.sleep(BETWEEN_QUESTIONS.toMillis());
+        TimeUnit.NANOSECONDS.sleep(pauseNanos(System.nanoTime() - askedNanos));
       }
     } catch (InterruptedException exception) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Questions compete with heartbeats for a node's threads, so a slow node is asked less often. */
+  private static long pauseNanos(long answerNanos) {
+    return Math.max(
+        BETWEEN_QUESTIONS.toNanos(), Math.min(PAUSE_FACTOR * answerNanos, LONGEST_PAUSE.toNanos()));
   }
 
   NodeProcess process() {

@@ -23,6 +23,7 @@ import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -47,6 +48,7 @@ final class Peer implements AutoCloseable {
   private final MemberTls tls;
   private final PeerSignatures signatures;
   private final ConnectionKeeper connection;
+  private final PreVoteSpacing preVotes;
   private final CallGuard votes;
   private final CallGuard heartbeats;
   private final CallGuard handOvers;
@@ -72,6 +74,7 @@ final class Peer implements AutoCloseable {
     signatures = new PeerSignatures(member, settings);
     client = connect();
     connection = new ConnectionKeeper(this::callForNothing, settings.heartbeatInterval());
+    preVotes = new PreVoteSpacing(System::nanoTime, settings.rpcTimeout());
     votes = guards.apply("peer " + id + " request-vote");
     heartbeats = guards.apply("peer " + id + " append-entries");
     handOvers = guards.apply("peer " + id + " timeout-now");
@@ -121,11 +124,18 @@ final class Peer implements AutoCloseable {
     VoteResponse nothing = new VoteResponse(NOBODY, 0, false, 0);
     // Loads the classes that sign.
     signatures.sign("", NO_BODY);
-    return options.call(result -> client.options(path(NOTHING), result).map(answer -> nothing));
+    return options
+        .call(result -> client.options(path(NOTHING), result).map(answer -> nothing))
+        .whenComplete((response, failure) -> preVotes.callEnded(failure));
   }
 
   CompletionStage<PeerResponse> send(PeerRequest request) {
     if (request instanceof VoteRequest vote) {
+      if (!preVotes.admit(vote)) {
+        return CompletableFuture.failedStage(
+            new RejectedExecutionException(
+                "the peer is slow, and was already asked in this round"));
+      }
       return call(votes, "/request-vote", PeerMessages.write(vote), PeerMessages::readVoteResponse);
     }
     if (request instanceof HeartbeatRequest heartbeat) {
@@ -151,7 +161,9 @@ final class Peer implements AutoCloseable {
       String endpoint,
       byte[] body,
       Function<byte[], ? extends PeerResponse> reader) {
-    return guard.call(result -> ask(path(endpoint), body, reader, true, result));
+    return guard
+        .call(result -> ask(path(endpoint), body, reader, true, result))
+        .whenComplete((response, failure) -> preVotes.callEnded(failure));
   }
 
   /** Members run the same application, so it is the same there as here. */

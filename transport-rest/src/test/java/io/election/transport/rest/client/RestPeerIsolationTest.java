@@ -38,6 +38,21 @@ class RestPeerIsolationTest extends RestPeerFixture {
     assertThat(failureOf(answer)).isInstanceOf(TimeoutException.class);
   }
 
+  /** Rule M4. */
+  @Test
+  void aPreVoteThatTimedOutIsNotRepeatedUntilThePeerAnswers() throws Exception {
+    Member peer = server.asMember(2);
+    open(SHORT, NEVER, peer);
+    assertThat(failureOf(transport.send(peer, VOTE))).isInstanceOf(TimeoutException.class);
+    server.nextCall();
+
+    assertThat(failureOf(transport.send(peer, VOTE))).hasMessageContaining("already asked");
+
+    assertHeartbeatIsAnswered();
+    transport.send(peer, VOTE);
+    server.nextCall();
+  }
+
   /** A call that is given up must not keep a connection for ever. */
   @Test
   void aConnectionThatFallsSilentInMidAnswerIsClosed() throws Exception {
