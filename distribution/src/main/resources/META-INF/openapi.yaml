@@ -1104,7 +1104,7 @@ components:
           description: What keeps this node from taking part in elections; null if nothing does.
           required: [kind, detail]
           properties:
-            kind: {type: string, enum: [TOLD_TO_STOP, OTHER_DIRECTORY, LEARNING, NO_MEMBER, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE, NOT_FOUNDED, SUPERSEDED]}
+            kind: {type: string, enum: [TOLD_TO_STOP, OTHER_DIRECTORY, LEARNING, NO_MEMBER, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE, NOT_FOUNDED, SUPERSEDED, NO_STABLE_LEADER]}
             detail: {type: string}
         draining:
           type: boolean

@@ -47,7 +47,13 @@ public record Impediment(Kind kind, String detail) {
     /** Another cluster with the same id goes on in the place of this node's (rule B2). */
     SUPERSEDED(
         "this node's cluster has stopped, so this node neither votes, stands nor leads",
-        "this node's cluster goes on");
+        "this node's cluster goes on"),
+    /**
+     * It hears a majority, but its campaigns keep failing, or leaders do not last (rule E3). The
+     * node goes on taking part, and this does not change its readiness.
+     */
+    NO_STABLE_LEADER(
+        "the members fail to elect or keep a leader", "the members have a stable leader");
 
     private final String meaning;
     private final String whenOver;

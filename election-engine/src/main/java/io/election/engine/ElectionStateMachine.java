@@ -220,6 +220,8 @@ public final class ElectionStateMachine {
       node.slowDown();
     } else if (input instanceof Input.WorkLeaseWanted wish) {
       node.wantWorkLease(wish.nanos());
+    } else if (input instanceof Input.StartedCold) {
+      leaseRule.startedCold();
     } else if (input instanceof Input.Pause) {
       node.pause();
     } else if (input instanceof Input.Resume) {
@@ -387,6 +389,7 @@ public final class ElectionStateMachine {
   }
 
   private List<Effect> finishStep() {
+    leaseRule.goOn();
     rivalRule.goOn();
     foundingRule.goOn();
     handOverRule.leaderMayBeKnown();

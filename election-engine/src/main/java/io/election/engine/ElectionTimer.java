@@ -12,6 +12,7 @@ final class ElectionTimer {
   private final long spreadNanos;
   private final RandomGenerator random;
   private final int priority;
+  private int factor = 1;
   private long deadlineNanos;
 
   /**
@@ -26,7 +27,7 @@ final class ElectionTimer {
 
   /** For who knows no leader: by its own timings, and not before its promise is over. */
   void restart(long nowNanos, long promiseEndNanos) {
-    draw(nowNanos, Math.max(nowNanos + minNanos, promiseEndNanos), spreadNanos);
+    draw(nowNanos, Math.max(nowNanos + factor * minNanos, promiseEndNanos), factor * spreadNanos);
   }
 
   /**
@@ -42,6 +43,11 @@ final class ElectionTimer {
   private void draw(long nowNanos, long earliestNanos, long withinNanos) {
     long shortest = earliestNanos - nowNanos;
     deadlineNanos = nowNanos + random.nextLong(shortest, shortest + withinNanos + 1);
+  }
+
+  /** Multiplies the timeouts that are drawn without a leader (rule M5). */
+  void stretch(int times) {
+    factor = times;
   }
 
   void expireAt(long nanos) {

@@ -127,6 +127,9 @@ public sealed interface Input {
    */
   record WorkElsewhereExpected() implements Input {}
 
+  /** The process has just started, and its code is not compiled yet (rule L6). */
+  record StartedCold() implements Input {}
+
   /**
    * Work in another process wants promises of at least this length from now on (rule A4).
    *

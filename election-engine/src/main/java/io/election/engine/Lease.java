@@ -30,6 +30,9 @@ final class Lease {
   /** What a majority promises at present; null if that is not known, or this node is one. */
   private @Nullable Long grantedNanos;
 
+  /** Null unless the leader may wait longer than usual for its first lease (rule L6). */
+  private @Nullable Long firstDeadlineNanos;
+
   private long askedNanos;
   private Quorum quorum;
   private long untilNanos = View.NO_LEASE;
@@ -159,6 +162,15 @@ final class Lease {
     return worth(grantedNanos == null ? askedNanos : grantedNanos);
   }
 
+  long latestRound() {
+    return sentAtByRound.lastKey();
+  }
+
+  /** Moves the deadline of a leader that has no lease yet. It extends no lease. */
+  void awaitFirstUntil(long nanos) {
+    firstDeadlineNanos = nanos;
+  }
+
   long electedAtNanos() {
     return electedAtNanos;
   }
@@ -225,6 +237,8 @@ final class Lease {
    * promise to be answered at all.
    */
   long deadlineNanos() {
-    return wasEverHeld() ? untilNanos : electedAtNanos + worth(firstAskedNanos);
+    return wasEverHeld()
+        ? untilNanos
+        : Objects.requireNonNullElse(firstDeadlineNanos, electedAtNanos + worth(firstAskedNanos));
   }
 }

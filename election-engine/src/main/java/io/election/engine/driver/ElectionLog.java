@@ -93,7 +93,7 @@ final class ElectionLog {
   private static Level levelOf(Impediment.Kind kind) {
     return switch (kind) {
       case LEARNING -> Level.INFO;
-      case NO_MEMBER, OTHER_DIRECTORY, NOT_FOUNDED -> Level.WARNING;
+      case NO_MEMBER, OTHER_DIRECTORY, NOT_FOUNDED, NO_STABLE_LEADER -> Level.WARNING;
       case TOLD_TO_STOP, STORE, STALL, OTHER_MEMBERS, NO_MAJORITY, ENGINE, SUPERSEDED ->
           Level.ERROR;
     };

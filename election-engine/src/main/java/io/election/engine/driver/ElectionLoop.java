@@ -204,6 +204,11 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     return driver.shown().view().configuration();
   }
 
+  /** Applies rule L6 to this node. To be called before {@link #start}. */
+  public void expectColdStart() {
+    driver.put(new Input.StartedCold());
+  }
+
   /** Sets the node going. To be called once. */
   public void start() {
     thread.start();

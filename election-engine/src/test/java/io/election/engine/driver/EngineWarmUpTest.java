@@ -12,15 +12,22 @@ import io.election.fixtures.LogLines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class EngineWarmUpTest {
+
+  private static final Duration SECOND = Duration.ofSeconds(1);
 
   private final List<PeerRequest> rehearsed = new CopyOnWriteArrayList<>();
   private final List<PeerRequest> sent = new CopyOnWriteArrayList<>();
@@ -51,7 +58,7 @@ class EngineWarmUpTest {
   @Test
   void practisesHandOversSlowlyWithoutAPeerOrALogLine() {
     try (LogLines lines = LogLines.open()) {
-      new EngineWarmUp(1, transport, pauses::add).run();
+      new EngineWarmUp(1, transport, () -> Optional.of(1L), () -> 0, pauses::add).run();
 
       assertThat(lines.told()).isEmpty();
     }
@@ -59,10 +66,59 @@ class EngineWarmUpTest {
         .filteredOn(TimeoutNowRequest.class::isInstance)
         .hasSize(EngineWarmUp.HAND_OVERS);
     assertThat(sent).isEmpty();
-    assertThat(pauses)
+    assertThat(pauses.subList(0, EngineWarmUp.STABLE_SECONDS)).containsOnly(SECOND);
+    assertThat(pauses.subList(EngineWarmUp.STABLE_SECONDS, pauses.size()))
         .hasSize(EngineWarmUp.HAND_OVERS - 1)
-        .startsWith(EngineWarmUp.AFTER_THE_FIRST);
-    assertThat(pauses.subList(1, pauses.size())).containsOnly(EngineWarmUp.BETWEEN_HAND_OVERS);
+        .containsOnly(EngineWarmUp.BETWEEN_HAND_OVERS);
+  }
+
+  @Test
+  void waitsForAStableLeaderAndAgainAfterEachChange() {
+    String terms = "--11-2222222333333";
+
+    runFor(
+        terms.length(),
+        () ->
+            Optional.of(terms.charAt(pauses.size()))
+                .filter(term -> term != '-')
+                .map(term -> (long) term),
+        () -> 0);
+
+    assertThat(
+            pauses.stream()
+                .map(pause -> pause.equals(SECOND) ? "." : "H")
+                .collect(Collectors.joining()))
+        .isEqualTo(".........HHH....HH");
+  }
+
+  @Test
+  void doesNotWaitForEverWithoutALeader() {
+    runFor(EngineWarmUp.MOST_SECONDS_TO_WAIT + 1, Optional::empty, () -> 0);
+
+    assertThat(pauses)
+        .containsOnlyOnce(EngineWarmUp.BETWEEN_HAND_OVERS)
+        .endsWith(EngineWarmUp.BETWEEN_HAND_OVERS);
+  }
+
+  @Test
+  void slowsDownOnABusyMachine() {
+    AtomicLong nanos = new AtomicLong();
+
+    runFor(
+        EngineWarmUp.STABLE_SECONDS + 1, () -> Optional.of(1L), () -> nanos.addAndGet(200_000_000));
+
+    assertThat(pauses).endsWith(Duration.ofMillis(600));
+  }
+
+  private void runFor(int count, Supplier<Optional<Long>> leaderTerm, LongSupplier nanoTime) {
+    EngineWarmUp.Sleeper sleeper =
+        pause -> {
+          pauses.add(pause);
+          if (pauses.size() == count) {
+            throw new InterruptedException();
+          }
+        };
+    new EngineWarmUp(1, transport, leaderTerm, nanoTime, sleeper).run();
   }
 
   @Test
@@ -72,6 +128,8 @@ class EngineWarmUpTest {
         new EngineWarmUp(
             1,
             transport,
+            Optional::empty,
+            () -> 0,
             duration -> {
               sleeping.complete(Thread.currentThread());
               new CountDownLatch(1).await();
@@ -91,7 +149,7 @@ class EngineWarmUpTest {
     codecFault = new IllegalArgumentException("unreadable");
 
     try (LogLines lines = LogLines.open()) {
-      new EngineWarmUp(1, transport, pauses::add).run();
+      new EngineWarmUp(1, transport, () -> Optional.of(1L), () -> 0, pauses::add).run();
 
       assertThat(lines.told())
           .containsExactly(

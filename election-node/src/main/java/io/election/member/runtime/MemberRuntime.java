@@ -159,7 +159,10 @@ public final class MemberRuntime implements AutoCloseable {
       if (known instanceof MemberIdentities identities) {
         identities.follow(loop::configuration);
       }
-      warmUp = configuration.warmsUp() ? new EngineWarmUp(configuration.nodeId(), transport) : null;
+      warmUp =
+          configuration.warmsUp()
+              ? new EngineWarmUp(configuration.nodeId(), transport, loop.election())
+              : null;
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
       founding = new FoundingWatch(monitor, configuration);
       listensFirst = record.restored().listensAlone(configuration.nodeId());
@@ -238,6 +241,9 @@ public final class MemberRuntime implements AutoCloseable {
     // The members on record may differ from those in the settings.
     transport.membersChanged(loop.monitor().status().configuration().members());
     transport.prepare();
+    if (warmUp != null) {
+      loop.expectColdStart();
+    }
     loop.start();
     monitor.start();
     if (warmUp != null) {
@@ -272,10 +278,14 @@ public final class MemberRuntime implements AutoCloseable {
    */
   public static @Nullable Impediment impediment(ElectionStatus status) {
     boolean isUnaware = status.configuration().birth() == 0 && status.leader() == null;
-    return isUnaware && status.impediment() == null
+    Impediment shown = status.impediment();
+    // E3: this concerns all members at once, and must not block the update that cures it.
+    Impediment own =
+        shown != null && shown.kind() == Impediment.Kind.NO_STABLE_LEADER ? null : shown;
+    return isUnaware && own == null
         ? new Impediment(
             Impediment.Kind.NO_MAJORITY, "its data directory is new, and no leader was heard yet")
-        : status.impediment();
+        : own;
   }
 
   public Election election() {

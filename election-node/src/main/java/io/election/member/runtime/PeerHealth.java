@@ -2,6 +2,7 @@ package io.election.member.runtime;
 
 import io.election.api.Member;
 import io.election.api.transport.PeerRequest;
+import io.election.api.transport.VoteRequest;
 import io.election.member.peer.CallOutcome;
 import io.election.member.peer.ObservedTransport;
 import java.time.Duration;
@@ -21,6 +22,14 @@ final class PeerHealth implements ObservedTransport.Observer {
   /** By address, since a silent peer is called at two in turn. */
   private final Map<String, String> logged = new ConcurrentHashMap<>();
 
+  private Totals totals = new Totals(0, 0, 0);
+  private long lastPreVoteRound;
+
+  /**
+   * Counts since the start. A campaign is a round of pre-votes, which a hand-over does not need.
+   */
+  record Totals(long campaigns, long calls, long timeouts) {}
+
   PeerHealth(int self) {
     this.self = self;
   }
@@ -34,6 +43,7 @@ final class PeerHealth implements ObservedTransport.Observer {
   public void called(Member peer, PeerRequest request, CallOutcome outcome, Duration duration) {
     if (outcome.kind() != CallOutcome.Kind.CIRCUIT_OPEN) {
       latest.put(peer.id(), outcome);
+      count(request, outcome);
     }
     String warning = outcome.warning();
     if (outcome.kind() == CallOutcome.Kind.SUCCESS || outcome.kind() == CallOutcome.Kind.REFUSED) {
@@ -41,5 +51,19 @@ final class PeerHealth implements ObservedTransport.Observer {
     } else if (warning != null && !warning.equals(logged.put(peer.address(), warning))) {
       NodeLog.warn("node %d: %s", self, warning);
     }
+  }
+
+  private synchronized void count(PeerRequest request, CallOutcome outcome) {
+    long campaigns = totals.campaigns();
+    if (request instanceof VoteRequest vote && vote.preVote() && vote.round() > lastPreVoteRound) {
+      lastPreVoteRound = vote.round();
+      campaigns++;
+    }
+    long timeouts = totals.timeouts() + (outcome.kind() == CallOutcome.Kind.TIMEOUT ? 1 : 0);
+    totals = new Totals(campaigns, totals.calls() + 1, timeouts);
+  }
+
+  synchronized Totals totals() {
+    return totals;
   }
 }

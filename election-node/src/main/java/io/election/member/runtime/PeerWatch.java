@@ -34,6 +34,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   private final LeaseRecorder leases = new LeaseRecorder();
   private final PeerHealth troubles;
   private final Duration patience;
+  private final FailedCampaigns campaigns;
   private final Set<String> toldCauses = new HashSet<>();
   private final RepeatedLook looks = new RepeatedLook("election-peers", this::look);
 
@@ -57,6 +58,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
     Duration threeElections = timeoutMax.multipliedBy(3);
     this.patience =
         threeElections.compareTo(SHORTEST_PATIENCE) > 0 ? threeElections : SHORTEST_PATIENCE;
+    this.campaigns = new FailedCampaigns(troubles, patience);
   }
 
   void start() {
@@ -67,6 +69,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
     ElectionStatus status = node.status();
     lookAtFollowers(status);
     if (hearsMajority(status)) {
+      campaigns.look(status);
       missingSince = null;
       if (impediment != null) {
         impediment = null;
@@ -79,6 +82,7 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
       missingSince = status.uptime();
     }
     if (lasts(missingSince, status)) {
+      campaigns.reset();
       List<String> causes =
           status.members().stream().filter(member -> !isHeard(member)).map(this::cause).toList();
       Impediment found =
@@ -137,6 +141,10 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
     Impediment found = impediment;
     if (found != null && status.impediment() == null && !hearsMajority(status)) {
       return with(status, found, status.members());
+    }
+    Impediment unstable = campaigns.impediment(status);
+    if (unstable != null && status.impediment() == null) {
+      return with(status, unstable, status.members());
     }
     Set<Integer> missed = unreached;
     return status.isLeader() && !missed.isEmpty()

@@ -234,6 +234,7 @@ class MicrometerInstrumentsTest {
             "stall 0",
             "other-members 0",
             "no-majority 0",
+            "no-stable-leader 0",
             "engine 0");
 
     impediment.set(new Impediment(Impediment.Kind.OTHER_MEMBERS, "node 2 counts 1 to 5"));
@@ -249,6 +250,7 @@ class MicrometerInstrumentsTest {
             "stall 0",
             "other-members 1",
             "no-majority 0",
+            "no-stable-leader 0",
             "engine 0");
   }
 

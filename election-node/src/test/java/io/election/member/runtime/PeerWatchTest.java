@@ -19,6 +19,8 @@ import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PromiseRequest;
 import io.election.api.transport.Refusal;
 import io.election.api.transport.Sender;
+import io.election.api.transport.VoteRequest;
+import io.election.api.transport.VoteResponse;
 import io.election.fixtures.LogLines;
 import io.election.member.peer.ObservedTransport;
 import java.net.ConnectException;
@@ -53,6 +55,7 @@ class PeerWatchTest {
   private final PeerWatch watch = new PeerWatch(node, troubles, Duration.ofSeconds(1));
 
   private final LogLines log = LogLines.open();
+  private long round;
 
   /** Answers each call with what was put here last. */
   private static final class Transport implements PeerTransport {
@@ -74,6 +77,7 @@ class PeerWatchTest {
     private Set<Integer> heard = Set.of();
     private Duration uptime = Duration.ZERO;
     private boolean leads;
+    private long term = 7;
     private Member.Kind second = Member.Kind.VOTER;
     private Member.Kind third = Member.Kind.VOTER;
     private @Nullable Impediment impediment;
@@ -84,7 +88,7 @@ class PeerWatchTest {
           "test",
           1,
           Role.PRE_CANDIDATE,
-          7,
+          term,
           null,
           null,
           leads,
@@ -297,6 +301,76 @@ class PeerWatchTest {
     node.third = Member.Kind.LEARNER;
 
     lookFor(Duration.ofSeconds(5));
+
+    assertThat(watch.status().impediment()).isNull();
+  }
+
+  /** Campaigns once a second, and asks node 2 twice in each round. */
+  private void campaign(int times) {
+    for (int time = 0; time < times; time++) {
+      VoteRequest preVote = new VoteRequest(NODE_2, node.term + 1, ++round, true);
+      PeerTransport observed = new ObservedTransport(transport, troubles);
+      observed.send(new Member(2, "host-2", 7101), preVote);
+      observed.send(new Member(2, "host-2", 7101), preVote);
+      lookFor(Duration.ofSeconds(1));
+    }
+  }
+
+  @Test
+  void campaignsThatKeepFailingAreReportedOnceWithTheirCause() {
+    node.heard = Set.of(2, 3);
+    transport.answer = CompletableFuture.failedStage(new TimeoutException());
+    campaign(10);
+    assertThat(watch.status().impediment()).isNull();
+    Impediment unready = MemberRuntime.impediment(watch.status());
+
+    node.term = 9;
+    campaign(3);
+
+    assertThat(watch.status().impediment().kind()).isEqualTo(Impediment.Kind.NO_STABLE_LEADER);
+    assertThat(MemberRuntime.impediment(watch.status())).isEqualTo(unready);
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains(
+            "11 campaigns of this node in 10 s (terms 7 to 9)",
+            "node 2: no answer in time; 22 of 22 calls timed out");
+  }
+
+  @Test
+  void leadersThatDoNotLastAreReportedUntilOneDoes() {
+    node.heard = Set.of(2, 3);
+    transport.answer = CompletableFuture.completedStage(new VoteResponse(NODE_2, 1, true, 0));
+    node.leads = true;
+    for (int leader = 0; leader < 4; leader++) {
+      node.term++;
+      campaign(1);
+      lookFor(Duration.ofSeconds(3));
+    }
+    assertThat(warnings()).singleElement().asString().contains("the members answer in time");
+    assertThat(watch.status().impediment()).isNull();
+    node.leads = false;
+    assertThat(watch.status().impediment().kind()).isEqualTo(Impediment.Kind.NO_STABLE_LEADER);
+
+    node.leads = true;
+    lookFor(Duration.ofSeconds(1));
+    node.leads = false;
+    campaign(1);
+
+    assertThat(watch.status().impediment()).isNull();
+    assertThat(log.told()).containsOnlyOnce("INFO node 1: the members have a stable leader");
+  }
+
+  @Test
+  void campaignsWithoutAMajorityDoNotCount() {
+    transport.answer = CompletableFuture.failedStage(new ConnectException());
+    node.heard = Set.of(3);
+    campaign(1);
+    node.heard = Set.of();
+    campaign(20);
+
+    node.heard = Set.of(3);
+    campaign(3);
 
     assertThat(watch.status().impediment()).isNull();
   }

@@ -144,7 +144,8 @@ public interface ElectionKeys {
 
   /**
    * {@code true}: shortly after its start, the node practises hand-overs inside its process, so
-   * that real ones run compiled code. Quarkus tests and dev mode never do.
+   * that real ones run compiled code, and a first leader waits up to 10 s for prompt answers.
+   * Quarkus tests and dev mode do neither.
    */
   @WithDefault("true")
   ConfigValue warmUp();

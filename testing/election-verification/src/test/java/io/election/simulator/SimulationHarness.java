@@ -31,7 +31,8 @@ public final class SimulationHarness implements Callable<String> {
     this.judge = judge;
     List<Trial> all = Campaign.ofAllTrials().trials();
     List<Trial> own =
-        Stream.concat(all.stream(), Campaign.ofNamedElections().trials().stream())
+        Stream.of(all, Campaign.ofNamedElections().trials(), List.of(new ColdStartTrial()))
+            .<Trial>flatMap(List::stream)
             .filter(trial -> isJudge(trial.getClass()))
             .toList();
     this.trials = own.isEmpty() ? all : own;
