@@ -221,4 +221,12 @@
     <Class name="io.election.tasks.internal.DrivenJob"/>
     <Bug pattern="IS2_INCONSISTENT_SYNC"/>
   </Match>
+  <!-- These paths come from the operator's configuration, and are only tested for existence. -->
+  <Match>
+    <Or>
+      <Class name="io.election.member.keys.KeyFormat"/>
+      <Class name="io.election.quarkus.MovedDataDirectory"/>
+    </Or>
+    <Bug pattern="PATH_TRAVERSAL_IN"/>
+  </Match>
 </FindBugsFilter>
