@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ class MutualTlsIT {
   private final CertificateAuthority authority = new CertificateAuthority("the members' CA");
   private final HttpClient anybody = TlsClient.anonymous(authority.certificate());
   private final List<Integer> ports = Ports.consecutive(NODES);
+  private final List<String> moreSettings = new ArrayList<>();
   private final ClusterObserver observer =
       new ClusterObserver(ports, port -> NodeAnswer.of(anybody, url(port)));
   @AutoClose private final NodeProcesses running = new NodeProcesses();
@@ -63,10 +65,10 @@ class MutualTlsIT {
     return identity;
   }
 
-  private void start(int node, String... more) {
+  private void start(int node) {
     String[] settings =
         Stream.concat(
-                Stream.of(more),
+                moreSettings.stream(),
                 Stream.of(
                     NodeJar.mixedTransports(node),
                     "election.heartbeat-interval=500ms",
@@ -96,9 +98,10 @@ class MutualTlsIT {
   void membersWithCertificatesForTheirHostElectAndHandOverAndFailOver() throws Exception {
     authority.write(directory.resolve("ca.crt"));
     Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef");
+    moreSettings.add("election.security.shared-secret-file=" + secret);
     for (int node = 1; node <= NODES; node++) {
       authority.issue(ADDRESS).write(directory, "node-" + node);
-      start(node, "election.security.shared-secret-file=" + secret);
+      start(node);
     }
 
     handsOverAndFailsOver(observer.awaitAgreement(running));
