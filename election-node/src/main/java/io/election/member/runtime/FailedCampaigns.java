@@ -20,7 +20,7 @@ final class FailedCampaigns {
   private final Duration patience;
   private PeerHealth.Totals seen;
   private @Nullable Series series;
-  private long term;
+  private volatile long term;
   private Duration unstableAt = Duration.ZERO;
   private volatile @Nullable Impediment impediment;
 
