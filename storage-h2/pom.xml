@@ -38,6 +38,11 @@
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
+      <artifactId>storage-file</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
       <artifactId>storage-tck</artifactId>
       <scope>test</scope>
     </dependency>

@@ -49,24 +49,24 @@ class NodeJarIT {
   }
 
   @Test
-  void aProfileSwitchesTheStoreAndTheNodeStartsFreshInItAndSaysSo() {
+  void aProfileSwitchesTheStoreAndTheRecordMovesWithIt() {
     int port = Ports.consecutive(1).get(0);
     String[] member = {"-Dnode.id=2", "-Delection.members.2=127.0.0.1:" + port};
     long firstTerm;
+    long secondTerm;
     try (LoggedProcess node = quickJava("-jar", "distribution/node.jar", member[0], member[1])) {
       firstTerm = awaitLeader(port).term();
     }
     try (LoggedProcess node =
         quickJava("-jar", "distribution/node.jar", member[0], member[1], "-Dquarkus.profile=h2")) {
-      awaitLeader(port);
-      assertThat(node.output())
-          .contains("node 2 starts fresh in store h2 in data/node-2: term 0, no vote")
-          .contains("store file holds another record of this node in data/node-2");
+      secondTerm = awaitLeader(port).term();
+      assertThat(secondTerm).isGreaterThan(firstTerm);
+      node.awaitOutput("node 2 moved its record from store file to store h2 in data/node-2");
     }
     try (LoggedProcess node =
         quickJava(
             "-jar", "distribution/node.jar", member[0], member[1], "-Dquarkus.profile=file")) {
-      assertThat(awaitLeader(port).term()).isGreaterThan(firstTerm);
+      assertThat(awaitLeader(port).term()).isGreaterThan(secondTerm);
       assertThat(node.output())
           .containsPattern(
               "node 2 restored term \\d+, vote for node 2 from store file in data/node-2");

@@ -130,7 +130,8 @@ public final class MemberRuntime implements AutoCloseable {
       } catch (IllegalArgumentException unusable) {
         throw new StartRefusedException(unusable, "%s", unusable.getMessage());
       }
-      store = openedStore = storeFactory.open(configuration.storeLocation());
+      store =
+          openedStore = new StoreSwitch(storeFactory, stores, configuration.storeLocation()).open();
       RandomGenerator random = new SecureRandom();
       NodeRecord record = NodeRecord.countStart(store, configuration, floor.floor().term(), random);
       if (record.isFresh()) {
@@ -217,7 +218,7 @@ public final class MemberRuntime implements AutoCloseable {
     if (!others.isEmpty()) {
       NodeLog.warn(
           "node %s: store %s holds another record of this node in %s, which is left alone and not"
-              + " used; switch stores only while the cluster is down",
+              + " used; a record moves only between file and h2, so set election.token-floor above its term",
           location.nodeId(), names(others, ElectionStoreFactory::name), location.directory());
     }
   }

@@ -6,6 +6,7 @@ import io.election.api.store.StoreLocation;
 import io.election.member.keys.Settings;
 import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
+import io.election.member.runtime.StoreSwitch;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -15,7 +16,7 @@ import org.eclipse.microprofile.config.Config;
  * the node is stopped.
  *
  * @param location its directory
- * @param stores the kind of store
+ * @param stores the kind of store that has the latest record; without a record, the configured one
  */
 public record NodeStorage(StoreLocation location, ElectionStoreFactory stores) {
 
@@ -31,7 +32,12 @@ public record NodeStorage(StoreLocation location, ElectionStoreFactory stores) {
     return new NodeStorage(
         location,
         StartRefused.translate(
-            () -> MemberRuntime.chooseStore(NodeConfiguration.storage(keys), choices)));
+            () ->
+                new StoreSwitch(
+                        MemberRuntime.chooseStore(NodeConfiguration.storage(keys), choices),
+                        choices,
+                        location)
+                    .lastUsed()));
   }
 
   /**

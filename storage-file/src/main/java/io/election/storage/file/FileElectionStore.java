@@ -1,15 +1,14 @@
 package io.election.storage.file;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.election.api.store.ElectionRecord;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.api.store.internal.BuiltInStore;
+import io.election.api.store.internal.RecordFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -18,14 +17,14 @@ import java.util.Optional;
 /** One file, replaced as a whole and durably for each save (rule T1). */
 final class FileElectionStore implements ElectionStore {
 
-  static final String RECORD_FILE = "election.record";
+  static final String RECORD_FILE = BuiltInStore.FILE.fileName();
 
-  private final StoreLocation location;
+  private final RecordFile record;
   private final NodeDirectory directory;
   private final Path file;
 
   private FileElectionStore(StoreLocation location, NodeDirectory directory) {
-    this.location = location;
+    this.record = new RecordFile(location, directory);
     this.directory = directory;
     this.file = directory.file(RECORD_FILE);
   }
@@ -34,6 +33,7 @@ final class FileElectionStore implements ElectionStore {
     FileElectionStore store =
         new FileElectionStore(location, NodeDirectory.open(location.directory()));
     try {
+      BuiltInStore.FILE.refuseIfMoved(location.directory());
       store.finishInterruptedSave();
       store.load();
       return store;
@@ -61,25 +61,12 @@ final class FileElectionStore implements ElectionStore {
 
   @Override
   public Optional<PersistentState> load() throws StoreException {
-    try {
-      if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-        return Optional.empty();
-      }
-      return Optional.of(ElectionRecord.decode(location, file, Files.readString(file)));
-    } catch (CharacterCodingException e) {
-      throw StoreException.damaged(file, "it is not text", e);
-    } catch (IOException e) {
-      throw StoreException.unavailable(file, "be read", e);
-    }
+    return record.read();
   }
 
   @Override
   public void save(PersistentState state) throws StoreException {
-    try {
-      directory.replace(RECORD_FILE, ElectionRecord.encode(location, state).getBytes(UTF_8));
-    } catch (IOException e) {
-      throw StoreException.unavailable(file, "be written", e);
-    }
+    record.write(state);
   }
 
   @Override

@@ -4,9 +4,8 @@ import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.api.store.internal.BuiltInStore;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 
 /** Opens stores that keep the record in the file {@code election.record}. */
 @ApplicationScoped
@@ -24,7 +23,6 @@ public class FileElectionStoreFactory implements ElectionStoreFactory {
 
   @Override
   public boolean hasRecord(StoreLocation location) {
-    return !Files.notExists(
-        location.directory().resolve(FileElectionStore.RECORD_FILE), LinkOption.NOFOLLOW_LINKS);
+    return BuiltInStore.FILE.hasRecord(location.directory());
   }
 }

@@ -21,7 +21,7 @@ final class DatabaseFile {
 
   static final String NAME = "election.mv.db";
 
-  /** The database that is being built to replace one of schema 1. */
+  /** The database that is being built to replace one of schema 1, or to take a moved record. */
   static final String REPLACEMENT = "election-new.mv.db";
 
   /** H2 adds this to the name in the URL. */
@@ -100,19 +100,49 @@ final class DatabaseFile {
    * @return empty for any other database
    */
   Optional<EarlierTable> readEarlier() throws StoreException {
-    JdbcDataSource source = new JdbcDataSource();
-    source.setURL(url + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r");
     try {
       // H2 keeps a damaged file locked after it failed to open it read-only, so it gets no others.
       if (!Files.exists(path)
           || !Files.readString(path, ISO_8859_1).contains(EarlierTable.DEFINITION)) {
         return Optional.empty();
       }
-      try (Connection connection = source.getConnection()) {
+      try (Connection connection = readOnly().getConnection()) {
         return Optional.of(EarlierTable.in(connection, path));
       }
     } catch (IOException | SQLException | RuntimeException e) {
       throw DatabaseFailure.whenReading(path, e);
+    }
+  }
+
+  /** Reads the row of either schema without writing to the database. */
+  RecordRow readUnchanged() throws StoreException {
+    Optional<RecordRow> earlier = readEarlier().flatMap(EarlierTable::row);
+    if (earlier.isPresent()) {
+      return earlier.get();
+    }
+    try (Connection connection = readOnly().getConnection()) {
+      new Schema(readOnly(), path).check(true);
+      return new RecordTable(connection)
+          .read()
+          .orElseThrow(() -> StoreException.damaged(path, "its row is gone", null));
+    } catch (SQLException | RuntimeException e) {
+      throw DatabaseFailure.whenReading(path, e);
+    }
+  }
+
+  private JdbcDataSource readOnly() {
+    JdbcDataSource source = new JdbcDataSource();
+    source.setURL(url + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r");
+    return source;
+  }
+
+  /** The row may be one save ahead of the count, by a crash between the two, and nothing else. */
+  void requireLatest(long saves, long finishedSaves) throws StoreException {
+    if (saves < finishedSaves || saves > finishedSaves + 1) {
+      throw StoreException.damaged(
+          path,
+          "it shows save " + saves + ", but " + SaveCount.FILE + " says " + finishedSaves,
+          null);
     }
   }
 

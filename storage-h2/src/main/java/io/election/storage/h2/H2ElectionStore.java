@@ -6,6 +6,7 @@ import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.api.store.internal.BuiltInStore;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,6 +40,7 @@ final class H2ElectionStore implements ElectionStore {
     H2ElectionStore store =
         new H2ElectionStore(location, NodeDirectory.open(location.directory()), fileSystem);
     try {
+      BuiltInStore.H2.refuseIfMoved(location.directory());
       store.load();
       return store;
     } catch (StoreException | RuntimeException e) {
@@ -136,21 +138,11 @@ final class H2ElectionStore implements ElectionStore {
    */
   private boolean check(Optional<RecordRow> row, long finishedSaves) throws StoreException {
     saves = row.map(RecordRow::saveCount).orElse(0L);
-    requireLatest(finishedSaves);
+    database.requireLatest(saves, finishedSaves);
     if (row.isPresent()) {
       stateIn(row.get());
     }
     return row.isPresent();
-  }
-
-  /** The row may be one save ahead of the count, by a crash between the two, and nothing else. */
-  private void requireLatest(long finishedSaves) throws StoreException {
-    if (saves < finishedSaves || saves > finishedSaves + 1) {
-      throw StoreException.damaged(
-          database.path(),
-          "it shows save " + saves + ", but " + SaveCount.FILE + " says " + finishedSaves,
-          null);
-    }
   }
 
   /**

@@ -2,14 +2,16 @@ package io.election.storage.h2;
 
 import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
+import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.api.store.internal.BuiltInStore;
+import io.election.api.store.internal.RecordMover;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.nio.file.Files;
 
 /** Opens stores that keep the record in the database {@code election.mv.db}. */
 @ApplicationScoped
-public class H2ElectionStoreFactory implements ElectionStoreFactory {
+public class H2ElectionStoreFactory implements ElectionStoreFactory, RecordMover {
 
   private final String fileSystem;
 
@@ -32,6 +34,19 @@ public class H2ElectionStoreFactory implements ElectionStoreFactory {
 
   @Override
   public ElectionStore open(StoreLocation location) throws StoreException {
+    requireUsablePath(location);
+    return H2ElectionStore.open(location, fileSystem);
+  }
+
+  @Override
+  public void move(StoreLocation location, BuiltInStore target) throws StoreException {
+    requireUsablePath(location);
+    try (NodeDirectory directory = NodeDirectory.open(location.directory())) {
+      new RecordMove(location, directory, new DatabaseFile(directory, fileSystem)).to(target);
+    }
+  }
+
+  private static void requireUsablePath(StoreLocation location) throws StoreException {
     if (location.directory().toAbsolutePath().toString().indexOf(';') >= 0) {
       // H2 would take what follows for settings of the database.
       throw new StoreException(
@@ -39,12 +54,11 @@ public class H2ElectionStoreFactory implements ElectionStoreFactory {
           location.directory()
               + " cannot hold an H2 database: its path has a ';'; choose another election.data-dir");
     }
-    return H2ElectionStore.open(location, fileSystem);
   }
 
   /** The database is there once a store was opened, the save count only once one has saved. */
   @Override
   public boolean hasRecord(StoreLocation location) {
-    return Files.exists(location.directory().resolve(SaveCount.FILE));
+    return BuiltInStore.H2.hasRecord(location.directory());
   }
 }

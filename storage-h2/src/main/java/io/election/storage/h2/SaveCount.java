@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
+import io.election.api.store.internal.BuiltInStore;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import java.nio.file.Path;
  */
 final class SaveCount {
 
-  static final String FILE = "election.saves";
+  static final String FILE = BuiltInStore.H2.fileName();
 
   private final NodeDirectory directory;
   private final Path file;

@@ -35,6 +35,12 @@ final class Schema {
    *     what it held
    */
   void bringUpToDate(boolean mustExist) throws StoreException {
+    check(mustExist);
+    flyway.migrate();
+  }
+
+  /** Refuses a schema that is lost or unknown, and changes nothing. */
+  void check(boolean mustExist) throws StoreException {
     MigrationInfoService migrations = flyway.info();
     if (migrations.current() == null && mustExist) {
       throw StoreException.damaged(file, "its tables are gone", null);
@@ -44,7 +50,6 @@ final class Schema {
         throw ofAnotherVersion(String.valueOf(applied.getVersion()));
       }
     }
-    flyway.migrate();
   }
 
   private StoreException ofAnotherVersion(String found) {
