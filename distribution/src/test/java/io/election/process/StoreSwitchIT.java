@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes switch their stores, and {@code strace} kills each within its move (rule T9). */
+/** Three nodes switch their stores, and each is killed within its move (rule T9). */
 @Tag("long")
 class StoreSwitchIT {
 
@@ -81,17 +81,18 @@ class StoreSwitchIT {
     System.out.println("tokens across the switches: " + tokens);
   }
 
+  /** {@code strace} holds the node before the step, and closing the process kills both. */
   private void killWithinMove(int id, String store, Step step) {
-    List<String> traced = new ArrayList<>(List.of("strace", "-f", "-qq", "-e", "signal=none"));
+    List<String> traced = new ArrayList<>(List.of("strace", "-f", "--seccomp-bpf", "-qq", "-e", "signal=none"));
     traced.addAll(List.of("-e", "trace=" + step.calls()));
-    traced.addAll(List.of("-e", "inject=" + step.calls() + ":signal=KILL"));
+    traced.addAll(List.of("-e", "inject=" + step.calls() + ":delay_enter=600s"));
     traced.addAll(List.of("-P", file(id, step.file()).toString()));
     traced.addAll(command(id, store));
     try (LoggedProcess node = LoggedProcess.start(directory, Map.of(), traced)) {
-      assertThat(node.exitCode()).as(node.report()).isEqualTo(128 + 9);
-      assertThat(node.errors()).contains(step.file());
+      node.await(() -> node.errors().contains(step.file()));
       assertThat(node.output()).doesNotContain("moved its record");
     }
+    assertThat(file(id, step.file())).as("the kill came before this step").exists();
   }
 
   private void takeToken() throws InterruptedException {
