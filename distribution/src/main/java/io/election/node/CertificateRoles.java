@@ -2,6 +2,7 @@ package io.election.node;
 
 import io.election.api.file.Reloading;
 import io.election.api.file.TextFile;
+import io.election.quarkus.PropertiesFile;
 import io.election.quarkus.StartRefused;
 import io.quarkus.security.credential.CertificateCredential;
 import io.quarkus.security.identity.AuthenticationRequestContext;

@@ -2,6 +2,7 @@ package io.election.node;
 
 import io.election.api.file.TextFile;
 import io.election.quarkus.MovedDataDirectory;
+import io.election.quarkus.PropertiesFile;
 import io.election.quarkus.StartRefused;
 import io.quarkus.runtime.annotations.StaticInitSafe;
 import io.smallrye.config.AbstractLocationConfigSourceLoader;

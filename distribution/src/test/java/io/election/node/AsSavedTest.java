@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.file.TextFile;
 import io.election.api.transport.SharedSecret;
 import io.election.quarkus.NodeStorage;
+import io.election.quarkus.PropertiesFile;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.UserKeys;
 import io.election.storage.file.FileElectionStoreFactory;

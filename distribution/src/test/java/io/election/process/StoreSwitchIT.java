@@ -83,7 +83,8 @@ class StoreSwitchIT {
 
   /** {@code strace} holds the node before the step, and closing the process kills both. */
   private void killWithinMove(int id, String store, Step step) {
-    List<String> traced = new ArrayList<>(List.of("strace", "-f", "--seccomp-bpf", "-qq", "-e", "signal=none"));
+    List<String> traced =
+        new ArrayList<>(List.of("strace", "-f", "--seccomp-bpf", "-qq", "-e", "signal=none"));
     traced.addAll(List.of("-e", "trace=" + step.calls()));
     traced.addAll(List.of("-e", "inject=" + step.calls() + ":delay_enter=600s"));
     traced.addAll(List.of("-P", file(id, step.file()).toString()));

@@ -45,7 +45,8 @@ public final class Pem {
               (X509Certificate)
                   CertificateFactory.getInstance("X.509")
                       .generateCertificate(new ByteArrayInputStream(bytes(file, block))));
-        } catch (CertificateException damaged) {
+        } catch (CertificateException | RuntimeException damaged) {
+          // The JDK fails unchecked on some, such as one with an empty Ed25519 key.
           throw damaged(file, block);
         }
       }

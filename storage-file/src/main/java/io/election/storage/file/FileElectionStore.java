@@ -1,6 +1,5 @@
 package io.election.storage.file;
 
-
 import io.election.api.store.ElectionStore;
 import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;

@@ -1,7 +1,6 @@
-package io.election.node;
+package io.election.quarkus;
 
 import io.election.api.file.TextFile;
-import io.election.quarkus.KeyNames;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ import java.util.stream.Collectors;
  * Reads the files that have a key and a value on each line. A clean file means what it means to
  * {@link Properties}. It refuses as {@link TextFile} does, and never repeats a value.
  */
-final class PropertiesFile {
+public final class PropertiesFile {
 
   /** The last two are no comments to Java, but people use them as such, and they set nothing. */
   private static final Pattern COMMENT = Pattern.compile("(?s)[\\h\\f\\p{Cf}]*((#|!|;|//).*)?");
@@ -56,7 +55,7 @@ final class PropertiesFile {
   private PropertiesFile() {}
 
   /** A node's configuration. A line that misses one of its keys by its spelling is refused. */
-  static Map<String, String> configuration(TextFile file) {
+  public static Map<String, String> configuration(TextFile file) {
     Map<String, String> values = new LinkedHashMap<>();
     List<Line> lines = lines(file, PropertiesFile::isForeign);
     Set<String> referredTo =
@@ -79,7 +78,7 @@ final class PropertiesFile {
   }
 
   /** A file {@code .env}, which may have {@code export} and quotes as for a shell. */
-  static Map<String, String> environment(TextFile file) {
+  public static Map<String, String> environment(TextFile file) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Line line : lines(file, PropertiesFile::isForeign)) {
       String text = EXPORT.matcher(line.text()).replaceFirst("");
@@ -104,7 +103,7 @@ final class PropertiesFile {
   }
 
   /** Any other file in the format of {@link Properties}, whose values are lists of names. */
-  static Map<String, String> plain(TextFile file) {
+  public static Map<String, String> plain(TextFile file) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Line line : lines(file, text -> false)) {
       if (line.text().codePoints().anyMatch(TextFile::isInvisible)) {
