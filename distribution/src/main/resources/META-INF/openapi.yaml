@@ -1333,6 +1333,7 @@ components:
         wishes:
           type: array
           items: {$ref: "#/components/schemas/Wish"}
+        pendingNames: {type: integer, format: int32, minimum: 0, default: 0, description: "Asks for extensionMs: the number of all names that the session still holds, including those in holds. Too low a number is unsafe."}
     Attached:
       type: object
       required: [term, incarnation, leaseMs, phase, inheritingMs, kept, refused, event]
@@ -1345,6 +1346,7 @@ components:
         kept: {type: array, description: "Names that the session leads on.", items: {type: string}}
         refused: {type: array, description: "Names that it leads no more.", items: {type: string}}
         event: {type: integer, format: int64, minimum: 0, description: "ackEvent of the next keep-alive."}
+        extensionMs: {type: integer, format: int64, minimum: 1, description: "Each name that is still valid when this answer arrives, and is not refused, stays valid for at least so long, counted from before the attach was sent. Absent if there is no extension."}
     KeepAlive:
       type: object
       required: [incarnation]

@@ -77,7 +77,8 @@ class LeaderLineTest {
     assertThat(first.orders())
         .containsOnly(
             SESSION
-                + "/attach {\"op\":2,\"ttlMs\":5000,\"client\":{\"name\":\"me\",\"address\":\"here:1\"}}");
+                + "/attach {\"op\":2,\"ttlMs\":5000,\"client\":{\"name\":\"me\",\"address\":\"here:1\"},"
+                + "\"pendingNames\":0}");
   }
 
   @Test

@@ -74,6 +74,19 @@ class SessionResourceTest {
         .containsExactly(new Attach(SESSION, 3, 5_000, new Client("worker", "")));
   }
 
+  @Test
+  void extendsTheLeaseOfPendingNames() {
+    node.answerWith(new Attached(INCARNATION, 4_750, 2_000, null, 1_900));
+
+    post("attach", "{\"op\":2,\"pendingNames\":-1}").statusCode(400);
+    post("attach", "{\"op\":2,\"pendingNames\":3}")
+        .statusCode(200)
+        .body("extensionMs", equalTo(1_900));
+
+    assertThat(node.requests())
+        .containsExactly(new Attach(SESSION, 2, 5_000, new Client("", ""), 0, List.of(), 3));
+  }
+
   /** What comes with an attach is its first keep-alive; a grant waits for the second one. */
   @Test
   void tellsWhatItLedAndWants() {

@@ -26,10 +26,29 @@ public sealed interface NamedRequest {
    * @param term the term of the leader that it speaks to, as that leader has said it (rule N14);
    *     counts only if {@code claims} reassert a name
    * @param claims the first operations of the incarnation, at most {@link #MOST_OPERATIONS}
+   * @param pendingNames how many names the client holds and is going to reassert, including those
+   *     in {@code claims}; 0 if it asks for no extension of their lease (rule N26)
    */
   record Attach(
-      UUID session, long number, long ttlMillis, Client client, long term, List<Operation> claims)
+      UUID session,
+      long number,
+      long ttlMillis,
+      Client client,
+      long term,
+      List<Operation> claims,
+      int pendingNames)
       implements NamedRequest {
+
+    /** An attach that asks for no extension. */
+    public Attach(
+        UUID session,
+        long number,
+        long ttlMillis,
+        Client client,
+        long term,
+        List<Operation> claims) {
+      this(session, number, ttlMillis, client, term, claims, 0);
+    }
 
     /** An attach without operations. */
     public Attach(UUID session, long number, long ttlMillis, Client client) {
@@ -42,6 +61,9 @@ public sealed interface NamedRequest {
     public Attach {
       claims = List.copyOf(claims);
       requireOnePage(claims);
+      if (pendingNames < 0) {
+        throw new IllegalArgumentException("pendingNames must not be negative: " + pendingNames);
+      }
       requireFromOne("number", number);
       requireTtl(ttlMillis);
     }

@@ -15,10 +15,23 @@ public sealed interface NamedResponse {
    * @param inheritingMillis how long nothing is granted yet, since an earlier leader's holders may
    *     come (rule N13); 0 if nobody is waited for
    * @param claims what became of the operations that came with the attach; null if none came
+   * @param extensionMillis each name that the client still holds when this answer arrives is valid
+   *     for at least so long, counted from before the attach was sent (rule N26); 0 for no
+   *     extension
    */
   record Attached(
-      long incarnation, long leaseMillis, long inheritingMillis, @Nullable KeptAlive claims)
+      long incarnation,
+      long leaseMillis,
+      long inheritingMillis,
+      @Nullable KeptAlive claims,
+      long extensionMillis)
       implements NamedResponse {
+
+    /** An answer that extends no lease. */
+    public Attached(
+        long incarnation, long leaseMillis, long inheritingMillis, @Nullable KeptAlive claims) {
+      this(incarnation, leaseMillis, inheritingMillis, claims, 0);
+    }
 
     /** The answer to an attach without operations. */
     public Attached(long incarnation, long leaseMillis, long inheritingMillis) {

@@ -164,7 +164,7 @@ public final class ClientSession implements Leases {
     underWay++;
     return new Sent(
         incarnation == 0
-            ? new NamedRequest.Attach(id, attaches, ttlMillis, client)
+            ? new NamedRequest.Attach(id, attaches, ttlMillis, client, 0, List.of(), heldNames())
             : mail.write(id, incarnation, waitMillis(), hold -> holds(hold, nowNanos)),
         nowNanos);
   }
@@ -186,6 +186,10 @@ public final class ClientSession implements Leases {
       lapse = desire.hold == null ? lapse : Math.min(lapse, leaseEnd(desire));
     }
     return hasRequest() ? Math.min(lapse, notBeforeNanos) : lapse;
+  }
+
+  private int heldNames() {
+    return (int) desires.values().stream().filter(desire -> desire.hold != null).count();
   }
 
   private boolean hasRequest() {
@@ -231,6 +235,7 @@ public final class ClientSession implements Leases {
     } else if (sent.request() instanceof NamedRequest.Attach attach
         && response instanceof NamedResponse.Attached attached) {
       if (incarnation == 0 && attach.number() == attaches) {
+        extend(sent.sentAtNanos() + attached.extensionMillis() * 1_000_000);
         begin(attached, sent.sentAtNanos(), nowNanos);
       }
     } else if (sent.request() instanceof NamedRequest.KeepAlive keepAlive
@@ -270,6 +275,15 @@ public final class ClientSession implements Leases {
   /** N2: counted from before the request was sent. */
   private void renew(long sentAtNanos) {
     leaseEndNanos = Math.max(leaseEndNanos, sentAtNanos + leaseNanos);
+  }
+
+  /** N26: extends the names that are still held; {@link #lapse} has dropped the others. */
+  private void extend(long untilNanos) {
+    for (Desire desire : desires.values()) {
+      if (desire.hold != null) {
+        desire.endNanos = Math.max(desire.endNanos, untilNanos);
+      }
+    }
   }
 
   /** A new life: what it leads since an earlier leader's time it says now, and what it wants. */

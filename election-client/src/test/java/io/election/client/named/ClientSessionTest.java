@@ -2,6 +2,7 @@ package io.election.client.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.json.JsonValue;
 import io.election.api.named.Client;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
@@ -9,6 +10,7 @@ import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Reason;
 import io.election.api.named.Operation;
 import io.election.api.named.SessionEvent;
+import io.election.client.internal.http.SessionJson;
 import io.election.client.named.ClientSession.Sent;
 import java.util.List;
 import java.util.UUID;
@@ -142,6 +144,46 @@ class ClientSessionTest {
     assertThat(operations(next(3_100)))
         .startsWith(new Operation.Release("billing", 70))
         .noneMatch(Operation.Reassert.class::isInstance);
+  }
+
+  /** The attach is sent at 2 s, and goes through JSON. The old lease ends at 2.8 s. */
+  private void isExtended(long byMillis, long atMillis) {
+    leads();
+    client.answered(
+        next(600), new NamedResponse.Refused(Reason.SESSION_ENDED, "", 0, 0), 700 * MILLI);
+    Sent attach = next(2_000);
+    assertThat(SessionJson.write(attach.request()).toString()).contains("\"pendingNames\":1");
+    JsonValue answer =
+        JsonValue.object(
+            "incarnation", "8", "leaseMs", 2_700, "inheritingMs", 900, "extensionMs", byMillis);
+    client.answered(attach, SessionJson.read(attach.request(), answer), atMillis * MILLI);
+  }
+
+  @Test
+  void n26ExtensionCountsFromTheAttachAndIsNotRenewed() {
+    isExtended(2_000, 2_700);
+
+    Sent claim = next(3_000);
+    hears(claim, 0, 1, 3_100);
+
+    assertThat(operations(claim)).containsExactly(new Operation.Reassert(HOLD));
+    assertThat(client.leaseEndNanos("billing")).isEqualTo(4_000 * MILLI);
+    assertThat(client.takeChanges()).isEmpty();
+  }
+
+  @Test
+  void n26ExtensionNeverShortensALease() {
+    isExtended(500, 2_100);
+
+    assertThat(client.leaseEndNanos("billing")).isEqualTo(2_800 * MILLI);
+  }
+
+  @Test
+  void n26ExtensionDoesNotReviveAName() {
+    isExtended(2_000, 2_800);
+
+    assertThat(client.isLeader("billing", 2_800 * MILLI)).isFalse();
+    assertThat(client.takeChanges()).containsExactly(new Change.Lost("billing", 70));
   }
 
   @Test

@@ -125,6 +125,6 @@ final class GrantRule {
   }
 
   long nextNanos() {
-    return servedUpTo == null ? Long.MAX_VALUE : reign.inheritsUntilNanos;
+    return servedUpTo == null ? Long.MAX_VALUE : reign.grace.endNanos();
   }
 }

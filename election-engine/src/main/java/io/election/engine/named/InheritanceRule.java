@@ -30,6 +30,7 @@ final class InheritanceRule {
         && reign.tickets.isGood(hold.ticket(), session, hold.name(), hold.token())
         && outlives(session, hold)) {
       grantRule.seat(session, reign.election(hold.name()), hold.wish(), hold.token());
+      reign.grace.reasserted(session);
       reign.tell(session, new SessionEvent.Kept(hold.name(), hold.token()));
     } else {
       reign.tell(session, new SessionEvent.Lost(hold.name(), hold.token()));

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Where to find a rule: who may decide (N1, N18, N25) here; sessions (N3, N6, N22, N23) in
  * {@link SessionRule}, what they say (N7, N10) in {@link OperationRule}, who leads next (N11, N13,
- * N19) in {@link GrantRule}, holders of an earlier leader (N12 to N16) in {@link InheritanceRule},
- * what one leader tells the next (N17) in {@link Shipment}, {@link Table} and (N24) {@link
- * Deadlines}, pages of events (N21) in {@link Session}, the longest lease (N4) in {@link TtlRule};
- * limits (N20) where what they limit grows. What a client has to keep to is the client's own.
+ * N19) in {@link GrantRule}, holders of an earlier leader (N12 to N16) in {@link InheritanceRule}
+ * and (N26, N27) {@link GracePeriod}, what one leader tells the next (N17) in {@link Shipment},
+ * {@link Table} and (N24) {@link Deadlines}, pages of events (N21) in {@link Session}, the longest
+ * lease (N4) in {@link TtlRule}; limits (N20) where what they limit grows. What a client has to
+ * keep to is the client's own.
  *
  * <p>Not safe for use by several threads: the one that feeds the election feeds this too, with the
  * same time.
@@ -194,7 +195,7 @@ public final class NamedElections {
 
   /** N13: until when nothing is granted; the earliest time where this node does not decide. */
   public long inheritsUntilNanos() {
-    return office == null ? Long.MIN_VALUE : office.reign.inheritsUntilNanos;
+    return office == null ? Long.MIN_VALUE : office.reign.grace.endNanos();
   }
 
   /** When it is to be stepped, whatever arrives until then. */

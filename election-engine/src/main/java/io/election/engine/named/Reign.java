@@ -28,9 +28,7 @@ final class Reign {
   final NavigableMap<String, NamedElection> elections = new TreeMap<>();
   final Map<Session.Key, Session> sessions = new HashMap<>();
 
-  /** N13: until then holders of an earlier leader may come, and nothing is granted. */
-  final long inheritsUntilNanos;
-
+  final GracePeriod grace;
   final Departures departures;
   final Footprint footprint;
 
@@ -61,7 +59,9 @@ final class Reign {
     this.nowNanos = mandate.sinceNanos();
     long longestNanos = mandate.inheritedLeaseCapMillis() * 1_000_000;
     long toldNanos = table == null ? longestNanos : settings.atLeastNanos(table.inheritingNanos());
-    this.inheritsUntilNanos = nowNanos + Math.min(longestNanos, toldNanos);
+    // N27: an heir does not prolong the wait, or hand-overs could do so without end.
+    long spareNanos = table == null ? longestNanos : 0;
+    this.grace = new GracePeriod(nowNanos + Math.min(longestNanos, toldNanos), spareNanos);
     this.unread = table == null ? new TreeMap<>() : table.sessions();
     this.aheadNanos = table == null ? 0 : nowNanos - table.atNanos();
     this.deadlines = table == null ? new Deadlines("") : new Deadlines(table.deadlines());
@@ -121,11 +121,11 @@ final class Reign {
   }
 
   boolean inherits() {
-    return nowNanos < inheritsUntilNanos;
+    return nowNanos < grace.endNanos();
   }
 
   long inheritsForMillis() {
-    return inherits() ? (inheritsUntilNanos - nowNanos + 999_999) / 1_000_000 : 0;
+    return inherits() ? (grace.endNanos() - nowNanos + 999_999) / 1_000_000 : 0;
   }
 
   /** N14: the answer to a holder that speaks to the leader of another term. */

@@ -61,6 +61,9 @@ final class Session implements Comparable<Session> {
   /** N20: its share of the leader's memory. */
   final Footprint.Share share = new Footprint.Share();
 
+  /** N27: how many of the names that its attach reported are not reasserted yet. */
+  int pendingNames;
+
   long applied;
   long renewedAtNanos;
   boolean hasEnded;

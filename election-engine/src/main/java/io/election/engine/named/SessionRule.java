@@ -55,11 +55,17 @@ final class SessionRule {
       present.askedTtlMillis = request.ttlMillis();
       present.attach = request.number();
       present.mayHaveReturned = replaces || reign.departures.include(present);
+      // N21: a name of the replaced incarnation may be on its way out, so it gets no extension.
+      reign.grace.expect(present, replaces ? 0 : request.pendingNames());
     } else if (present.urgentUpTo > present.acknowledged) {
       // N21: the answer to an attach cannot say that a name is taken away.
       return hasEnded();
     }
     renew(present);
+    // The promise usually ends with the next request, so the client is told the wait without it.
+    long inheritingMillis = reign.inheritsForMillis();
+    long promisedNanos =
+        request.pendingNames() == 0 ? 0 : reign.grace.promise(present, reign.now());
     NamedResponse refusal = operationRule.apply(present, 1, request.claims());
     if (refusal != null) {
       return refusal;
@@ -67,8 +73,9 @@ final class SessionRule {
     return new NamedResponse.Attached(
         present.incarnation,
         reign.settings.leaseMillis(present.ttlNanos / 1_000_000),
-        reign.inheritsForMillis(),
-        request.claims().isEmpty() ? null : reign.news(present));
+        inheritingMillis,
+        request.claims().isEmpty() ? null : reign.news(present),
+        reign.settings.leaseMillis(promisedNanos / 1_000_000));
   }
 
   /** N20: the refusal of one more session; null if there is room for it. */

@@ -77,7 +77,7 @@ final class Shipment {
     words
         .add(Table.END)
         .add(reign.now())
-        .add(Math.max(0, reign.inheritsUntilNanos - reign.now()))
+        .add(Math.max(0, reign.grace.endNanos() - reign.now()))
         .add(Table.digest(written.values()));
   }
 

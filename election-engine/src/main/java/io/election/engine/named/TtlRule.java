@@ -21,7 +21,7 @@ final class TtlRule {
   TtlRule(Reign reign, Mandate mandate) {
     this.reign = reign;
     long capMillis = Math.max(mandate.inheritedLeaseCapMillis(), mandate.leaseCapMillis());
-    judgedAtNanos = reign.inheritsUntilNanos + capMillis * 1_000_000;
+    judgedAtNanos = reign.grace.endNanos() + capMillis * 1_000_000;
   }
 
   /** A request for a longer lease ended with the last term, and must be made again. */

@@ -59,7 +59,10 @@ public final class AnswerWriter {
       }
       event++;
     }
-    return json.put("event", event);
+    json.put("event", event);
+    return attached.extensionMillis() == 0
+        ? json
+        : json.put("extensionMs", attached.extensionMillis());
   }
 
   /** What a session is told when it is renewed. */

@@ -87,7 +87,10 @@ public final class RequestReader {
                     ? client("", "")
                     : client(client.textOrNothing("name"), client.textOrNothing("address")),
                 hasHolds ? positive(fields, "term") : 0,
-                claims));
+                claims,
+                fields.isGiven("pendingNames")
+                    ? (int) fields.whole("pendingNames", 0, Integer.MAX_VALUE)
+                    : 0));
   }
 
   /** What a session leads since an earlier leader's time and what it wants, in this order. */

@@ -47,6 +47,7 @@ final class SessionWire {
     if (request instanceof Attach attach) {
       json.append("{\"op\":").append(attach.number());
       json.append(",\"ttlMs\":").append(attach.ttlMillis());
+      json.append(",\"pendingNames\":").append(attach.pendingNames());
       json.append(",\"client\":{\"name\":\"").append(attach.client().name());
       return json.append("\",\"address\":\"\"}}").toString();
     }
@@ -107,7 +108,9 @@ final class SessionWire {
       return new NamedResponse.Attached(
           answer.path("incarnation").asLong(),
           answer.path("leaseMs").asLong(),
-          answer.path("inheritingMs").asLong());
+          answer.path("inheritingMs").asLong(),
+          null,
+          answer.path("extensionMs").asLong());
     }
     List<SessionEvent> events = new ArrayList<>();
     answer.path("events").forEach(event -> events.add(event(event)));

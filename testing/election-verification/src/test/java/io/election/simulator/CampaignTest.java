@@ -56,7 +56,7 @@ class CampaignTest {
   @Test
   void everythingHoldsWhenClientsLeadNames() throws InterruptedException {
     Campaign named = Campaign.ofNamedElections();
-    long half = IN_CI ? 132 : 8;
+    long half = IN_CI ? 154 : 9;
 
     Totals totals = run(named, 1, half).plus(run(named, TestedCommit.read().firstSeed(half), half));
 

@@ -44,6 +44,7 @@ public final class Campaign {
             new NamedElectionsTrial(),
             new NamedElectionsTrial(),
             new DrainingClientsTrial(),
+            new ExtendedLeasesTrial(),
             new TunedNamesTrial(),
             new LeaderFindingTrial()),
         "./election simulate seed --named-elections");

@@ -38,6 +38,19 @@ final class ClientNetwork {
     longestDelayNanos = newLongestDelayNanos;
   }
 
+  /** Returns the request as version 0.2.0 writes and reads it. Its answer extends no lease. */
+  static NamedRequest withoutPendingNames(NamedRequest request) {
+    return request instanceof NamedRequest.Attach attach
+        ? new NamedRequest.Attach(
+            attach.session(),
+            attach.number(),
+            attach.ttlMillis(),
+            attach.client(),
+            attach.term(),
+            attach.claims())
+        : request;
+  }
+
   void cutOff(int client) {
     cutOff = client;
   }

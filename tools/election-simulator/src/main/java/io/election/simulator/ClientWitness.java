@@ -50,7 +50,7 @@ final class ClientWitness {
    */
   private boolean isInUse;
 
-  private boolean areAllNodesMembers = true;
+  private boolean checksCap = true;
 
   private long losses;
 
@@ -67,9 +67,9 @@ final class ClientWitness {
     clients.add(client);
   }
 
-  /** Only some nodes are members, so I6 cannot count a majority. */
-  void membersChange() {
-    areAllNodesMembers = false;
+  /** I6 does not apply if only some nodes are members, or if a node shortens the ttl. */
+  void ignoreCap() {
+    checksCap = false;
   }
 
   /** How often a client lost what it wanted to go on leading. */
@@ -147,7 +147,7 @@ final class ClientWitness {
                     node.disk().content().configuration().leaseCapMillis() >= client.ttlMillis())
             .count();
     require(
-        !areAllNodesMembers || 2 * covering > cluster.nodes().size(),
+        !checksCap || 2 * covering > cluster.nodes().size(),
         "I6: %s leads %s with a ttl of %d ms, and only %d members know of so long a one",
         client,
         name,

@@ -253,7 +253,7 @@ public final class LeaderFindingTrial implements Trial {
 
     /** K9: in the end, no address that a client was given belongs to a member. */
     private void replaceMembers() {
-      witness.membersChange();
+      witness.ignoreCap();
       for (SimulatedNode node : cluster.nodes()) {
         node.list(founders.contains(node) ? Set.of(1, 2, 3) : Set.of());
       }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Clients lead names while everything fails, the cluster and themselves; then everything is mended,
  * each name that somebody wants has a leader soon, and no change of the cluster's leader takes a
- * name from anybody (rules N1 to N25).
+ * name from anybody (rules N1 to N27).
  */
 public final class NamedElectionsTrial implements Trial {
 
@@ -84,6 +84,7 @@ public final class NamedElectionsTrial implements Trial {
         SimulatedClient client =
             new SimulatedClient(id, ttl, cluster, network, witness, random.split());
         client.clock.runAt(random.nextBoolean() ? 1 : fastest);
+        client.extendsLeases = id != 3;
         clients.add(client);
         watch(client);
       }
@@ -98,6 +99,7 @@ public final class NamedElectionsTrial implements Trial {
           new SimulatedHttpSession(
               ofSession, ttl, cluster, network, witness, promises, random.split());
       watch(session);
+      cluster.nodes().forEach(node -> node.extendsLeases = node.id != 3);
       cluster.beforeEveryNamedEffect(this::carriedOut);
     }
 

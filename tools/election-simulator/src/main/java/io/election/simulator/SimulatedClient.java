@@ -36,6 +36,9 @@ final class SimulatedClient implements Contender {
   /** What it wants to lead, and since when in true time. */
   final TreeMap<String, Long> wanted = new TreeMap<>();
 
+  /** False for a client of version 0.2.0, which does not know rule N26. */
+  boolean extendsLeases = true;
+
   private final SimulatedCluster cluster;
   private final ClientNetwork network;
   private final ClientWitness witness;
@@ -295,9 +298,11 @@ final class SimulatedClient implements Contender {
 
   private void send(Sent sent) {
     Exchange exchange = new Exchange(sent);
+    NamedRequest request =
+        extendsLeases ? sent.request() : ClientNetwork.withoutPendingNames(sent.request());
     if (line != null) {
       line.ask(
-          sent.request(),
+          request,
           answer -> {
             if (answer == null) {
               exchange.giveUp();
@@ -312,7 +317,7 @@ final class SimulatedClient implements Contender {
         id,
         () -> {
           SimulatedNode receiver = network.receiver(node);
-          receiver.ask(sent.request(), answer -> exchange.answeredBy(receiver, answer));
+          receiver.ask(request, answer -> exchange.answeredBy(receiver, answer));
         });
     long patience = ttlMillis * 1_000_000 / 2 + random.nextLong(ttlMillis * 500_000);
     exchange.await(patience, random.nextInt(8) == 0 ? 4 : 1);

@@ -150,7 +150,8 @@ final class SimulatedHttpSession implements Contender {
     network.ask(
         cluster.node(asked),
         incarnation == Numbered.NONE
-            ? new NamedRequest.Attach(id, attach, ttlMillis, new Client("http", ""), term, open)
+            ? new NamedRequest.Attach(
+                id, attach, ttlMillis, new Client("http", ""), term, open, leases.size())
             : new NamedRequest.KeepAlive(id, incarnation, applied + 1, open, taken, 0),
         answer -> {
           lapse();
@@ -167,6 +168,9 @@ final class SimulatedHttpSession implements Contender {
       incarnation = attached.incarnation();
       term = Numbered.term(incarnation);
       leaseNanos = attached.leaseMillis() * 1_000_000;
+      long extendedNanos = sentAtNanos + attached.extensionMillis() * 1_000_000;
+      leases.replaceAll(
+          (name, lease) -> new Lease(lease.hold(), Math.max(lease.endNanos(), extendedNanos)));
       NamedResponse.KeptAlive claims = attached.claims();
       if (claims != null) {
         // The answer to an attach lists what is kept and refused, up to the first grant.

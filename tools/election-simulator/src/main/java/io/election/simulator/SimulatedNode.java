@@ -40,8 +40,6 @@ public final class SimulatedNode {
   /** How long the leader's work takes to stop that does not. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  private static final Duration LONGEST_TTL = Duration.ofSeconds(15);
-
   /** Two names a step: what takes many steps with many names does so here with a few. */
   private static final NamedSettings.Limits LIMITS =
       new NamedSettings.Limits(100_000, 20_000, 20_000, 2, 0xFFFF_FFFFL, 1);
@@ -61,6 +59,13 @@ public final class SimulatedNode {
   private final ProcessNumbers numbersOfItsId;
   private @Nullable SimulatedProcess process;
   @Nullable Sender signature;
+
+  /** The {@code election.named.max-ttl} of its next process. */
+  Duration longestTtl = Duration.ofSeconds(15);
+
+  /** False for a node of version 0.2.0, which does not know rule N26. */
+  boolean extendsLeases = true;
+
   boolean standsStill;
   Founding founding = Founding.AFTER_LISTENING;
 
@@ -172,7 +177,7 @@ public final class SimulatedNode {
 
   /** How it holds named elections. */
   NamedSettings named() {
-    return new NamedSettings(LONGEST_TTL, timings.maxClockDrift(), List.of(), LIMITS);
+    return new NamedSettings(longestTtl, timings.maxClockDrift(), List.of(), LIMITS);
   }
 
   /** Its next process has these timings. */
@@ -400,7 +405,9 @@ public final class SimulatedNode {
     if (process == null) {
       asker.accept(new NamedResponse.Refused(Reason.NOT_LEADING, "nobody listens", 0, 0));
     } else {
-      process.driver().ask("", request, asker);
+      process
+          .driver()
+          .ask("", extendsLeases ? request : ClientNetwork.withoutPendingNames(request), asker);
     }
   }
 

@@ -63,7 +63,8 @@ final class NamedCodec {
           .int64(attach.ttlMillis())
           .group(attach.client(), NamedCodec::writeClient)
           .int64(attach.term())
-          .list(attach.claims(), NamedCodec::writeOperation);
+          .list(attach.claims(), NamedCodec::writeOperation)
+          .int32(attach.pendingNames());
     } else if (request instanceof NamedRequest.Detach detach) {
       writeSession(out.int8(DETACH), detach.session()).int64(detach.incarnation());
     } else if (request instanceof NamedRequest.Candidacy candidacy) {
@@ -110,7 +111,8 @@ final class NamedCodec {
               readMillis(in, "ttlMillis"),
               in.group(NamedCodec::readClient),
               in.int64(),
-              in.list(NamedCodec::readOperation));
+              in.list(NamedCodec::readOperation),
+              in.hasMore() ? in.int32() : 0);
       case DETACH -> new NamedRequest.Detach(readSession(in), in.int64());
       case CANDIDACY -> readCandidacy(in);
       case RESIGNATION -> new NamedRequest.Resignation(in.text(), in.text(), in.text(), in.int64());
@@ -161,7 +163,8 @@ final class NamedCodec {
           .int64(attached.incarnation())
           .int64(attached.leaseMillis())
           .int64(attached.inheritingMillis())
-          .optional(attached.claims(), NamedCodec::writeKeptAlive);
+          .optional(attached.claims(), NamedCodec::writeKeptAlive)
+          .int64(attached.extensionMillis());
     } else if (response instanceof NamedResponse.Candidature candidature) {
       out.int8(CANDIDATURE)
           .int64(candidature.term())
@@ -193,7 +196,11 @@ final class NamedCodec {
       case KEPT_ALIVE -> readKeptAlive(in);
       case ATTACHED ->
           new NamedResponse.Attached(
-              in.int64(), in.int64(), in.int64(), in.optional(NamedCodec::readKeptAlive));
+              in.int64(),
+              in.int64(),
+              in.int64(),
+              in.optional(NamedCodec::readKeptAlive),
+              in.hasMore() ? in.int64() : 0);
       case CANDIDATURE ->
           new NamedResponse.Candidature(
               in.int64(),

@@ -251,7 +251,7 @@ public final class SessionKeeper extends LeaseKeeper {
       session.answered(sent, response, clock.getAsLong());
     }
     advance();
-    if (response instanceof NamedResponse.KeptAlive) {
+    if (!(response instanceof NamedResponse.Refused)) {
       elections().forEach(LeasedElection::renewed);
     }
   }

@@ -54,7 +54,9 @@ public final class SessionJson {
           "ttlMs",
           attach.ttlMillis(),
           "client",
-          JsonValue.object("name", attach.client().name(), "address", attach.client().address()));
+          JsonValue.object("name", attach.client().name(), "address", attach.client().address()),
+          "pendingNames",
+          attach.pendingNames());
     } else if (request instanceof KeepAlive keepAlive) {
       return JsonValue.object(
           "incarnation",
@@ -125,7 +127,11 @@ public final class SessionJson {
   public static NamedResponse read(NamedRequest request, JsonValue json) {
     if (request instanceof Attach) {
       return new NamedResponse.Attached(
-          number(json, "incarnation"), number(json, "leaseMs"), number(json, "inheritingMs"));
+          number(json, "incarnation"),
+          number(json, "leaseMs"),
+          number(json, "inheritingMs"),
+          null,
+          NodeJson.numberOrZero(json, "extensionMs"));
     }
     return new NamedResponse.KeptAlive(
         number(json, "op"),
