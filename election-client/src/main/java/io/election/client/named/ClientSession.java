@@ -36,6 +36,9 @@ public final class ClientSession implements Leases {
   /** K10: each has threads and connections. Further news waits, and goes out in one request. */
   private static final int MOST_UNDER_WAY = 4;
 
+  /** With fewer names, a reassertion is too little work to be worth a delay. */
+  private static final int MANY_NAMES = 32;
+
   private final UUID id;
   private final Client client;
   private final long ttlMillis;
@@ -237,6 +240,7 @@ public final class ClientSession implements Leases {
       if (incarnation == 0 && attach.number() == attaches) {
         extend(sent.sentAtNanos() + attached.extensionMillis() * 1_000_000);
         begin(attached, sent.sentAtNanos(), nowNanos);
+        letOthersAttach(attached, sent.sentAtNanos(), nowNanos);
       }
     } else if (sent.request() instanceof NamedRequest.KeepAlive keepAlive
         && response instanceof NamedResponse.KeptAlive news) {
@@ -283,6 +287,17 @@ public final class ClientSession implements Leases {
       if (desire.hold != null) {
         desire.endNanos = Math.max(desire.endNanos, untilNanos);
       }
+    }
+  }
+
+  /**
+   * A slow answer shows that other clients are queuing for their extension, and reassertions would
+   * delay them. This client pauses twice as long, but keeps half a lease for its own request.
+   */
+  private void letOthersAttach(NamedResponse.Attached attached, long sentAtNanos, long nowNanos) {
+    if (heldNames() >= MANY_NAMES) {
+      long latestNanos = sentAtNanos + attached.extensionMillis() * 1_000_000 - leaseNanos / 2;
+      notBeforeNanos = Math.min(nowNanos + 2 * (nowNanos - sentAtNanos), latestNanos);
     }
   }
 

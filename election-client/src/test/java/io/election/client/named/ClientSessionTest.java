@@ -15,6 +15,8 @@ import io.election.client.named.ClientSession.Sent;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a client has to keep to, rule by rule. Its ttl is 3 s, and its lease 2.7 s. */
 class ClientSessionTest {
@@ -184,6 +186,33 @@ class ClientSessionTest {
 
     assertThat(client.isLeader("billing", 2_800 * MILLI)).isFalse();
     assertThat(client.takeChanges()).containsExactly(new Change.Lost("billing", 70));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "32, 2700, 1100, 1300",
+    "32, 2700, 2000, 2350",
+    "32, 0, 1100, 1100",
+    "31, 2700, 1100, 1100"
+  })
+  void holderOfManyNamesPausesAfterASlowExtension(
+      int names, long extension, long answeredAt, long reassertsAt) {
+    SessionEvent[] grants = new SessionEvent[names];
+    for (int i = 0; i < names; i++) {
+      client.want("name-" + i, 0);
+      grants[i] = new SessionEvent.Granted(new Hold("name-" + i, i + 1, i + 1, "ticket"));
+    }
+    attach(7, 0);
+    hears(next(0), names, 1, 0, grants);
+    client.answered(next(0), new NamedResponse.Refused(Reason.SESSION_ENDED, "", 0, 0), 0);
+
+    client.answered(
+        next(1_000),
+        new NamedResponse.Attached(8, 2_700, 900, null, extension),
+        answeredAt * MILLI);
+
+    assertThat(Math.max(client.wakeUpAtNanos(), answeredAt * MILLI)).isEqualTo(reassertsAt * MILLI);
+    assertThat(operations(next(reassertsAt))).hasSize(names);
   }
 
   @Test
