@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 import org.h2.store.fs.FileUtils;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class LoggedFilePath extends FilePathWrapper {
 
   private static final String SCHEME = "logged";
+  private static final AtomicInteger PROCESS = new AtomicInteger();
 
   private static volatile @Nullable LoggedFileSystem disk;
 
@@ -21,12 +23,17 @@ public final class LoggedFilePath extends FilePathWrapper {
   static String register(LoggedFileSystem newDisk) {
     disk = newDisk;
     FilePath.register(new LoggedFilePath());
-    return SCHEME + ":";
+    return SCHEME + PROCESS.get() + ":";
+  }
+
+  /** H2 remembers a failed database by its path. A new prefix hides it, as a new JVM would. */
+  static void restartProcess() {
+    PROCESS.incrementAndGet();
   }
 
   @Override
   public String getScheme() {
-    return SCHEME;
+    return SCHEME + PROCESS.get();
   }
 
   private Path path() {

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** After a crash at any point of a move, a node starts with its record on either store (T9). */
 class MoveCrashStateTest {
 
-  private static final PersistentState STATE = ExampleState.of(7, 3);
+  private static final PersistentState STATE =
+      ExampleState.of(7, 3).withConfiguration(ExampleState.listing(1, 2, 3).withLeaseCap(5000));
 
   /** A move writes these anew, and never reads them. */
   private static final Set<String> SCRATCH =
@@ -74,6 +75,7 @@ class MoveCrashStateTest {
       for (BuiltInStore next : BuiltInStore.values()) {
         LoggedFileSystem disk = prepare(target, before);
         killed = InterruptedWork.kill(disk, operations, () -> move(disk, target));
+        LoggedFilePath.restartProcess();
         move(disk, next);
         states += cutPower(disk);
       }
