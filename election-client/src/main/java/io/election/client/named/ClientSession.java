@@ -36,6 +36,9 @@ public final class ClientSession implements Leases {
   /** K10: each has threads and connections. Further news waits, and goes out in one request. */
   private static final int MOST_UNDER_WAY = 4;
 
+  /** With fewer names, a reassertion is too little work to be worth a delay. */
+  private static final int MANY_NAMES = 32;
+
   private final UUID id;
   private final Client client;
   private final long ttlMillis;
@@ -127,7 +130,8 @@ public final class ClientSession implements Leases {
 
   @Override
   public long leaseNanos() {
-    return leaseNanos;
+    // N28: margins and waits do not grow with a ttl that the leader has raised.
+    return Math.min(leaseNanos, ttlMillis * 1_000_000);
   }
 
   /** What is new since this was last asked, in order. */
@@ -163,7 +167,7 @@ public final class ClientSession implements Leases {
     underWay++;
     return new Sent(
         incarnation == 0
-            ? new NamedRequest.Attach(id, attaches, ttlMillis, client)
+            ? new NamedRequest.Attach(id, attaches, ttlMillis, client, 0, List.of(), heldNames())
             : mail.write(id, incarnation, waitMillis(), hold -> holds(hold, nowNanos)),
         nowNanos);
   }
@@ -174,7 +178,7 @@ public final class ClientSession implements Leases {
    * half of it left the application is warned, and with a quarter its work is stopped.
    */
   private long waitMillis() {
-    long leaseMillis = leaseNanos / 1_000_000;
+    long leaseMillis = leaseNanos() / 1_000_000;
     return leaseMillis * leaseMillis / ttlMillis / 6;
   }
 
@@ -185,6 +189,10 @@ public final class ClientSession implements Leases {
       lapse = desire.hold == null ? lapse : Math.min(lapse, leaseEnd(desire));
     }
     return hasRequest() ? Math.min(lapse, notBeforeNanos) : lapse;
+  }
+
+  private int heldNames() {
+    return (int) desires.values().stream().filter(desire -> desire.hold != null).count();
   }
 
   private boolean hasRequest() {
@@ -230,7 +238,9 @@ public final class ClientSession implements Leases {
     } else if (sent.request() instanceof NamedRequest.Attach attach
         && response instanceof NamedResponse.Attached attached) {
       if (incarnation == 0 && attach.number() == attaches) {
+        extend(sent.sentAtNanos() + attached.extensionMillis() * 1_000_000);
         begin(attached, sent.sentAtNanos(), nowNanos);
+        letOthersAttach(attached, sent.sentAtNanos(), nowNanos);
       }
     } else if (sent.request() instanceof NamedRequest.KeepAlive keepAlive
         && response instanceof NamedResponse.KeptAlive news) {
@@ -269,6 +279,26 @@ public final class ClientSession implements Leases {
   /** N2: counted from before the request was sent. */
   private void renew(long sentAtNanos) {
     leaseEndNanos = Math.max(leaseEndNanos, sentAtNanos + leaseNanos);
+  }
+
+  /** N26: extends the names that are still held; {@link #lapse} has dropped the others. */
+  private void extend(long untilNanos) {
+    for (Desire desire : desires.values()) {
+      if (desire.hold != null) {
+        desire.endNanos = Math.max(desire.endNanos, untilNanos);
+      }
+    }
+  }
+
+  /**
+   * A slow answer shows that other clients are queuing for their extension, and reassertions would
+   * delay them. This client pauses twice as long, but keeps half a lease for its own request.
+   */
+  private void letOthersAttach(NamedResponse.Attached attached, long sentAtNanos, long nowNanos) {
+    if (heldNames() >= MANY_NAMES) {
+      long latestNanos = sentAtNanos + attached.extensionMillis() * 1_000_000 - leaseNanos / 2;
+      notBeforeNanos = Math.min(nowNanos + 2 * (nowNanos - sentAtNanos), latestNanos);
+    }
   }
 
   /** A new life: what it leads since an earlier leader's time it says now, and what it wants. */

@@ -24,7 +24,11 @@ final class Session implements Comparable<Session> {
   final String principal;
   final Client client;
   final long incarnation;
-  final long ttlNanos;
+
+  /** Only that of a script changes, and it only grows (rule N28). */
+  long ttlNanos;
+
+  long askedTtlMillis;
 
   /** Which of the scripts that go by its id it is; empty for a client with a session of its own. */
   String instance = "";
@@ -56,6 +60,9 @@ final class Session implements Comparable<Session> {
 
   /** N20: its share of the leader's memory. */
   final Footprint.Share share = new Footprint.Share();
+
+  /** N27: how many of the names that its attach reported are not reasserted yet. */
+  int pendingNames;
 
   long applied;
   long renewedAtNanos;
@@ -113,6 +120,7 @@ final class Session implements Comparable<Session> {
     this.client = client;
     this.incarnation = incarnation;
     this.ttlNanos = ttlNanos;
+    this.askedTtlMillis = ttlNanos / 1_000_000;
     this.renewedAtNanos = now;
   }
 

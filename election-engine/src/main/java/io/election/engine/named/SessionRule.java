@@ -52,13 +52,20 @@ final class SessionRule {
         }
       }
       present = begin(key, principal, request.client(), "", ttlMillis);
+      present.askedTtlMillis = request.ttlMillis();
       present.attach = request.number();
       present.mayHaveReturned = replaces || reign.departures.include(present);
+      // N21: a name of the replaced incarnation may be on its way out, so it gets no extension.
+      reign.grace.expect(present, replaces ? 0 : request.pendingNames());
     } else if (present.urgentUpTo > present.acknowledged) {
       // N21: the answer to an attach cannot say that a name is taken away.
       return hasEnded();
     }
     renew(present);
+    // The promise usually ends with the next request, so the client is told the wait without it.
+    long inheritingMillis = reign.inheritsForMillis();
+    long promisedNanos =
+        request.pendingNames() == 0 ? 0 : reign.grace.promise(present, reign.now());
     NamedResponse refusal = operationRule.apply(present, 1, request.claims());
     if (refusal != null) {
       return refusal;
@@ -66,8 +73,9 @@ final class SessionRule {
     return new NamedResponse.Attached(
         present.incarnation,
         reign.settings.leaseMillis(present.ttlNanos / 1_000_000),
-        reign.inheritsForMillis(),
-        request.claims().isEmpty() ? null : reign.news(present));
+        inheritingMillis,
+        request.claims().isEmpty() ? null : reign.news(present),
+        reign.settings.leaseMillis(promisedNanos / 1_000_000));
   }
 
   /** N20: the refusal of one more session; null if there is room for it. */
@@ -137,7 +145,7 @@ final class SessionRule {
    * threads costs more than an answer does, so they wake once for many answers.
    */
   private long endOfWait(Session session, long waitMillis) {
-    long waitNanos = Math.min(waitMillis * 1_000_000, session.ttlNanos / 3);
+    long waitNanos = Math.min(waitMillis * 1_000_000, DefaultTtlRule.longestWaitNanos(session));
     long tickNanos = session.ttlNanos / TICKS_IN_TTL;
     long endNanos = reign.now() + waitNanos;
     return waitNanos > tickNanos * LEAST_TICKS_IN_WAIT
@@ -172,7 +180,7 @@ final class SessionRule {
   }
 
   /** N22: it wants and hears nothing more, and keeps its names until its time is over. */
-  private void retire(Session session) {
+  void retire(Session session) {
     if (session.leads.isEmpty()) {
       end(session);
       return;

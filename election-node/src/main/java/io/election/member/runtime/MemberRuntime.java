@@ -1,17 +1,22 @@
 package io.election.member.runtime;
 
 import io.election.api.Election;
+import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.HandOverResult;
 import io.election.api.Impediment;
+import io.election.api.Member;
 import io.election.api.MembersChanged;
+import io.election.api.MembersControl;
 import io.election.api.file.Reloading;
+import io.election.api.internal.OperatedNode;
 import io.election.api.named.NamedRequestHandler;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.LocalNode;
 import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerTransport;
@@ -27,7 +32,10 @@ import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.peer.ObservedTransport;
 import io.election.tasks.ListenerFailures;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -93,6 +101,7 @@ public final class MemberRuntime implements AutoCloseable {
     }
     NodeTokenFloor floor = new NodeTokenFloor(configuration.tokenFloor());
     this.configuration = configuration;
+    KnownMembers known = configuration.security().members();
     Optional<Reloading<SSLContext>> openedTls = Optional.empty();
     PeerTransport openedTransport = null;
     ElectionStore openedStore = null;
@@ -111,14 +120,18 @@ public final class MemberRuntime implements AutoCloseable {
       try {
         tls =
             openedTls =
-                configuration.endpoint().tls().map(files -> files.open(configuration.nodeId()));
+                configuration
+                    .endpoint()
+                    .tls()
+                    .map(files -> files.open(configuration.nodeId(), known));
         transport =
             openedTransport =
                 transportFactory.open(configuration.transportSettings(), new Receiver());
       } catch (IllegalArgumentException unusable) {
         throw new StartRefusedException(unusable, "%s", unusable.getMessage());
       }
-      store = openedStore = storeFactory.open(configuration.storeLocation());
+      store =
+          openedStore = new StoreSwitch(storeFactory, stores, configuration.storeLocation()).open();
       RandomGenerator random = new SecureRandom();
       NodeRecord record = NodeRecord.countStart(store, configuration, floor.floor().term(), random);
       if (record.isFresh()) {
@@ -144,7 +157,13 @@ public final class MemberRuntime implements AutoCloseable {
               metrics.electionMeter(),
               random,
               application);
-      warmUp = configuration.warmsUp() ? new EngineWarmUp(configuration.nodeId(), transport) : null;
+      if (known instanceof MemberIdentities identities) {
+        identities.follow(loop::configuration);
+      }
+      warmUp =
+          configuration.warmsUp()
+              ? new EngineWarmUp(configuration.nodeId(), transport, loop.election())
+              : null;
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
       founding = new FoundingWatch(monitor, configuration);
       listensFirst = record.restored().listensAlone(configuration.nodeId());
@@ -199,7 +218,7 @@ public final class MemberRuntime implements AutoCloseable {
     if (!others.isEmpty()) {
       NodeLog.warn(
           "node %s: store %s holds another record of this node in %s, which is left alone and not"
-              + " used; switch stores only while the cluster is down",
+              + " used; a record moves only between file and h2, so set election.token-floor above its term",
           location.nodeId(), names(others, ElectionStoreFactory::name), location.directory());
     }
   }
@@ -223,6 +242,9 @@ public final class MemberRuntime implements AutoCloseable {
     // The members on record may differ from those in the settings.
     transport.membersChanged(loop.monitor().status().configuration().members());
     transport.prepare();
+    if (warmUp != null) {
+      loop.expectColdStart();
+    }
     loop.start();
     monitor.start();
     if (warmUp != null) {
@@ -257,10 +279,14 @@ public final class MemberRuntime implements AutoCloseable {
    */
   public static @Nullable Impediment impediment(ElectionStatus status) {
     boolean isUnaware = status.configuration().birth() == 0 && status.leader() == null;
-    return isUnaware && status.impediment() == null
+    Impediment shown = status.impediment();
+    // E3: this concerns all members at once, and must not block the update that cures it.
+    Impediment own =
+        shown != null && shown.kind() == Impediment.Kind.NO_STABLE_LEADER ? null : shown;
+    return isUnaware && own == null
         ? new Impediment(
             Impediment.Kind.NO_MAJORITY, "its data directory is new, and no leader was heard yet")
-        : status.impediment();
+        : own;
   }
 
   public Election election() {
@@ -305,6 +331,36 @@ public final class MemberRuntime implements AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException stuck) {
       NodeLog.debug(stuck, "stopping without handing over");
+    }
+  }
+
+  /**
+   * Returns the address that the holders of names publish; empty if only a wildcard is known. It is
+   * often needed before a peer has said whether the list or the files are right.
+   */
+  String ownAddress() {
+    int id = configuration.nodeId();
+    Stream<Member> filed = configuration.members().stream().filter(member -> member.id() == id);
+    Stream<Member> shown =
+        monitor.status().members().stream()
+            .filter(member -> member.id() == id)
+            .map(member -> Member.of(id, member.address()));
+    List<Member> known =
+        Stream.concat(filed, shown)
+            .filter(member -> !member.hasWildcardAddress())
+            .distinct()
+            .toList();
+    return known.isEmpty()
+        ? ""
+        : known.get(known.size() == 1 || isOnThisMachine(known.get(0)) ? 0 : 1).address();
+  }
+
+  private static boolean isOnThisMachine(Member member) {
+    try {
+      InetAddress address = InetAddress.getAllByName(member.host())[0];
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (IOException unknown) {
+      return false;
     }
   }
 
@@ -363,7 +419,29 @@ public final class MemberRuntime implements AutoCloseable {
   }
 
   /** This node as its transport sees it. */
-  private final class Receiver implements LocalNode {
+  private final class Receiver implements LocalNode, OperatedNode {
+
+    @Override
+    public ElectionMonitor fullMonitor() {
+      return founding;
+    }
+
+    @Override
+    public ElectionControl control() {
+      return loop.control();
+    }
+
+    @Override
+    public MembersControl members() {
+      return loop.control();
+    }
+
+    /** Without credentials and without {@code insecure}, all members are on loopback. */
+    @Override
+    public boolean admitsAnonymous(boolean isForwarded) {
+      return configuration.endpoint().opensSteering()
+          || !(configuration.isDoorOpen() || isForwarded);
+    }
 
     @Override
     public Optional<InetSocketAddress> listenAddress() {

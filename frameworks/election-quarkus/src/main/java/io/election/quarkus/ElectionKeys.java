@@ -144,7 +144,8 @@ public interface ElectionKeys {
 
   /**
    * {@code true}: shortly after its start, the node practises hand-overs inside its process, so
-   * that real ones run compiled code. Quarkus tests and dev mode never do.
+   * that real ones run compiled code, and a first leader waits up to 10 s for prompt answers.
+   * Quarkus tests and dev mode do neither.
    */
   @WithDefault("true")
   ConfigValue warmUp();
@@ -343,7 +344,7 @@ public interface ElectionKeys {
 
     /**
      * With Quarkus: the {@code NAME} in {@code quarkus.tls.NAME.*}. The node speaks only TLS, with
-     * a certificate that names it {@code node-ID}.
+     * a certificate that names {@code node-ID} or its host.
      */
     // Spring: unused
     ConfigValue tlsConfiguration();
