@@ -322,7 +322,8 @@ final class FakeNode {
   }
 
   private static void file(HttpExchange exchange, String path) throws IOException {
-    try (InputStream file = FakeNode.class.getResourceAsStream("/io/election/http/page" + path)) {
+    try (InputStream file =
+        FakeNode.class.getResourceAsStream("/io/election/api/internal/page" + path)) {
       if (file == null) {
         send(exchange, 404, "text/plain", new byte[0]);
       } else {

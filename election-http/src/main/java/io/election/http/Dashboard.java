@@ -1,14 +1,11 @@
 package io.election.http;
 
-import io.vertx.core.buffer.Buffer;
+import io.election.api.internal.DashboardFile;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -18,27 +15,19 @@ import java.util.regex.Pattern;
  */
 public final class Dashboard {
 
-  private static final Map<String, String> TYPES =
-      Map.of(
-          "html", "text/html;charset=UTF-8",
-          "js", "text/javascript;charset=UTF-8",
-          "css", "text/css;charset=UTF-8",
-          "svg", "image/svg+xml");
-
   /**
    * It loads nothing from elsewhere, runs no script but its own, and stands in no other page, where
    * a click could be lured to it. It asks the other members, whose addresses are known at run time
    * only.
    */
   public static final String CONTENT_SECURITY_POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
-          + " connect-src http: https:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+      DashboardFile.POLICY + "; frame-ancestors 'none'";
 
   private Dashboard() {}
 
   /** Serves the page at the root of this router. */
   public static void install(Router router) {
-    router.route("/").handler(request -> serve(request, "index.html"));
+    router.route("/").handler(request -> serve(request, DashboardFile.ofCluster("index.html")));
     install(router, "/index.html");
   }
 
@@ -47,32 +36,33 @@ public final class Dashboard {
    * election}. Its files are in {@code dashboard/} beside it.
    */
   public static void install(Router router, String page) {
-    String directory = page.substring(0, page.lastIndexOf('/') + 1);
-    router.route(page).handler(request -> serve(request, "index.html"));
-    router
-        .routeWithRegex(Pattern.quote(directory + "dashboard/") + "(?<file>[a-z-]+\\.[a-z]+)")
-        .handler(request -> serve(request, "dashboard/" + request.pathParam("file")));
+    install(router, page, DashboardFile::ofCluster);
   }
 
-  private static void serve(RoutingContext request, String file) {
+  /** The same with the files that a function finds by their relative paths. */
+  public static void install(
+      Router router, String page, Function<String, Optional<DashboardFile>> files) {
+    String directory = page.substring(0, page.lastIndexOf('/') + 1);
+    router.route(page).handler(request -> serve(request, files.apply("index.html")));
+    router
+        .routeWithRegex(Pattern.quote(directory + "dashboard/") + "(?<file>[a-z-]+\\.[a-z]+)")
+        .handler(request -> serve(request, files.apply("dashboard/" + request.pathParam("file"))));
+  }
+
+  private static void serve(RoutingContext request, Optional<DashboardFile> file) {
     HttpMethod method = request.request().method();
     boolean isRead = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
-    String type = TYPES.get(file.substring(file.lastIndexOf('.') + 1));
-    try (InputStream content = Dashboard.class.getResourceAsStream("page/" + file)) {
-      if (!isRead || type == null || content == null) {
-        request.next();
-        return;
-      }
-      HttpServerResponse response = request.response();
-      response
-          .putHeader("Content-Type", type)
-          // An upgraded node never runs half of the page before.
-          .putHeader("Cache-Control", "no-store")
-          .putHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY)
-          .putHeader("X-Content-Type-Options", "nosniff")
-          .end(Buffer.buffer(content.readAllBytes()));
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
+    if (!isRead || file.isEmpty()) {
+      request.next();
+      return;
     }
+    request
+        .response()
+        .putHeader("Content-Type", file.get().mediaType())
+        // An upgraded node never runs half of the page before.
+        .putHeader("Cache-Control", "no-store")
+        .putHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY)
+        .putHeader("X-Content-Type-Options", "nosniff")
+        .end(file.get().text());
   }
 }
