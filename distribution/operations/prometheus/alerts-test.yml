@@ -519,3 +519,117 @@ tests:
               summary: 8 partitions of orders in shop have no known owner
               description: Nobody works on them, or a worker cannot read the owners. The workers' logs say why.
               runbook: docs/howto/monitor.md#electionpartitionsunowned
+
+  - name: A job is overdue
+    interval: 1m
+    input_series:
+      - series: 'election_schedule_overdue{job="shop", instance="a", method="send"}'
+        values: "0 1x4"
+    alert_rule_test:
+      - eval_time: 90s
+        alertname: ElectionJobOverdue
+        exp_alerts: []
+      - eval_time: 3m
+        alertname: ElectionJobOverdue
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: critical}
+            exp_annotations:
+              summary: send in shop is overdue
+              description: The log of each replica says why.
+              runbook: docs/howto/monitor.md#electionjoboverdue
+
+  - name: A job has failed
+    interval: 1m
+    input_series:
+      - series: 'election_schedule_failed_total{job="shop", instance="a", method="send"}'
+        values: "1x20 2x4"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ElectionJobFailed
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: warning}
+            exp_annotations:
+              summary: send in shop has failed
+              description: A run threw, and is not repeated.
+              runbook: docs/howto/monitor.md#electionjobfailed
+      - eval_time: 18m
+        alertname: ElectionJobFailed
+        exp_alerts: []
+      - eval_time: 23m
+        alertname: ElectionJobFailed
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: warning}
+            exp_annotations:
+              summary: send in shop has failed
+              description: A run threw, and is not repeated.
+              runbook: docs/howto/monitor.md#electionjobfailed
+
+  - name: A job has an abandoned run
+    interval: 1m
+    input_series:
+      - series: 'election_schedule_abandoned_total{job="shop", instance="a", method="send"}'
+        values: "1x20 2x4"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ElectionJobAbandoned
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: warning}
+            exp_annotations:
+              summary: send in shop has an abandoned run
+              description: Its work may be half done.
+              runbook: docs/howto/monitor.md#electionjobabandoned
+      - eval_time: 18m
+        alertname: ElectionJobAbandoned
+        exp_alerts: []
+      - eval_time: 23m
+        alertname: ElectionJobAbandoned
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: warning}
+            exp_annotations:
+              summary: send in shop has an abandoned run
+              description: Its work may be half done.
+              runbook: docs/howto/monitor.md#electionjobabandoned
+
+  - name: A job has missed a firing
+    interval: 1m
+    input_series:
+      - series: 'election_schedule_missed_total{job="shop", instance="a", method="send"}'
+        values: "1x20 2x4"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ElectionJobMissed
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: warning}
+            exp_annotations:
+              summary: send in shop has missed a firing
+              description: The firing is not caught up.
+              runbook: docs/howto/monitor.md#electionjobmissed
+      - eval_time: 18m
+        alertname: ElectionJobMissed
+        exp_alerts: []
+      - eval_time: 23m
+        alertname: ElectionJobMissed
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: warning}
+            exp_annotations:
+              summary: send in shop has missed a firing
+              description: The firing is not caught up.
+              runbook: docs/howto/monitor.md#electionjobmissed
+
+  - name: A job has been paused for two hours
+    interval: 1m
+    input_series:
+      - series: 'election_schedule_paused{job="shop", instance="a", method="send"}'
+        values: "1x125"
+    alert_rule_test:
+      - eval_time: 119m
+        alertname: ElectionJobPaused
+        exp_alerts: []
+      - eval_time: 121m
+        alertname: ElectionJobPaused
+        exp_alerts:
+          - exp_labels: {job: shop, method: send, severity: warning}
+            exp_annotations:
+              summary: send in shop has been paused for two hours
+              description: A paused job is never overdue.
+              runbook: docs/howto/monitor.md#electionjobpaused

@@ -210,3 +210,59 @@ groups:
           summary: "{{ $value }} partitions of {{ $labels.group }} in {{ $labels.job }} have no known owner"
           description: "Nobody works on them, or a worker cannot read the owners. The workers' logs say why."
           runbook: docs/howto/monitor.md#electionpartitionsunowned
+
+      # Scheduled jobs. The replicas of the application report these.
+
+      - alert: ElectionJobOverdue
+        expr: max by (job, method) (election_schedule_overdue) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.method }} in {{ $labels.job }} is overdue"
+          description: "The log of each replica says why."
+          runbook: docs/howto/monitor.md#electionjoboverdue
+
+      - alert: ElectionJobFailed
+        # The second part finds a replica that has counted before its first scrape.
+        expr: >-
+          sum by (job, method) (increase(election_schedule_failed_total[15m]) > 0
+          or (election_schedule_failed_total > 0 unless last_over_time(election_schedule_failed_total[1h] offset 15m)))
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.method }} in {{ $labels.job }} has failed"
+          description: "A run threw, and is not repeated."
+          runbook: docs/howto/monitor.md#electionjobfailed
+
+      - alert: ElectionJobAbandoned
+        expr: >-
+          sum by (job, method) (increase(election_schedule_abandoned_total[15m]) > 0
+          or (election_schedule_abandoned_total > 0 unless last_over_time(election_schedule_abandoned_total[1h] offset 15m)))
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.method }} in {{ $labels.job }} has an abandoned run"
+          description: "Its work may be half done."
+          runbook: docs/howto/monitor.md#electionjobabandoned
+
+      - alert: ElectionJobMissed
+        expr: >-
+          sum by (job, method) (increase(election_schedule_missed_total[15m]) > 0
+          or (election_schedule_missed_total > 0 unless last_over_time(election_schedule_missed_total[1h] offset 15m)))
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.method }} in {{ $labels.job }} has missed a firing"
+          description: "The firing is not caught up."
+          runbook: docs/howto/monitor.md#electionjobmissed
+
+      - alert: ElectionJobPaused
+        expr: max by (job, method) (election_schedule_paused) > 0
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.method }} in {{ $labels.job }} has been paused for two hours"
+          description: "A paused job is never overdue."
+          runbook: docs/howto/monitor.md#electionjobpaused

@@ -49,6 +49,11 @@ class PrometheusRulesIT {
           "election_partitions_owned",
           "election_partitions_unowned",
           "election_partitions_moved_total",
+          "election_schedule_overdue",
+          "election_schedule_paused",
+          "election_schedule_failed_total",
+          "election_schedule_abandoned_total",
+          "election_schedule_missed_total",
           "up");
 
   private static final Pattern METRIC_IN_EXPRESSION = Pattern.compile("\\b(election_\\w+|up)\\b");

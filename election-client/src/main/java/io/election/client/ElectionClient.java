@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.LeaseControl;
 import io.election.api.internal.WatchableElections;
 import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
@@ -259,6 +260,11 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
   @Override
   public Election watch(String name) {
     return participation.watch(name);
+  }
+
+  @Override
+  public LeaseControl leaseControl() {
+    return participation;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.LeaderMarks;
+import io.election.api.internal.LeaseControl;
 import io.election.api.internal.WatchableElections;
 import io.election.api.lease.BackendElections;
 import io.election.api.lease.JobStore;
@@ -284,6 +285,11 @@ public final class LeasedElections implements BackendElections, WatchableElectio
     election.keepObserving();
     keeper.execute(election::leader);
     return election;
+  }
+
+  @Override
+  public LeaseControl leaseControl() {
+    return participation;
   }
 
   @Override

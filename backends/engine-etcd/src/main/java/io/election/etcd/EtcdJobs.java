@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps each job record in a key without a lease. Its version is the revision of its last write.
@@ -39,6 +40,14 @@ final class EtcdJobs implements JobStore {
     Map<String, JobStore.Entry> found = new HashMap<>();
     all(batches.read(ids, EtcdJobs::key)).forEach((id, key) -> found.put(id, entry(id, key)));
     return found;
+  }
+
+  @Override
+  public Set<String> ids() throws LeaseException {
+    EtcdBatches.Results<KeyValue> keys = batches.list(PREFIX);
+    return EtcdFailure.has(keys.failure(), Status.Code.PERMISSION_DENIED)
+        ? Set.of()
+        : keys.all().keySet();
   }
 
   private static JobStore.Entry entry(String id, KeyValue key) {

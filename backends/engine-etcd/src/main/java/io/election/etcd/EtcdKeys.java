@@ -118,7 +118,11 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
 
   /** Reads the keys of the leaders of all names that begin with a prefix. */
   static RequestOp leadersUnder(String prefix) {
-    ByteString first = of(prefix).leader();
+    return under(of(prefix).leader());
+  }
+
+  /** Reads all keys that begin with these bytes. */
+  static RequestOp under(ByteString first) {
     // UTF-8 has no byte 0xFF, so the last byte can always be raised.
     byte[] end = first.toByteArray();
     end[end.length - 1]++;

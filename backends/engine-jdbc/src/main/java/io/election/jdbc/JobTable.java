@@ -77,6 +77,22 @@ final class JobTable implements JobStore {
     return found;
   }
 
+  @Override
+  public Set<String> ids() throws LeaseException {
+    if (setup.isMissing()) {
+      return Set.of();
+    }
+    Table table = setup.table();
+    String sql = "SELECT name FROM " + table.sql();
+    try {
+      return Set.copyOf(
+          threads.call(
+              call -> table.dialect().query(call, sql, List.of(), DatabaseCall::firstColumn)));
+    } catch (SQLException failure) {
+      throw setup.failure(table, failure);
+    }
+  }
+
   private static Map<String, JobStore.Entry> entries(PreparedStatement query, Table table)
       throws SQLException {
     Map<String, JobStore.Entry> entries = new HashMap<>();

@@ -162,6 +162,20 @@ final class TableSetup {
     }
   }
 
+  /** Looks for the table, and creates nothing. */
+  boolean isMissing() throws LeaseException {
+    try {
+      if (!exists && anchor == null) {
+        threads.callOnPool(this::find);
+      } else if (!exists && anchor != null && !anchor.isMissing()) {
+        threads.call(this::find);
+      }
+      return !exists;
+    } catch (SQLException failure) {
+      throw worded(failure);
+    }
+  }
+
   /** Returns the table, which existed when it was last used. */
   Table table() throws LeaseException {
     Table table = pinned.get();

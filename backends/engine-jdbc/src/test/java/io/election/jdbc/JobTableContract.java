@@ -10,6 +10,10 @@ import io.election.api.lease.LeaseException;
 import io.election.client.LeasedElections;
 import io.election.client.finder.LeaderSearch.Attempt;
 import io.election.contracts.lease.JobStoreContract;
+import io.election.tasks.schedule.JobActions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,6 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -164,6 +171,40 @@ abstract class JobTableContract extends DatabaseTestBase {
     assertThat(stored(store).record())
         .isEqualTo(RUNNING.withRun(RUNNING.claim(), null).withFlags(true, true));
     assertThat(store.write(RUNNING, stored(store).version())).isPresent();
+  }
+
+  @Test
+  void statementsOfTheManualEqualTheOperatorsActions() throws Exception {
+    JobStore store = jobs(table(url));
+    create(store);
+    assertStatement(store, "reset", "", record -> record);
+    assertStatement(store, "pause", "", JobActions::pause);
+    assertStatement(store, "run now", "", record -> record);
+    assertStatement(store, "resume", "", record -> JobActions.resume(record, null, DUE));
+    assertStatement(store, "run now", "", record -> JobActions.run(record, record, null));
+    assertStatement(store, "abandon", "earlier", record -> record);
+    assertStatement(store, "abandon", "run", record -> JobActions.abandon(record, "run", DUE));
+    Servers.execute(url, statementOfManual("reset"));
+    assertThat(store.ids()).isEmpty();
+  }
+
+  private void assertStatement(
+      JobStore store, String comment, String run, UnaryOperator<JobRecord> action)
+      throws Exception {
+    JobStore.Found before = stored(store);
+    Servers.execute(url, statementOfManual(comment).replace("'RUN'", "'" + run + "'"));
+    JobStore.Found after = stored(store);
+    assertThat(after.record()).as(comment).isEqualTo(action.apply(before.record()));
+    assertThat(after.version().equals(before.version()))
+        .as(comment)
+        .isEqualTo(after.record().equals(before.record()));
+  }
+
+  private static String statementOfManual(String comment) throws IOException {
+    String page = Files.readString(Path.of("../../docs/howto/elect-without-a-cluster.md"));
+    Matcher statement = Pattern.compile("-- " + comment + "\\R([^;]+);").matcher(page);
+    assertThat(statement.find()).as(comment).isTrue();
+    return statement.group(1).replace("'ID'", "'billing'");
   }
 
   @Test

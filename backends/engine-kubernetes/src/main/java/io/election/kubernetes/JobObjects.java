@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps each job record in an annotation of a Lease object of its own. That Lease names no
@@ -61,6 +62,16 @@ final class JobObjects implements JobStore {
       }
     }
     return found;
+  }
+
+  @Override
+  public Set<String> ids() throws LeaseException {
+    List<ObjectNode> leases = new ArrayList<>();
+    return requests.listAll(JOB + "=true", leases).isPresent()
+        ? Set.of()
+        : leases.stream()
+            .flatMap(lease -> JobJson.id(annotation(lease)).stream())
+            .collect(Collectors.toSet());
   }
 
   /** Returns at least those of these objects that exist, by name. */

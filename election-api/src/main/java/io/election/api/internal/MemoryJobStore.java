@@ -38,4 +38,9 @@ public final class MemoryJobStore implements JobStore {
   public synchronized <T> T edit(Function<Map<String, JobStore.Entry>, T> change) {
     return change.apply(records);
   }
+
+  @Override
+  public synchronized Set<String> ids() {
+    return Set.copyOf(records.keySet());
+  }
 }

@@ -7,4 +7,7 @@ public interface WatchableElections {
 
   /** Returns the election of a name without entering it. A later entry uses the same object. */
   Election watch(String name);
+
+  /** Serves the framework layers. An application does not need it. */
+  LeaseControl leaseControl();
 }

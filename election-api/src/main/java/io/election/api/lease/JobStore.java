@@ -3,6 +3,7 @@ package io.election.api.lease;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Stores one record for each scheduled job. Its clock decides nothing. It sends and creates nothing
@@ -51,4 +52,12 @@ public interface JobStore {
    * @return the new version; empty if the stored version is another one
    */
   Optional<String> write(JobRecord record, String version) throws LeaseException;
+
+  /**
+   * Returns the ids of all records, so that a replica can show jobs that it lacks. It creates
+   * nothing, and is empty if the store is missing or cannot be listed.
+   */
+  default Set<String> ids() throws LeaseException {
+    return Set.of();
+  }
 }

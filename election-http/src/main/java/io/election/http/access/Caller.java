@@ -60,6 +60,12 @@ public record Caller(HttpServerRequest request) {
         || agent != null && agent.startsWith("Mozilla/");
   }
 
+  /** Whether a page from another address sends it. */
+  public boolean isOtherSite() {
+    String origin = request.getHeader(HttpHeaders.ORIGIN);
+    return origin != null && !MemberPages.isFromHere(origin, request);
+  }
+
   /** The address that it comes from. */
   String address() {
     return request.remoteAddress().hostAddress();

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public class Endpoints implements DynamicFeature, RouteTemplates {
 
   private static final List<String> OUR_PACKAGES =
-      List.of("io.election.http.", "io.election.transport.");
+      List.of("io.election.http.", "io.election.transport.", "io.election.quarkus.runtime.");
 
   /** JAX-RS shows some methods twice. */
   private final Set<Endpoint> all = new CopyOnWriteArraySet<>();
@@ -84,7 +84,7 @@ public class Endpoints implements DynamicFeature, RouteTemplates {
       path.path(method);
     }
     all.add(new Endpoint(trimmed(path.toTemplate()), methodOf(method), demand));
-    context.register(new Guard(demand, declaration.withoutNode()));
+    context.register(new Guard(declaration));
   }
 
   private static String methodOf(Method method) {
@@ -158,19 +158,21 @@ public class Endpoints implements DynamicFeature, RouteTemplates {
   private static final class Guard implements ResteasyReactiveContainerRequestFilter {
 
     private final Demand demand;
-    private final boolean answersWithoutNode;
+    private final Takes declaration;
     private volatile @Nullable AccessPolicy policy;
 
-    Guard(Demand demand, boolean answersWithoutNode) {
-      this.demand = demand;
-      this.answersWithoutNode = answersWithoutNode;
+    Guard(Takes declaration) {
+      this.demand = declaration.value();
+      this.declaration = declaration;
     }
 
     @Override
     public void filter(ResteasyReactiveContainerRequestContext context) {
       RoutingContext request = routingOf(context);
       NodePresence node = Arc.container().instance(NodePresence.class).get();
-      if (!node.isHere() && !(answersWithoutNode && node.isReplacedByEngine())) {
+      if (!node.isHere()
+          && !declaration.inEveryMode()
+          && !(declaration.withoutNode() && node.isReplacedByEngine())) {
         refuse(context, request, NodePresence.NO_NODE);
         return;
       }

@@ -16,4 +16,7 @@ public @interface Takes {
 
   /** Whether it also answers where another engine than ours decides, and there is no node. */
   boolean withoutNode() default false;
+
+  /** Whether it needs no node at all, so that it also answers in a client of a cluster. */
+  boolean inEveryMode() default false;
 }

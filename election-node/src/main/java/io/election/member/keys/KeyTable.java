@@ -37,6 +37,7 @@ final class KeyTable {
                   entry("election.campaign", "auto"),
                   entry("election.warm-up", "true"),
                   entry("election.dashboard", "false"),
+                  entry("election.control", "auto"),
                   entry("election.token-floor", "0"),
                   entry("election.timeout.min", "500ms"),
                   entry("election.timeout.max", "1s"),

@@ -1,5 +1,7 @@
 package io.election.member.metrics;
 
+import java.time.Instant;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -11,4 +13,22 @@ public interface JobMetrics {
 
   /** Shows whether a job is overdue or cannot run. */
   default void showOverdue(String job, BooleanSupplier isOverdue) {}
+
+  /** Shows the results of a job's runs. */
+  default void showRuns(String job, Runs runs) {}
+
+  /** The figures of one job, from memory. */
+  interface Runs {
+    /** Returns how many runs have thrown on this replica. */
+    long failed();
+
+    /** Returns how many runs this replica has abandoned, or has lost to an operator. */
+    long abandoned();
+
+    /** Returns when the latest successful run ended, on any replica. */
+    Optional<Instant> lastSuccess();
+
+    /** Returns whether an operator has paused the job. */
+    boolean isPaused();
+  }
 }

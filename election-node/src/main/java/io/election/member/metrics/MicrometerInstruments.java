@@ -83,6 +83,11 @@ public class MicrometerInstruments implements Instruments {
       }
 
       @Override
+      public void showRuns(String job, Runs runs) {
+        registerRuns(registry, job, runs);
+      }
+
+      @Override
       public void showPartitions(Partitions group) {
         PartitionMeters.register(registry, group);
       }
@@ -92,6 +97,28 @@ public class MicrometerInstruments implements Instruments {
         StateMeters.register(new NodeMeters(registry, monitor.status().nodeId()), monitor);
       }
     };
+  }
+
+  private static void registerRuns(MeterRegistry registry, String job, JobMetrics.Runs runs) {
+    FunctionCounter.builder("election.schedule.failed", runs, JobMetrics.Runs::failed)
+        .description("Runs that threw on this replica")
+        .tag("method", job)
+        .register(registry);
+    FunctionCounter.builder("election.schedule.abandoned", runs, JobMetrics.Runs::abandoned)
+        .description("Runs that this replica abandoned, or lost to an operator")
+        .tag("method", job)
+        .register(registry);
+    Gauge.builder("election.schedule.paused", () -> runs.isPaused() ? 1 : 0)
+        .description("1 while an operator has paused a job")
+        .tag("method", job)
+        .register(registry);
+    Gauge.builder(
+            "election.schedule.last.success",
+            () -> runs.lastSuccess().map(time -> time.toEpochMilli() / 1e3).orElse(Double.NaN))
+        .description("The Unix time at which the latest successful run ended, on any replica")
+        .baseUnit("seconds")
+        .tag("method", job)
+        .register(registry);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.api.lease.JobRecord;
 import io.election.tasks.schedule.CronJob;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobRequest;
@@ -46,6 +47,9 @@ public final class DrivenJob {
 
     /** Hears each event before it is carried out. */
     default void hear(JobEvent event) {}
+
+    /** Hears that a run has thrown. */
+    default void runFailed() {}
   }
 
   /** The election whose marks count; empty if there is none. */
@@ -83,6 +87,16 @@ public final class DrivenJob {
   /** Returns why the job does not run (rule J12). */
   public Optional<String> problem() {
     return problem;
+  }
+
+  /** See {@link RecordedJob#record}. */
+  public synchronized Optional<JobRecord> record() {
+    return rules.record();
+  }
+
+  /** See {@link RecordedJob#hasExpired}. */
+  public synchronized boolean hasExpired(JobRecord.Run run) {
+    return rules.hasExpired(run);
   }
 
   /** See {@link RecordedJob#owedDue}. */
@@ -164,6 +178,9 @@ public final class DrivenJob {
 
   void end(ClaimedRun run, @Nullable String error) {
     runs.remove(run);
+    if (error != null) {
+      host.runFailed();
+    }
     tell((job, now) -> job.end(run.started(), error, now));
     driver.wake();
   }

@@ -80,6 +80,11 @@ public final class JobDriver {
     this.outageCountsUntilNanos = pollNanos;
   }
 
+  /** Returns the store, for an operator's reads and changes. */
+  public JobStore store() {
+    return store;
+  }
+
   JobTime now() {
     return new JobTime(clock.getAsLong(), Instant.now());
   }

@@ -22,8 +22,7 @@ public final class SingleFiring {
       throw new IllegalArgumentException(
           "runOnce needs an id that is not blank, and a due time from 1970 to 9999");
     }
-    JobSpec spec =
-        new JobSpec(id, new JobSchedule.Stated("runOnce"), JobSpec.ALWAYS, 0, false, false);
+    JobSpec spec = new JobSpec(id, JobSchedule.Stated.RUN_ONCE, JobSpec.ALWAYS, 0, false, false);
     DrivenJob job = driver.add(spec, "", () -> RecordedJob.NO_ELECTION);
     try {
       Optional<ClaimedRun> run = job.await(job.claim(new JobRequest(due, null)));

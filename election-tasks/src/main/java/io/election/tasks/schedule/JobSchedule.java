@@ -90,7 +90,10 @@ public sealed interface JobSchedule {
   }
 
   /** Each firing states its due time, on which all replicas agree. */
-  record Stated(String text) implements JobSchedule {}
+  record Stated(String text) implements JobSchedule {
+    /** The schedule of each job of {@code Elections.runOnce}. */
+    public static final Stated RUN_ONCE = new Stated("runOnce");
+  }
 
   /**
    * Each replica has firings of its own, which rules J1 to J3 decide. Only the runs are recorded.

@@ -2,8 +2,6 @@ package io.election.tasks.schedule;
 
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
-import io.election.api.lease.JobRecord.Outcome;
-import io.election.api.lease.JobRecord.Result;
 import io.election.api.lease.JobStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,6 +93,16 @@ public final class RecordedJob {
     return runOfOther() != null
         || (lease != null && view.damage != null)
         || (lease == null && nextDue().filter(due -> due.isBefore(now.wall())).isPresent());
+  }
+
+  /** Returns the record as it was last seen. */
+  public Optional<JobRecord> record() {
+    return Optional.ofNullable(view.record);
+  }
+
+  /** Returns whether this replica has seen no renewal of a run for its ttl. */
+  public boolean hasExpired(JobRecord.Run run) {
+    return run.equals(runOfOther()) && view.hasExpired(run);
   }
 
   /** Returns the next due time in the record. */
@@ -373,10 +381,7 @@ public final class RecordedJob {
       }
       return null;
     }
-    JobRecord next =
-        record
-            .withRun(claim, null)
-            .withResult(new Result(Outcome.ABANDONED, Duration.ZERO, ""), now.wall());
+    JobRecord next = JobActions.abandoned(record, now.wall());
     report(new JobEvent.Abandoned(claim, plan.owesRetry(next)));
     return next;
   }

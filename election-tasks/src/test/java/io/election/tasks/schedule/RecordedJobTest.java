@@ -106,6 +106,31 @@ class RecordedJobTest {
   }
 
   @Test
+  void firingBetweenAResumeAndTheLeadersNextReadRuns() {
+    SteppedJob leader = leader(NIGHTLY, EVENING);
+    leader.edit(JobActions::pause);
+    leader.pass(ofMinutes(30).plusSeconds(3));
+    assertThat(leader.record().nextDue()).isNull();
+    JobSpec spec = new JobSpec("job", NIGHTLY, ofMinutes(10), 0, false, true);
+    leader.edit(record -> JobActions.resume(record, spec, MIDNIGHT.minusSeconds(1)));
+    assertThat(leader.run()).contains(MIDNIGHT);
+  }
+
+  @Test
+  void requestOutlastsARunAndAPauseAndItsRepetitionAddsNoRun() {
+    SteppedJob leader = leaderAtMidnight();
+    JobEvent.Started run = leader.begin().orElseThrow();
+    JobRecord first = leader.record();
+    leader.edit(record -> JobActions.pause(JobActions.run(record, first, null)));
+    leader.end(run);
+    assertThat(leader.run()).isEmpty();
+    leader.edit(record -> JobActions.resume(record, null, MIDNIGHT));
+    assertThat(leader.run()).isPresent();
+    leader.edit(record -> JobActions.run(record, first, null));
+    assertThat(leader.run()).isEmpty();
+  }
+
+  @Test
   void runsOnceOnRequestAndKeepsTheSchedule() {
     SteppedJob leader = leader(NIGHTLY, EVENING);
     leader.edit(record -> record.withFlags(false, true));

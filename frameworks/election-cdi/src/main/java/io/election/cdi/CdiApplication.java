@@ -6,6 +6,7 @@ import io.election.api.Elections;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.Registration;
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
@@ -78,6 +79,7 @@ final class CdiApplication {
     addDefault(missing, Election.class, () -> runtime().election());
     addDefault(missing, Elections.class, () -> runtime().elections());
     addDefault(missing, ElectionMonitor.class, () -> runtime().monitor());
+    addDefault(missing, ElectionAdmin.class, this::admin);
     for (String written : found.names().keySet()) {
       if (!found.hasOwn(written)) {
         missing.add(
@@ -143,6 +145,13 @@ final class CdiApplication {
     }
     Elections all = found.hasOwn(Elections.class) ? bean(Elections.class) : runtime().elections();
     return application.declared(all, expanded(written));
+  }
+
+  private ElectionAdmin admin() {
+    if (!found.hasOwn(Election.class)) {
+      runtime();
+    }
+    return application.admin();
   }
 
   private <T> T bean(Class<T> type) {

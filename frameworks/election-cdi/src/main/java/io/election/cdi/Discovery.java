@@ -3,6 +3,7 @@ package io.election.cdi;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.api.admin.ElectionAdmin;
 import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
 import jakarta.enterprise.inject.Default;
@@ -57,7 +58,7 @@ final class Discovery {
     if (bean.getName() != null && bean.getTypes().contains(Election.class)) {
       ownNames.add(bean.getName());
     } else if (bean.getQualifiers().contains(Default.Literal.INSTANCE)) {
-      Stream.of(Election.class, Elections.class, ElectionMonitor.class)
+      Stream.of(Election.class, Elections.class, ElectionMonitor.class, ElectionAdmin.class)
           .filter(bean.getTypes()::contains)
           .forEach(ownDefaults::add);
     }

@@ -3,6 +3,7 @@ package io.election.framework;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
@@ -145,6 +146,11 @@ public final class ApplicationElections {
     return election instanceof RestartableElection && LeaderCalls.of(election) != null
         ? existing().map(ElectionRuntime::jobRecords)
         : Optional.empty();
+  }
+
+  /** Returns the operator's interface. It makes no runtime. */
+  public ElectionAdmin admin() {
+    return new RuntimeAdmin(() -> existing().flatMap(ElectionRuntime::running), jobs);
   }
 
   /** Returns the scheduled methods that are overdue or cannot run (rule J12). */

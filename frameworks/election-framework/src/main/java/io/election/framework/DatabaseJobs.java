@@ -66,7 +66,7 @@ final class DatabaseJobs implements LeaderMarks {
           }
         };
     return new Participant(
-        engine.watch(), engine.elections(), engine.transfer(), stop, Optional.of(driver));
+        engine.watch(), engine.elections(), engine.leaders(), stop, Optional.of(driver));
   }
 
   @Override

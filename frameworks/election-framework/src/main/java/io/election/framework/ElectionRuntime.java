@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
+import io.election.api.admin.AdminException;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
@@ -258,14 +259,18 @@ public final class ElectionRuntime {
    * @throws IllegalStateException if the runtime or its server is not running
    */
   public void transfer(String target) {
-    Participant present;
-    synchronized (this) {
-      present = participant;
+    try {
+      RuntimeAdmin.require(running()).participant().leaders().transfer(defaultName, target);
+    } catch (AdminException failure) {
+      throw failure.kind() == AdminException.Kind.UNAVAILABLE
+          ? new IllegalStateException(failure.getMessage(), failure)
+          : new IllegalArgumentException(failure.getMessage(), failure);
     }
-    if (present == null) {
-      throw new IllegalStateException("the application takes no part in elections at present");
-    }
-    present.transfer().accept(target);
+  }
+
+  synchronized Optional<RuntimeAdmin.Running> running() {
+    return Optional.ofNullable(participant)
+        .map(present -> new RuntimeAdmin.Running(present, elections));
   }
 
   /** Describes a runtime. Not safe for use by several threads. */

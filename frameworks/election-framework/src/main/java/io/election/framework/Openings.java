@@ -98,7 +98,7 @@ record Openings(String name, Settings settings, Container container, Backends ba
       if (healthCheck != null) {
         node.healthCheck(healthCheck);
       }
-      return Participant.of(node.start());
+      return Participant.of(node.start(), name);
     };
   }
 
@@ -107,6 +107,7 @@ record Openings(String name, Settings settings, Container container, Backends ba
     Function<ElectionClient.Builder, ElectionClient> opener =
         builder ->
             MemberElections.opener(settings, container, Instruments.Factory.NONE).apply(builder);
-    return () -> Participant.of(host.node(), new MemberElections(host.node(), host::route, opener));
+    return () ->
+        Participant.of(host.node(), new MemberElections(host.node(), host::route, opener), name);
   }
 }

@@ -1,21 +1,18 @@
 package io.election.framework;
 
 import io.election.api.Election;
-import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
-import io.election.api.HandOverResult;
-import io.election.api.lease.LeaseException;
 import io.election.client.ElectionClient;
 import io.election.client.LeasedElections;
+import io.election.framework.admin.LeaderAdmin;
 import io.election.member.ElectionNode;
 import io.election.member.runtime.EngineMonitor;
 import io.election.member.runtime.MemberElections;
 import io.election.member.runtime.MemberRuntime;
 import io.election.tasks.internal.JobDriver;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -24,35 +21,42 @@ import java.util.function.Supplier;
  *
  * @param watch shows the default election, in which only a member campaigns yet; it is called once
  *     at most
- * @param transfer hands the default election over; see {@link ElectionRuntime#transfer}
  * @param close drains, releases and frees all resources
  * @param jobs is empty without a job store
  */
 record Participant(
     Supplier<Entered> watch,
     Supplier<Elections> elections,
-    Consumer<String> transfer,
+    LeaderAdmin leaders,
     Runnable close,
     Optional<JobDriver> jobs) {
 
   /** The default election and its monitor. */
   record Entered(Election election, ElectionMonitor monitor) {}
 
-  static Participant of(ElectionNode node) {
+  static Participant of(ElectionNode node, String name) {
     return new Participant(
         () -> new Entered(node.election(), node.monitor()),
         node::elections,
-        target -> transfer(node.control(), target),
+        new LeaderAdmin(
+            name,
+            () -> Engine.RAFT,
+            node::elections,
+            new LeaderAdmin.OwnNode(node.control(), node.monitor())),
         node::close,
         Optional.empty());
   }
 
   /** Leaves the node running after the drain: the next leader may need its vote. */
-  static Participant of(MemberRuntime node, MemberElections named) {
+  static Participant of(MemberRuntime node, MemberElections named, String name) {
     return new Participant(
         () -> new Entered(node.election(), node.monitor()),
         named::get,
-        target -> transfer(node.control(), target),
+        new LeaderAdmin(
+            name,
+            () -> Engine.RAFT,
+            named::get,
+            new LeaderAdmin.OwnNode(node.control(), node.monitor())),
         named::drain,
         Optional.empty());
   }
@@ -65,10 +69,7 @@ record Participant(
               election, new EngineMonitor(() -> Engine.RAFT, client::trouble, name, 0, election));
         },
         () -> client,
-        target -> {
-          throw new IllegalArgumentException(
-              "a client of a cluster cannot choose the next leader; use the command `election elections`");
-        },
+        new LeaderAdmin(name, () -> Engine.RAFT, () -> client, null),
         client::close,
         Optional.empty());
   }
@@ -89,30 +90,8 @@ record Participant(
                   election));
         },
         () -> client,
-        target -> transfer(client, name, target),
+        new LeaderAdmin(name, described, () -> client, null),
         client::close,
         client.jobDriver());
-  }
-
-  private static void transfer(ElectionControl control, String target) {
-    if (!target.matches("[0-9]{1,9}")) {
-      throw new IllegalArgumentException("the next leader is the id of a member, like 2");
-    }
-    HandOverResult result = control.transfer(Integer.parseInt(target)).toCompletableFuture().join();
-    if (result instanceof HandOverResult.NotHandedOver refused) {
-      throw new IllegalArgumentException(refused.reason());
-    } else if (result instanceof HandOverResult.UnknownMember) {
-      throw new IllegalArgumentException("node " + target + " is not a member");
-    } else if (!(result instanceof HandOverResult.HandedOver)) {
-      throw new IllegalArgumentException("this node does not lead; ask the leader");
-    }
-  }
-
-  private static void transfer(LeasedElections client, String name, String target) {
-    try {
-      client.transfer(name, target);
-    } catch (LeaseException failure) {
-      throw new IllegalStateException(failure.getMessage(), failure);
-    }
   }
 }

@@ -91,6 +91,14 @@ class RestartableElections implements Elections, ReenterableElections {
     return election;
   }
 
+  synchronized List<String> names() {
+    return entered.keySet().stream().sorted().toList();
+  }
+
+  synchronized List<Partitions> groups() {
+    return List.copyOf(groups.values());
+  }
+
   synchronized Optional<Election> ifEntered(String name) {
     return Optional.ofNullable(entered.get(name));
   }

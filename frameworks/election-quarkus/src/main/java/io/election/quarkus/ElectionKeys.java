@@ -158,6 +158,14 @@ public interface ElectionKeys {
   ConfigValue dashboard();
 
   /**
+   * The access to a Quarkus application's jobs over HTTP: {@code none}, {@code read} or {@code
+   * write}. {@code auto} allows reading where the dashboard is served.
+   */
+  // Spring: unused
+  @WithDefault("auto")
+  ConfigValue control();
+
+  /**
    * All later fencing tokens are higher than this number. Set it when you change the engine. Nodes
    * raise their term to it, up to 2130706432.
    */

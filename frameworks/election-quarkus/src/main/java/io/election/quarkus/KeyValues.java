@@ -55,7 +55,8 @@ public final class KeyValues {
     return settings;
   }
 
-  static Settings unchecked(Config config) {
+  /** Returns the keys without looking for unknown ones. */
+  public static Settings unchecked(Config config) {
     return Settings.unchecked(new ConfigKeys(config.unwrap(SmallRyeConfig.class)));
   }
 

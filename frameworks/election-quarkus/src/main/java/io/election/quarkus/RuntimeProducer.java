@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.BackendElections;
 import io.election.client.ElectionClient;
@@ -17,6 +18,7 @@ import io.election.quarkus.internal.ExtensionSupport;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.arc.InjectableBean;
 import io.smallrye.config.SmallRyeConfig;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -106,5 +108,12 @@ class RuntimeProducer implements NodeHost {
             name,
             id,
             election.get());
+  }
+
+  @Produces
+  @DefaultBean
+  @ApplicationScoped
+  ElectionAdmin admin(ElectionBeans beans) {
+    return StartRefused.translate(beans::admin);
   }
 }

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
+import io.election.api.admin.ElectionAdmin;
 import io.election.framework.ElectionRuntime;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
@@ -17,6 +18,10 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -35,6 +40,7 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.util.ClassUtils;
 
 /**
  * Offers {@link Election}, {@link Elections} and {@link ElectionMonitor}, unless the application
@@ -85,6 +91,12 @@ public class ElectionAutoConfiguration {
                     "application",
                     0,
                     election));
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  ElectionAdmin electionRuntimeAdmin(RuntimeHolder holder) {
+    return holder.application().admin();
   }
 
   /** The annotation makes Flyway, Liquibase and {@code schema.sql} run first, even if lazy. */
@@ -160,6 +172,21 @@ public class ElectionAutoConfiguration {
     ElectionEndpoint electionEndpoint(
         ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs) {
       return new ElectionEndpoint(monitor, holder, jobs);
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+    ElectionWebEndpoint electionWebEndpoint(
+        ElectionAdmin admin,
+        ObjectProvider<EndpointAccessResolver> resolvers,
+        ConfigurableApplicationContext context) {
+      EndpointAccessResolver resolver = resolvers.getIfUnique(() -> (id, byDefault) -> byDefault);
+      ClassLoader loader = context.getClassLoader();
+      return new ElectionWebEndpoint(
+          admin,
+          resolver.accessFor(EndpointId.of("election"), Access.READ_ONLY),
+          ClassUtils.isPresent("org.glassfish.jersey.servlet.ServletContainer", loader)
+              && !context.containsBean("dispatcherServlet"));
     }
   }
 

@@ -4,9 +4,12 @@ import static io.election.fixtures.servers.LocalHost.await;
 import static io.election.layers.JobWork.SECOND;
 import static io.election.layers.JobWork.YEARLY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Elections;
 import io.election.api.LeaderCall;
+import io.election.api.admin.ElectionAdmin;
+import io.election.api.admin.Overview;
 import io.election.api.lease.JobRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -194,6 +197,29 @@ public abstract class JobContract {
     assertThat(result.error()).contains("IllegalStateException");
     assertThat(calls.get(1).job()).hasValue(SECOND + "/" + JobWork.ID);
     assertThat(calls.get(1).due()).isPresent().isEqualTo(calls.get(0).due());
+  }
+
+  /** Rule J15. */
+  @Test
+  public void operatorPausesResumesAndRunsAJob() {
+    ElectionAdmin admin = bean(ElectionAdmin.class);
+    String id = record(YEARLY).id();
+    admin.pause(id);
+    assertThat(admin.overview().jobs())
+        .filteredOn(job -> job.record() != null && job.record().paused())
+        .extracting(Overview.Job::id)
+        .containsExactly(id);
+    admin.resume(id);
+    assertThat(record(YEARLY).paused()).isFalse();
+    if (firesOnDemand()) {
+      // A run of the yearly job would settle the firings that another test lets it catch up.
+      await(() -> record(JobWork.DAILY).lastSuccess() != null);
+      runs(JobWork.DAILY).clear();
+      admin.runNow(record(JobWork.DAILY).id());
+      awaitRun(JobWork.DAILY);
+    } else {
+      assertThatThrownBy(() -> admin.runNow(id)).hasMessageContaining("cannot fire on demand");
+    }
   }
 
   @Test

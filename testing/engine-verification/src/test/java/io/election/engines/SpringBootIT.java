@@ -53,6 +53,8 @@ class SpringBootIT {
         next.awaitReady();
         awaitActuator(old, ports.get(0), true);
         awaitActuator(next, ports.get(1), false);
+        new ActuatorRoutes(ports.get(0)).check(false);
+        new ActuatorRoutes(ports.get(1)).check(true);
 
         assertThat(transfer(ports.get(0), NEW)).as("read-only by default").isEqualTo(405);
         assertThat(transfer(ports.get(1), NEW)).isEqualTo(204);

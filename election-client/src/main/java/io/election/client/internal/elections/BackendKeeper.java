@@ -93,6 +93,11 @@ public final class BackendKeeper extends LeaseKeeper {
   }
 
   @Override
+  Optional<Leader> holder(String name) throws LeaseException {
+    return backend.observe(name);
+  }
+
+  @Override
   HolderList holders(String prefix) throws LeaseException {
     return new HolderList(backend.holders(prefix), true);
   }

@@ -1,7 +1,10 @@
 package io.election.client.internal.elections;
 
+import io.election.api.Leader;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.LeaseControl;
+import io.election.api.lease.LeaseException;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
@@ -14,6 +17,7 @@ import io.election.tasks.ApplicationThreads;
 import io.election.tasks.ApplicationWork;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -25,7 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The elections in which a client takes part, each once, from the first to the last. */
-public final class ClientElections {
+public final class ClientElections implements LeaseControl {
 
   /** A listener that takes longer is told in the log. */
   private static final Duration PATIENCE_WITH_LISTENERS = Duration.ofSeconds(5);
@@ -73,6 +77,30 @@ public final class ClientElections {
   public LeasedElection watch(String name) {
     return keeper.watch(
         ElectionName.check(name), () -> new LeasedElection(name, client, keeper, threads));
+  }
+
+  @Override
+  public String clientName() {
+    return client.name();
+  }
+
+  @Override
+  public Optional<Leader> holder(String name) throws LeaseException {
+    return keeper.holder(name);
+  }
+
+  @Override
+  public boolean leads(String name) {
+    return entered(name).filter(LeasedElection::isLeader).isPresent();
+  }
+
+  @Override
+  public void resign(String name) {
+    entered(name).ifPresent(keeper::resign);
+  }
+
+  private Optional<LeasedElection> entered(String name) {
+    return keeper.elections().stream().filter(each -> each.name().equals(name)).findAny();
   }
 
   /** See {@link io.election.api.Elections#leave}. */

@@ -102,6 +102,9 @@ abstract class LeaseKeeper {
   /** Who leads this name, if that can be found out. Blocks. */
   abstract Optional<Leader> leaderOf(String name);
 
+  /** Like {@link #leaderOf}, but tells a failure from a free name. */
+  abstract Optional<Leader> holder(String name) throws LeaseException;
+
   /** The holders of the names that begin with a prefix. Blocks. */
   abstract HolderList holders(String prefix) throws LeaseException;
 

@@ -108,6 +108,13 @@ public final class SessionKeeper extends LeaseKeeper {
   }
 
   @Override
+  Optional<Leader> holder(String name) throws LeaseException {
+    // A name comes first among those that begin with it.
+    NamedResponse.Elections page = browse(new Browse(name, "", 1));
+    return Optional.ofNullable(HolderList.of(List.of(page), Instant.now()).holders().get(name));
+  }
+
+  @Override
   HolderList holders(String prefix) throws LeaseException {
     List<NamedResponse.Elections> pages = new ArrayList<>();
     Optional<Browse> next = Optional.of(HolderList.firstPage(prefix));

@@ -11,6 +11,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,15 @@ public final class JobJson {
     } catch (IllegalArgumentException | ArithmeticException damage) {
       String cause = place + " holds no valid job record: " + damage.getMessage();
       return new JobStore.Damaged(cause.replaceAll("\\p{Cc}", " "));
+    }
+  }
+
+  /** Returns the id in a stored record; empty if it is too damaged for that. */
+  public static Optional<String> id(String text) {
+    try {
+      return Optional.of(field(JsonValue.parse(text), "id", String.class));
+    } catch (IllegalArgumentException damage) {
+      return Optional.empty();
     }
   }
 

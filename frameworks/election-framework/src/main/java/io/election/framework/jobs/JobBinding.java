@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Connects one job to the driver of one start, and keeps an unmarked successor waiting (rule J14).
@@ -28,7 +27,7 @@ final class JobBinding implements DrivenJob.Host {
   private final Election election;
   private final Duration skew;
   private final Runnable demand;
-  private final AtomicLong missed;
+  private final JobCounters counters;
 
   /** The drain holds that only wait for the clock skew. */
   private final Set<CompletableFuture<Void>> skewHolds = ConcurrentHashMap.newKeySet();
@@ -44,7 +43,7 @@ final class JobBinding implements DrivenJob.Host {
       Election election,
       Duration maxClockSkew,
       Runnable demand,
-      AtomicLong missed) {
+      JobCounters counters) {
     this.driver = records.driver().orElseThrow();
     this.electionName =
         declaration.election().isEmpty() ? records.defaultElection() : declaration.election();
@@ -56,7 +55,7 @@ final class JobBinding implements DrivenJob.Host {
             ? maxClockSkew
             : Duration.ZERO;
     this.demand = demand;
-    this.missed = missed;
+    this.counters = counters;
   }
 
   DrivenJob drive(boolean firesOnDemand) {
@@ -115,11 +114,15 @@ final class JobBinding implements DrivenJob.Host {
 
   @Override
   public void hear(JobEvent event) {
-    if (event instanceof JobEvent.Missed firings) {
-      missed.addAndGet(firings.count());
-    } else if (event instanceof JobEvent.Started) {
+    counters.count(event);
+    if (event instanceof JobEvent.Started) {
       reservedUntilNanos = System.nanoTime() + skew.toNanos();
       isReserved = driver.reserve(electionName, skew);
     }
+  }
+
+  @Override
+  public void runFailed() {
+    counters.failed.incrementAndGet();
   }
 }

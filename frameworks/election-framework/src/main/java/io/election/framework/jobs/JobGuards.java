@@ -57,7 +57,7 @@ public final class JobGuards implements AutoCloseable {
   private final Map<ScheduledJob, Registration> jobs = new ConcurrentHashMap<>();
 
   /** A method may have several schedules or overloads, and has one counter. */
-  private final Map<String, AtomicLong> missed = new ConcurrentHashMap<>();
+  private final Map<String, JobCounters> counters = new ConcurrentHashMap<>();
 
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("election-jobs"));
@@ -120,15 +120,28 @@ public final class JobGuards implements AutoCloseable {
     Optional.ofNullable(jobs.remove(job)).ifPresent(Registration::close);
   }
 
-  private AtomicLong counter(String method) {
-    AtomicLong counter = new AtomicLong();
-    AtomicLong known = missed.putIfAbsent(method, counter);
+  private JobCounters counter(String method) {
+    JobCounters counter =
+        new JobCounters(
+            () ->
+                jobs.keySet().stream()
+                    .filter(job -> job.declaration.method().equals(method))
+                    .flatMap(job -> job.lastRecord().stream()));
+    JobCounters known = counters.putIfAbsent(method, counter);
     if (known != null) {
       return known;
     }
-    metrics.get().showMissedFirings(method, counter::get);
+    metrics.get().showMissedFirings(method, counter.missed::get);
+    metrics.get().showRuns(method, counter);
     metrics.get().showOverdue(method, () -> overdue().contains(method));
     return counter;
+  }
+
+  /** Returns the jobs, once the application has started. */
+  public List<LocalJob> describe(String defaultElection) {
+    return hasStarted
+        ? jobs.keySet().stream().map(job -> job.describe(defaultElection)).toList()
+        : List.of();
   }
 
   /** Returns the methods that are overdue or cannot run (rule J12). */

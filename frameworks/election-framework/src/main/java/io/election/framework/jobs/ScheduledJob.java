@@ -1,6 +1,7 @@
 package io.election.framework.jobs;
 
 import io.election.api.Election;
+import io.election.api.lease.JobRecord;
 import io.election.tasks.internal.DrivenJob;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.schedule.IntervalJob;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class ScheduledJob implements AutoCloseable {
   private final JobGuards guards;
   private final Supplier<Election> election;
   private final JobTimer timer;
-  private final AtomicLong missed;
+  private final JobCounters counters;
 
   // A job has one of these two.
   private final @Nullable CronGuard cron;
@@ -46,12 +46,12 @@ public final class ScheduledJob implements AutoCloseable {
       JobDeclaration declaration,
       Supplier<Election> election,
       JobTimer timer,
-      AtomicLong missed) {
+      JobCounters counters) {
     this.guards = guards;
     this.declaration = declaration;
     this.election = election;
     this.timer = timer;
-    this.missed = missed;
+    this.counters = counters;
     JobSchedule schedule = declaration.schedule();
     boolean isInterval =
         schedule instanceof JobSchedule.Interval || schedule.equals(new JobSchedule.Local(true));
@@ -63,7 +63,7 @@ public final class ScheduledJob implements AutoCloseable {
                 declaration.method(),
                 election,
                 () -> followsOwnTimer(recorded()) ? timer.nextFiring() : null,
-                missed);
+                counters.missed);
   }
 
   /**
@@ -174,7 +174,8 @@ public final class ScheduledJob implements AutoCloseable {
     Bound present = bound;
     if (present == null || (!isClosed && present.driver() != records.driver().orElseThrow())) {
       JobBinding binding =
-          new JobBinding(records, declaration, deciding, guards.reservation, this::demand, missed);
+          new JobBinding(
+              records, declaration, deciding, guards.reservation, this::demand, counters);
       present = new Bound(binding.driver, binding.drive(timer.firesOnDemand()));
       bound = present;
     }
@@ -208,6 +209,19 @@ public final class ScheduledJob implements AutoCloseable {
             && election.get().isLeader())) {
       demand();
     }
+  }
+
+  LocalJob describe(String defaultElection) {
+    String name = declaration.election().isEmpty() ? defaultElection : declaration.election();
+    return new LocalJob(
+        name,
+        declaration.toSpec(name, timer.firesOnDemand()),
+        Optional.ofNullable(recorded()),
+        isOverdue());
+  }
+
+  Optional<JobRecord> lastRecord() {
+    return Optional.ofNullable(bound).flatMap(present -> present.job().record());
   }
 
   boolean isOverdue() {

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
@@ -97,6 +98,14 @@ public class ElectionBeans {
   /** Makes the guards of scheduled methods. */
   public JobGuards jobs(Settings settings, JobMetrics metrics) {
     return application.jobs(settings, () -> metrics);
+  }
+
+  /** Returns the operator's interface. A replica without work may have needed no runtime yet. */
+  public ElectionAdmin admin() {
+    if (!hasOwnElection()) {
+      runtime();
+    }
+    return application.admin();
   }
 
   /** See {@link ApplicationElections#overdueJobs}. */

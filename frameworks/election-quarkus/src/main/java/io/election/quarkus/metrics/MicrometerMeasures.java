@@ -59,6 +59,13 @@ class MicrometerMeasures implements Measures.Factory {
   }
 
   @Override
+  public void showRuns(String job, Runs runs) {
+    if (registries.isResolvable()) {
+      MicrometerInstruments.factory(registries.get()).showRuns(job, runs);
+    }
+  }
+
+  @Override
   public void showPartitions(Partitions group) {
     if (registries.isResolvable()) {
       MicrometerInstruments.factory(registries.get()).showPartitions(group);

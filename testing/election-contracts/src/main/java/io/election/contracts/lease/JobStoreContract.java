@@ -52,6 +52,17 @@ public abstract class JobStoreContract {
   }
 
   @Test
+  public void listsTheIdsOfOtherReplicasAndCreatesNothingForThat() throws Exception {
+    JobStore store = newStore();
+    assertThat(store.ids()).isEmpty();
+    assertThat(hasJobData()).isFalse();
+    JobStore other = newStore();
+    write(other, NEW, NO_VERSION);
+    write(other, JobRecord.of("shop/a.B#ç", ""), NO_VERSION);
+    assertThat(store.ids()).containsExactlyInAnyOrder(NEW.id(), "shop/a.B#ç");
+  }
+
+  @Test
   public void keepsEveryFieldExactly() throws Exception {
     List<JobRecord> records = new ArrayList<>();
     for (String text : List.of("x", "", " ", "null", "'\"\\%_?;=,{} á😀 ", "€".repeat(255))) {

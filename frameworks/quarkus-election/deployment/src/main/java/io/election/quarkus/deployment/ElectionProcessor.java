@@ -1,6 +1,7 @@
 package io.election.quarkus.deployment;
 
 import io.election.api.NotLeaderException;
+import io.election.quarkus.runtime.AdminResource;
 import io.election.quarkus.runtime.DashboardRoute;
 import io.election.quarkus.runtime.DevUiState;
 import io.election.quarkus.runtime.NotLeaderMapper;
@@ -14,6 +15,7 @@ import io.quarkus.bootstrap.classloading.QuarkusClassLoader;
 import io.quarkus.deployment.IsLocalDevelopment;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.builditem.AdditionalIndexedClassesBuildItem;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
 import io.quarkus.devui.spi.JsonRPCProvidersBuildItem;
@@ -48,10 +50,15 @@ class ElectionProcessor {
   @BuildStep
   AdditionalBeanBuildItem dashboard() {
     return AdditionalBeanBuildItem.builder()
-        .addBeanClass(DashboardRoute.class)
+        .addBeanClasses(DashboardRoute.class, AdminResource.class)
         .setDefaultScope(DotName.createSimple(Singleton.class))
         .setUnremovable()
         .build();
+  }
+
+  @BuildStep
+  AdditionalIndexedClassesBuildItem adminResource() {
+    return new AdditionalIndexedClassesBuildItem(AdminResource.class.getName());
   }
 
   /** After any of the application's own for the same exception. */

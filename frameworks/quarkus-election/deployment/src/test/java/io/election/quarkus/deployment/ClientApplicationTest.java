@@ -122,6 +122,7 @@ class ClientApplicationTest {
         host,
         "-Dquarkus.http.host=" + host,
         "-Dquarkus.http.port=7101",
+        "-Delection.control=read",
         "-Delection.client.urls=http://" + MEMBER + ":7101",
         "-Delection.client.ttl=" + TTL);
   }
@@ -165,6 +166,8 @@ class ClientApplicationTest {
     startClient(other);
     long token = awaited("one leads").until(() -> token(one, "billing"), led -> led > 0);
     assertThat(token(other, "billing")).isZero();
+    awaited("the other shows the holder")
+        .until(() -> get(other, "/election/overview").body().contains("\"" + token + "\""));
 
     awaited("one runs the unnamed method").until(() -> token(one, "any/unnamed") > 0);
     assertThat(get(other, "/leads/any/unnamed").statusCode()).isEqualTo(503);

@@ -91,4 +91,17 @@ class IdleReplicaTest {
     assertThat(ConfigProvider.getConfig().getValue("election.etcd.endpoints", String.class))
         .isEqualTo("http://127.0.0.1:1,http://127.0.0.1:2");
   }
+
+  @Test
+  void jobsAreNeitherShownNorChangedByDefault() {
+    RestAssured.get("/election/overview").then().statusCode(403);
+    RestAssured.get("/election/index.html").then().statusCode(404);
+    var answer =
+        RestAssured.given()
+            .contentType("application/json")
+            .body("{\"action\":\"release\",\"name\":\"called\"}")
+            .post("/election/actions");
+    assertThat(answer.statusCode()).isEqualTo(403);
+    assertThat(answer.asString()).contains("election.control=write");
+  }
 }

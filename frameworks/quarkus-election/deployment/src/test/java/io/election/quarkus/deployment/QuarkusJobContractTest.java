@@ -1,7 +1,10 @@
 package io.election.quarkus.deployment;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.api.json.JsonValue;
 import io.election.layers.DemandedJobContract;
 import io.election.layers.JobBackend;
 import io.election.layers.JobContract;
@@ -10,8 +13,11 @@ import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
+import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The job contract of all frameworks, with the real scheduler. */
@@ -30,7 +36,11 @@ class QuarkusJobContractTest extends DemandedJobContract {
                       Work.class,
                       QuarkusContractTest.Shown.class))
           .overrideConfigKey("quarkus.http.test-port", "0")
-          .overrideConfigKey("quarkus.scheduler.cron-type", "spring53");
+          .overrideConfigKey("quarkus.scheduler.cron-type", "spring53")
+          .overrideConfigKey("election.control", "write")
+          .overrideConfigKey("election.dashboard", "true")
+          .overrideConfigKey("quarkus.http.cors.enabled", "true")
+          .overrideConfigKey("quarkus.http.cors.origins", "*");
 
   static {
     KEYS.forEach((key, value) -> APPLICATION.overrideConfigKey("%test." + key, value));
@@ -80,5 +90,50 @@ class QuarkusJobContractTest extends DemandedJobContract {
         .missed
         .get(Work.class.getName() + "#" + method)
         .getAsLong();
+  }
+
+  private int send(String action, RequestSpecification request) {
+    String body =
+        JsonValue.object("action", action, "name", record(JobWork.YEARLY).id()).toString();
+    return request.body(body).post("/election/actions").statusCode();
+  }
+
+  private static RequestSpecification json() {
+    return RestAssured.given().contentType("application/json");
+  }
+
+  private static List<String> pausedJobs() {
+    return RestAssured.get("/election/overview")
+        .jsonPath()
+        .getList("jobs.findAll { it.paused }.id");
+  }
+
+  @Test
+  void onlyAPermittedCallerChangesAJobOverHttp() {
+    assertThat(send("pause", json().header("Origin", "https://other.example"))).isEqualTo(403);
+    assertThat(send("pause", json().header("Origin", "null"))).isEqualTo(403);
+    assertThat(
+            send(
+                "pause",
+                json()
+                    .header("Origin", "http://rebound.example")
+                    .header("Host", "rebound.example")))
+        .isEqualTo(403);
+    assertThat(send("pause", json().header("X-Forwarded-For", "192.0.2.1"))).isEqualTo(403);
+    assertThat(send("pause", RestAssured.given().contentType("text/plain"))).isEqualTo(415);
+    json().body("{").post("/election/actions").then().statusCode(400);
+    assertThat(pausedJobs()).isEmpty();
+
+    assertThat(send("pause", json().header("Origin", "http://localhost:" + RestAssured.port)))
+        .isEqualTo(200);
+    assertThat(pausedJobs()).containsExactly("yearly/job");
+    assertThat(send("resume", json())).isEqualTo(200);
+  }
+
+  @Test
+  void dashboardShowsTheApplication() {
+    assertThat(RestAssured.get("/election.html").asString())
+        .contains("data-source=\"application\"");
+    RestAssured.get("/election/dashboard/main.js").then().statusCode(200);
   }
 }

@@ -1,7 +1,9 @@
 package io.election.quarkus.runtime;
 
+import io.election.api.internal.DashboardFile;
 import io.election.http.Dashboard;
 import io.election.http.access.Endpoints;
+import io.election.http.access.NodePresence;
 import io.quarkus.runtime.LaunchMode;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.event.Observes;
@@ -13,16 +15,33 @@ public class DashboardRoute {
   /** Beside the endpoints that the page asks. */
   public static final String PAGE = "election.html";
 
+  private static final String PAGE_OF_JOBS = "election/index.html";
+
   private final Config config;
 
   DashboardRoute(Config config) {
     this.config = config;
   }
 
-  void install(@Observes Router router) {
-    if (LaunchMode.current() == LaunchMode.DEVELOPMENT
-        || config.getOptionalValue("election.dashboard", Boolean.class).orElse(false)) {
-      Dashboard.install(router, belowRoot(Endpoints.prefix()) + "/" + PAGE);
+  static boolean isWanted(Config config) {
+    return LaunchMode.current() == LaunchMode.DEVELOPMENT
+        || config.getOptionalValue("election.dashboard", Boolean.class).orElse(false);
+  }
+
+  void install(@Observes Router router, NodePresence node) {
+    String base = belowRoot(Endpoints.prefix()) + "/";
+    boolean showsJobs = ControlAccess.of(config) != ControlAccess.NONE;
+    if (showsJobs) {
+      Dashboard.install(router, base + PAGE_OF_JOBS, DashboardFile::ofApplication);
+    }
+    if (isWanted(config) && showsJobs && !node.isHere()) {
+      router
+          .get(base + PAGE)
+          .handler(
+              request ->
+                  request.response().setStatusCode(302).putHeader("Location", PAGE_OF_JOBS).end());
+    } else if (isWanted(config)) {
+      Dashboard.install(router, base + PAGE);
     }
   }
 

@@ -1,0 +1,73 @@
+package io.election.api.admin;
+
+import io.election.api.Engine;
+import io.election.api.Leader;
+import io.election.api.PartitionStatus;
+import io.election.api.lease.JobRecord;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The elections, partitions and jobs of an application, as one replica sees them.
+ *
+ * @param application the name of the default election
+ * @param replica the name of the replica that answers
+ * @param elections the default election, and then the names that this replica has entered
+ * @param partitions the groups that this replica has joined
+ * @param jobs this replica's jobs, and the other recorded jobs of those elections, by id
+ * @param problems one line for each reason why something could not be read
+ */
+public record Overview(
+    String application,
+    String replica,
+    Engine engine,
+    List<Name> elections,
+    List<Group> partitions,
+    List<Job> jobs,
+    List<String> problems) {
+
+  /**
+   * One election.
+   *
+   * @param holder null if there is none, or if this replica has seen no renewal for a ttl
+   * @param isKnown false if the holder could not be read
+   * @param mayTransfer whether this replica can transfer the name now
+   * @param mayRelease whether this replica can release the name now
+   */
+  public record Name(
+      String name,
+      @Nullable Leader holder,
+      boolean isKnown,
+      boolean mayTransfer,
+      boolean mayRelease) {}
+
+  /**
+   * One group of partitions.
+   *
+   * @param owners by the number of the partition
+   */
+  public record Group(String name, PartitionStatus status, List<Optional<Leader>> owners) {}
+
+  /**
+   * One scheduled job.
+   *
+   * @param id the election, a slash, and the job's id within it
+   * @param record has the latest run, its outcome and the next due time; null if it is missing or
+   *     unreadable
+   * @param isRunAlive whether the present run is still renewed; null without a run, or if this
+   *     replica lacks the job
+   * @param isOverdue whether the job is late or cannot run
+   * @param mayRun whether {@link ElectionAdmin#runNow} would be accepted
+   * @param problem the end of a sentence about the job; null if it has a record and is on schedule
+   */
+  public record Job(
+      String id,
+      String election,
+      String schedule,
+      @Nullable JobRecord record,
+      @Nullable Boolean isRunAlive,
+      boolean isOverdue,
+      boolean mayRun,
+      @Nullable String problem) {}
+}

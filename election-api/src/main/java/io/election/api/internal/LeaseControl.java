@@ -1,0 +1,21 @@
+package io.election.api.internal;
+
+import io.election.api.Leader;
+import io.election.api.lease.LeaseException;
+import java.util.Optional;
+
+/** The part of a client that an operator's requests need. */
+public interface LeaseControl {
+
+  /** Returns the name by which others know this client. */
+  String clientName();
+
+  /** Asks the server for the holder of a name. */
+  Optional<Leader> holder(String name) throws LeaseException;
+
+  /** Returns whether this client leads a name. */
+  boolean leads(String name);
+
+  /** Drains and releases a name if this client leads it, and campaigns again after a rest. */
+  void resign(String name);
+}

@@ -1,0 +1,81 @@
+package io.election.tasks.schedule;
+
+import io.election.api.admin.AdminException;
+import io.election.api.lease.JobRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operator's changes to a job's record (rule J15). None touches the claim, so none repeats a
+ * firing. A spec is null if this replica lacks the job.
+ */
+public final class JobActions {
+
+  private JobActions() {}
+
+  /** A requested run waits for the end of the pause. */
+  public static JobRecord pause(JobRecord record) {
+    return record.withFlags(true, record.runRequested());
+  }
+
+  /** Plans the next firing too, which may be due before the leader reads the record again. */
+  public static JobRecord resume(JobRecord record, @Nullable JobSpec spec, Instant now) {
+    JobRecord resumed = record.withFlags(false, record.runRequested());
+    return record.paused()
+            && record.nextDue() == null
+            && spec != null
+            && spec.schedule() instanceof JobSchedule.Cron cron
+            && JobSpec.storableKey(cron.text()).equals(record.schedule())
+        ? resumed.withPlan(record.schedule(), cron.after(now))
+        : resumed;
+  }
+
+  /** Returns why a requested run would not begin, as the end of a sentence about the job. */
+  public static Optional<String> obstacleToRun(JobRecord record, @Nullable JobSpec spec) {
+    boolean followsItsTimer =
+        spec == null
+            ? record.schedule().equals(JobSchedule.Stated.RUN_ONCE.text())
+            : !spec.firesOnDemand() || spec.schedule() instanceof JobSchedule.Stated;
+    if (followsItsTimer) {
+      return Optional.of("has a timer that cannot fire on demand");
+    }
+    return record.paused() ? Optional.of("is paused; resume it first") : Optional.empty();
+  }
+
+  /**
+   * Requests a run.
+   *
+   * @param first the record at the first try. A later claim has served the request, and may even be
+   *     the effect of a write whose answer was lost
+   */
+  public static JobRecord run(JobRecord record, JobRecord first, @Nullable JobSpec spec) {
+    if (FiringPlan.lastDue(record).isAfter(FiringPlan.lastDue(first))) {
+      return record;
+    }
+    Optional<String> obstacle = obstacleToRun(record, spec);
+    if (obstacle.isPresent()) {
+      throw refusal(record, obstacle.get());
+    }
+    return record.withFlags(false, true);
+  }
+
+  /** Ends the lease of the run with this id. */
+  public static JobRecord abandon(JobRecord record, String run, Instant now) {
+    if (record.run() == null || !record.run().id().equals(run)) {
+      throw refusal(record, "has no run " + JobSpec.storable(run) + "; it may have ended");
+    }
+    return abandoned(record, now);
+  }
+
+  static JobRecord abandoned(JobRecord record, Instant now) {
+    return record
+        .withRun(record.claim(), null)
+        .withResult(new JobRecord.Result(JobRecord.Outcome.ABANDONED, Duration.ZERO, ""), now);
+  }
+
+  private static AdminException refusal(JobRecord record, String reason) {
+    return new AdminException(AdminException.Kind.REFUSED, "job " + record.id() + " " + reason);
+  }
+}

@@ -1,0 +1,168 @@
+package io.election.framework;
+
+import io.election.api.Election;
+import io.election.api.Leader;
+import io.election.api.Partitions;
+import io.election.api.admin.AdminException;
+import io.election.api.admin.AdminException.Kind;
+import io.election.api.admin.ElectionAdmin;
+import io.election.api.admin.Overview;
+import io.election.api.lease.LeaseException;
+import io.election.api.log.QueuedLogger;
+import io.election.framework.admin.JobAdmin;
+import io.election.framework.admin.LeaderAdmin;
+import io.election.framework.jobs.JobGuards;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Passes an operator's requests to the present start of a runtime, and logs the changes. */
+final class RuntimeAdmin implements ElectionAdmin {
+
+  private static final Logger LOG = QueuedLogger.create();
+
+  /** The holders of further names come from memory, and are refreshed in the background. */
+  private static final long READING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final Supplier<Optional<Running>> running;
+  private final List<JobGuards> guards;
+
+  record Running(Participant participant, RestartableElections named) {
+    List<String> names() {
+      return Stream.concat(Stream.of(participant.leaders().defaultName()), named.names().stream())
+          .distinct()
+          .toList();
+    }
+  }
+
+  RuntimeAdmin(Supplier<Optional<Running>> running, List<JobGuards> guards) {
+    this.running = running;
+    this.guards = guards;
+  }
+
+  static Running require(Optional<Running> running) {
+    return running.orElseThrow(
+        () ->
+            new AdminException(
+                Kind.UNAVAILABLE, "the application takes no part in elections at present"));
+  }
+
+  @Override
+  public Overview overview() {
+    Running present = require(running.get());
+    LeaderAdmin leaders = present.participant().leaders();
+    List<String> problems = new ArrayList<>();
+    List<Overview.Name> elections = elections(present, problems);
+    List<Overview.Job> jobs = jobs().list(problems::add);
+    return new Overview(
+        leaders.defaultName(),
+        leaders.replica(),
+        leaders.engine().get(),
+        elections,
+        present.named().groups().stream().map(RuntimeAdmin::describe).toList(),
+        jobs,
+        problems);
+  }
+
+  private static List<Overview.Name> elections(Running present, List<String> problems) {
+    LeaderAdmin leaders = present.participant().leaders();
+    List<String> names = present.names();
+    List<Overview.Name> shown = new ArrayList<>();
+    long began = System.nanoTime();
+    try {
+      do {
+        shown.add(leaders.read(names.get(shown.size())));
+      } while (shown.size() < names.size() && System.nanoTime() - began < READING_NANOS);
+    } catch (LeaseException failure) {
+      problems.add("the leaders cannot be read: " + failure.getMessage());
+    }
+    for (String name : names.subList(shown.size(), names.size())) {
+      Optional<Leader> known =
+          problems.isEmpty()
+              ? present.named().ifEntered(name).flatMap(Election::leader)
+              : Optional.empty();
+      shown.add(leaders.describe(name, known, known.isPresent()));
+    }
+    return shown;
+  }
+
+  private static Overview.Group describe(Partitions group) {
+    return new Overview.Group(
+        group.name(),
+        group.status(),
+        IntStream.range(0, group.count()).mapToObj(group::owner).toList());
+  }
+
+  private JobAdmin jobs() {
+    Running present = require(running.get());
+    String application = present.participant().leaders().defaultName();
+    return new JobAdmin(
+        present.participant().jobs(),
+        present.names(),
+        guards.stream().flatMap(each -> each.describe(application).stream()).toList());
+  }
+
+  @Override
+  public void pause(String job) {
+    change("pause job " + job, () -> jobs().pause(job));
+  }
+
+  @Override
+  public void resume(String job) {
+    change("resume job " + job, () -> jobs().resume(job));
+  }
+
+  @Override
+  public void runNow(String job) {
+    change("run job " + job + " now", () -> jobs().runNow(job));
+  }
+
+  @Override
+  public void abandon(String job, String run) {
+    change("abandon the present run of job " + job, () -> jobs().abandon(job, run));
+  }
+
+  @Override
+  public void transfer(String election, String replica) {
+    if (replica.isBlank() || !replica.matches("\\P{Cc}{1,255}")) {
+      throw new AdminException(
+          Kind.INVALID, "the name of a replica has 1 to 255 characters, and no control character");
+    }
+    change(
+        "transfer election " + election + " to " + replica,
+        () -> leadersOf(election).transfer(election, replica));
+  }
+
+  @Override
+  public void release(String election) {
+    change("release election " + election, () -> leadersOf(election).release(election));
+  }
+
+  /** Other applications may share the server, so only this replica's names are changed. */
+  private LeaderAdmin leadersOf(String election) {
+    Running present = require(running.get());
+    if (!present.names().contains(election)) {
+      throw new AdminException(Kind.UNKNOWN, "this replica knows no election " + election);
+    }
+    return present.participant().leaders();
+  }
+
+  private static void change(String request, Runnable action) {
+    String line = "an operator has asked to " + request.replaceAll("\\p{Cc}", " ");
+    try {
+      action.run();
+      LOG.log(Level.INFO, line);
+    } catch (AdminException failure) {
+      if (failure.kind() == Kind.UNAVAILABLE) {
+        LOG.log(Level.WARNING, line + "; " + failure.getMessage());
+      }
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package io.election.framework.admin;
+
+import io.election.api.admin.AdminException;
+import io.election.api.admin.AdminException.Kind;
+import io.election.api.admin.ElectionAdmin;
+import io.election.api.json.JsonValue;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers {@code election/overview} and {@code election/actions}. The framework checks the login,
+ * and must accept an action only as a JSON body, which no other site's page can send unasked.
+ */
+public final class AdminRoutes {
+
+  /** Readers share an answer, so that they cannot crowd out the renewals of leases. */
+  private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private static final int LONGEST_FIELD = 255;
+
+  private final ElectionAdmin admin;
+  private final @Nullable String changeHint;
+  private final AtomicLong actions = new AtomicLong();
+
+  // A monitor would pin virtual threads while the server answers.
+  private final ReentrantLock reading = new ReentrantLock();
+  private @Nullable Cached cached;
+
+  private record Cached(Answer answer, long atNanos, long actions) {}
+
+  /** An HTTP answer. */
+  public record Answer(int status, String mediaType, String body) {
+
+    private static Answer of(JsonValue json) {
+      return new Answer(200, "application/json", json.toString());
+    }
+
+    private static Answer of(AdminException failure) {
+      String detail = String.valueOf(failure.getMessage());
+      return switch (failure.kind()) {
+        case INVALID -> problem(400, "Bad Request", detail);
+        case UNKNOWN -> problem(404, "Not Found", detail);
+        case REFUSED -> problem(409, "Conflict", detail);
+        case UNAVAILABLE -> problem(503, "Service Unavailable", detail);
+      };
+    }
+
+    private static Answer problem(int status, String title, String detail) {
+      return new Answer(
+          status,
+          "application/problem+json",
+          JsonValue.object("status", status, "title", title, "detail", detail).toString());
+    }
+  }
+
+  /**
+   * Makes the routes.
+   *
+   * @param changeHint the line that refuses each action; null if the user allows changes
+   */
+  public AdminRoutes(ElectionAdmin admin, @Nullable String changeHint) {
+    this.admin = admin;
+    this.changeHint = changeHint;
+  }
+
+  /** Returns the overview. It may block. */
+  public Answer overview() {
+    reading.lock();
+    try {
+      long done = actions.get();
+      if (cached == null
+          || cached.actions() != done
+          || System.nanoTime() - cached.atNanos() > FRESH_NANOS) {
+        Answer answer = Answer.of(OverviewJson.of(admin.overview(), changeHint, Instant.now()));
+        cached = new Cached(answer, System.nanoTime(), done);
+      }
+      return cached.answer();
+    } catch (AdminException failure) {
+      return Answer.of(failure);
+    } finally {
+      reading.unlock();
+    }
+  }
+
+  /** Carries out an action. It may block. */
+  public Answer act(JsonValue request) {
+    if (changeHint != null) {
+      return Answer.problem(403, "Forbidden", changeHint);
+    }
+    try {
+      return Answer.of(JsonValue.object("detail", carryOut(request)));
+    } catch (AdminException failure) {
+      return Answer.of(failure);
+    } finally {
+      actions.incrementAndGet();
+    }
+  }
+
+  private String carryOut(JsonValue request) {
+    String action = field(request, "action");
+    String name = field(request, "name");
+    switch (action) {
+      case "pause" -> {
+        admin.pause(name);
+        return "job " + name + " is paused; a run that has begun goes on";
+      }
+      case "resume" -> {
+        admin.resume(name);
+        return "job " + name + " is resumed";
+      }
+      case "run" -> {
+        admin.runNow(name);
+        return "the leader was asked to run job " + name + " once";
+      }
+      case "abandon" -> {
+        admin.abandon(name, field(request, "run"));
+        return "the run of job " + name + " is abandoned; the next run does not wait for its end";
+      }
+      case "transfer" -> {
+        String target = field(request, "to");
+        admin.transfer(name, target);
+        return "the leader of " + name + " was asked to drain and hand over to " + target;
+      }
+      case "release" -> {
+        admin.release(name);
+        return "the leader of " + name + " was asked to drain and release it";
+      }
+      default ->
+          throw new AdminException(
+              Kind.INVALID, "the action must be pause, resume, run, abandon, transfer or release");
+    }
+  }
+
+  private static String field(JsonValue request, String name) {
+    String text = request.get(name).text();
+    if (text.isEmpty() || text.length() > LONGEST_FIELD) {
+      throw new AdminException(
+          Kind.INVALID,
+          "the field " + name + " must be a text of 1 to " + LONGEST_FIELD + " characters");
+    }
+    return text;
+  }
+}

@@ -1,0 +1,204 @@
+package io.election.framework.admin;
+
+import io.election.api.admin.AdminException;
+import io.election.api.admin.AdminException.Kind;
+import io.election.api.admin.Overview;
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.framework.jobs.LocalJob;
+import io.election.tasks.internal.DrivenJob;
+import io.election.tasks.internal.JobDriver;
+import io.election.tasks.schedule.JobActions;
+import io.election.tasks.schedule.JobSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes the job records of one application, for one request. */
+public final class JobAdmin {
+
+  /** A leader may wait out an initial delay of ten minutes, which only its own replicas know. */
+  private static final Duration PATIENCE_WITH_OTHERS = Duration.ofMinutes(11);
+
+  private static final int MOST_TRIES = 10;
+  private static final String NO_STORE =
+      "runs without a record, so it cannot be controlled; see election.schedule.store";
+  private static final String NO_RECORD = "has no record until a replica that has the job leads";
+
+  private final @Nullable JobStore store;
+  private final List<String> elections;
+  private final Map<String, LocalJob> local = new HashMap<>();
+
+  /**
+   * Sends nothing yet.
+   *
+   * @param elections only their jobs are shown and changed, since other applications may share the
+   *     store
+   */
+  public JobAdmin(Optional<JobDriver> driver, List<String> elections, List<LocalJob> jobs) {
+    this.store = driver.map(JobDriver::store).orElse(null);
+    this.elections = elections;
+    jobs.forEach(job -> local.put(job.spec().id(), job));
+  }
+
+  /** Returns all jobs, and reports a store that fails. */
+  public List<Overview.Job> list(Consumer<String> problems) {
+    Set<String> ids = new TreeSet<>(local.keySet());
+    Map<String, JobStore.Entry> found = Map.of();
+    String ifMissing = NO_RECORD;
+    try {
+      if (store != null) {
+        store.ids().stream().filter(id -> election(id).isPresent()).forEach(ids::add);
+        List<String> recorded = ids.stream().filter(this::usesStore).toList();
+        found = recorded.isEmpty() ? found : store.read(recorded);
+      }
+    } catch (LeaseException failure) {
+      problems.accept("the job store fails: " + failure.getMessage());
+      ifMissing = "cannot be shown, since the job store fails";
+    }
+    List<Overview.Job> jobs = new ArrayList<>();
+    for (String id : ids) {
+      JobStore.Entry entry = found.get(id);
+      jobs.add(
+          entry instanceof JobStore.Found stored
+              ? describe(stored.record())
+              : describeUnrecorded(id, entry, ifMissing));
+    }
+    return jobs;
+  }
+
+  private Optional<LocalJob> local(String id) {
+    return Optional.ofNullable(local.get(id));
+  }
+
+  private @Nullable JobSpec spec(String id) {
+    return local(id).map(LocalJob::spec).orElse(null);
+  }
+
+  private Optional<String> election(String id) {
+    return local(id)
+        .map(LocalJob::election)
+        .or(
+            () ->
+                elections.stream()
+                    .filter(name -> id.startsWith(name + "/"))
+                    .max(String::compareTo));
+  }
+
+  private boolean usesStore(String id) {
+    return local(id).map(job -> job.driven().isPresent()).orElse(true);
+  }
+
+  private Overview.Job describe(JobRecord record) {
+    String id = record.id();
+    DrivenJob driven = local(id).flatMap(LocalJob::driven).orElse(null);
+    String problem = driven == null ? lateness(record) : driven.problem().orElse(null);
+    JobRecord.Run run = record.run();
+    return new Overview.Job(
+        id,
+        election(id).orElseThrow(),
+        record.schedule(),
+        record,
+        run == null || driven == null ? null : !driven.hasExpired(run),
+        problem != null,
+        JobActions.obstacleToRun(record, spec(id)).isEmpty(),
+        problem);
+  }
+
+  /** Rule J12 needs the job's declaration, so this is an estimate by the wall clock. */
+  private static @Nullable String lateness(JobRecord record) {
+    Instant due = record.nextDue();
+    return due != null
+            && !record.paused()
+            && due.isBefore(Instant.now().minus(PATIENCE_WITH_OTHERS))
+        ? "is overdue since " + due + "; if the job was removed, delete its record"
+        : null;
+  }
+
+  private Overview.Job describeUnrecorded(
+      String id, JobStore.@Nullable Entry entry, String ifMissing) {
+    boolean isOverdue = entry != null || local(id).filter(LocalJob::isOverdue).isPresent();
+    String schedule = local(id).map(job -> job.spec().schedule().text()).orElse("");
+    return new Overview.Job(
+        id,
+        election(id).orElseThrow(),
+        schedule,
+        null,
+        null,
+        isOverdue,
+        false,
+        whyUnrecorded(id, entry, ifMissing));
+  }
+
+  private String whyUnrecorded(String id, JobStore.@Nullable Entry entry, String ifMissing) {
+    if (entry instanceof JobStore.Damaged damaged) {
+      return "has a damaged record: " + damaged.cause();
+    }
+    return usesStore(id) ? ifMissing : NO_STORE;
+  }
+
+  /** See {@link JobActions#pause}. */
+  public void pause(String id) {
+    change(id, (record, first) -> JobActions.pause(record));
+  }
+
+  /** See {@link JobActions#resume}. */
+  public void resume(String id) {
+    Instant now = Instant.now();
+    change(id, (record, first) -> JobActions.resume(record, spec(id), now));
+  }
+
+  /** See {@link JobActions#run}. */
+  public void runNow(String id) {
+    change(id, (record, first) -> JobActions.run(record, first, spec(id)));
+  }
+
+  /** See {@link JobActions#abandon}. */
+  public void abandon(String id, String run) {
+    change(id, (record, first) -> JobActions.abandon(record, run, Instant.now()));
+  }
+
+  /** J15: a lost race is decided anew, and a failed write is never repeated. */
+  private void change(String id, BinaryOperator<JobRecord> action) {
+    try {
+      JobStore.Found stored = read(id);
+      JobRecord first = stored.record();
+      for (int tries = 0; tries < MOST_TRIES; tries++) {
+        JobRecord next = action.apply(stored.record(), first);
+        if (next.equals(stored.record())
+            || Objects.requireNonNull(store).write(next, stored.version()).isPresent()) {
+          return;
+        }
+        stored = read(id);
+      }
+    } catch (LeaseException failure) {
+      throw LeaderAdmin.unconfirmed(failure);
+    }
+    throw new AdminException(
+        Kind.UNAVAILABLE, "the record of job " + id + " keeps changing; try again");
+  }
+
+  private JobStore.Found read(String id) throws LeaseException {
+    // A read would create a missing table.
+    if (!local.containsKey(id)
+        && (store == null || election(id).isEmpty() || !store.ids().contains(id))) {
+      throw new AdminException(Kind.UNKNOWN, "this replica knows no job " + id);
+    }
+    JobStore.Entry entry = store != null && usesStore(id) ? store.read(List.of(id)).get(id) : null;
+    if (entry instanceof JobStore.Found stored) {
+      return stored;
+    }
+    throw new AdminException(Kind.REFUSED, "job " + id + " " + whyUnrecorded(id, entry, NO_RECORD));
+  }
+}

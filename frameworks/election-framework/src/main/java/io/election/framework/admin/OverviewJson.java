@@ -1,0 +1,109 @@
+package io.election.framework.admin;
+
+import io.election.api.Leader;
+import io.election.api.Version;
+import io.election.api.admin.Overview;
+import io.election.api.json.JsonValue;
+import io.election.api.lease.JobRecord;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Writes an {@link Overview}. The names are promised to scripts. */
+final class OverviewJson {
+
+  private OverviewJson() {}
+
+  static JsonValue of(Overview overview, @Nullable String changeHint, Instant now) {
+    return JsonValue.object(
+        "application", overview.application(),
+        "replica", overview.replica(),
+        "engine", overview.engine().name(),
+        "engineDescription", overview.engine().description(),
+        "version", Version.built(),
+        "now", now.truncatedTo(ChronoUnit.MILLIS).toString(),
+        "mayChange", changeHint == null,
+        "changeHint", changeHint,
+        "problems", overview.problems(),
+        "elections", overview.elections().stream().map(OverviewJson::election).toList(),
+        "partitions", overview.partitions().stream().map(OverviewJson::group).toList(),
+        "jobs", overview.jobs().stream().map(OverviewJson::job).toList());
+  }
+
+  private static JsonValue election(Overview.Name election) {
+    Leader holder = election.holder();
+    String ifNotHeld = election.isKnown() ? "FREE" : "UNKNOWN";
+    return JsonValue.object(
+        "name",
+        election.name(),
+        "state",
+        holder == null ? ifNotHeld : "HELD",
+        "holder",
+        holder == null ? null : holder(holder),
+        "token",
+        holder == null ? null : String.valueOf(holder.term()),
+        "mayTransfer",
+        election.mayTransfer(),
+        "mayRelease",
+        election.mayRelease());
+  }
+
+  /** A token is text, since JavaScript would round it. */
+  private static JsonValue holder(Leader holder) {
+    return JsonValue.object(
+        "name", holder.id(), "address", holder.address(), "token", String.valueOf(holder.term()));
+  }
+
+  private static JsonValue group(Overview.Group group) {
+    List<@Nullable JsonValue> owners = new ArrayList<>();
+    group.owners().forEach(owner -> owners.add(owner.map(OverviewJson::holder).orElse(null)));
+    return JsonValue.object(
+        "name", group.name(),
+        "count", owners.size(),
+        "workers", group.status().workers(),
+        "problem", group.status().trouble().orElse(null),
+        "owners", owners);
+  }
+
+  private static JsonValue job(Overview.Job job) {
+    JobRecord record = job.record() == null ? JobRecord.of(job.id(), "") : job.record();
+    JobRecord.Run run = record.run();
+    return JsonValue.object(
+        "id", job.id(),
+        "election", job.election(),
+        "schedule", job.schedule(),
+        "recorded", job.record() != null,
+        "paused", record.paused(),
+        "runRequested", record.runRequested(),
+        "mayRun", job.mayRun(),
+        "nextDue", record.paused() ? null : time(record.nextDue()),
+        "overdue", job.isOverdue(),
+        "problem", job.problem(),
+        "lastRun", record.claim() == null ? null : claim(record.claim()),
+        "running", run == null ? null : JsonValue.object("id", run.id(), "alive", job.isRunAlive()),
+        "result", record.result() == null ? null : result(record.result()),
+        "lastSuccess", time(record.lastSuccess()));
+  }
+
+  private static JsonValue claim(JobRecord.Claim claim) {
+    return JsonValue.object(
+        "replica", claim.replica(),
+        "due", time(claim.due()),
+        "started", time(claim.started()),
+        "attempt", claim.attempt(),
+        "token", String.valueOf(claim.token()));
+  }
+
+  private static JsonValue result(JobRecord.Result result) {
+    return JsonValue.object(
+        "outcome", result.outcome().name(),
+        "durationMs", result.duration().toMillis(),
+        "error", result.error().isEmpty() ? null : result.error());
+  }
+
+  private static @Nullable String time(@Nullable Instant time) {
+    return time == null ? null : time.toString();
+  }
+}

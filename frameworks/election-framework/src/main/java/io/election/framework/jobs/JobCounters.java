@@ -1,0 +1,55 @@
+package io.election.framework.jobs;
+
+import io.election.api.lease.JobRecord;
+import io.election.member.metrics.JobMetrics;
+import io.election.tasks.schedule.JobEvent;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The figures of one method, over all its schedules and overloads. */
+final class JobCounters implements JobMetrics.Runs {
+
+  final AtomicLong missed = new AtomicLong();
+  final AtomicLong failed = new AtomicLong();
+  private final AtomicLong abandoned = new AtomicLong();
+  private final Supplier<Stream<JobRecord>> records;
+
+  JobCounters(Supplier<Stream<JobRecord>> records) {
+    this.records = records;
+  }
+
+  void count(JobEvent event) {
+    if (event instanceof JobEvent.Missed firings) {
+      missed.addAndGet(firings.count());
+    } else if (event instanceof JobEvent.Abandoned
+        || (event instanceof JobEvent.Lost lost && lost.isByOperator())) {
+      abandoned.incrementAndGet();
+    }
+  }
+
+  @Override
+  public long failed() {
+    return failed.get();
+  }
+
+  @Override
+  public long abandoned() {
+    return abandoned.get();
+  }
+
+  @Override
+  public Optional<Instant> lastSuccess() {
+    return records
+        .get()
+        .flatMap(record -> Stream.ofNullable(record.lastSuccess()))
+        .max(Instant::compareTo);
+  }
+
+  @Override
+  public boolean isPaused() {
+    return records.get().anyMatch(JobRecord::paused);
+  }
+}

@@ -1,0 +1,73 @@
+package io.election.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.election.api.admin.ElectionAdmin;
+import io.election.api.internal.DashboardFile;
+import io.election.api.json.JsonValue;
+import io.election.framework.admin.AdminRoutes;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.lang.Nullable;
+import org.springframework.util.MimeType;
+
+/**
+ * Adds the overview, the actions and the dashboard below the endpoint. It answers with bytes, which
+ * the application's JSON settings cannot change.
+ */
+@EndpointWebExtension(endpoint = ElectionEndpoint.class)
+class ElectionWebEndpoint {
+
+  private static final String ANY = "*/*";
+
+  private final AdminRoutes routes;
+
+  ElectionWebEndpoint(ElectionAdmin admin, Access access, boolean isOnJersey) {
+    String hint = null;
+    if (isOnJersey) {
+      // It also takes the arguments from a query without a body, which any site's page can send.
+      hint = "changes need Spring MVC or WebFlux, and Jersey serves this Actuator";
+    } else if (access != Access.UNRESTRICTED) {
+      hint = "changes are off; allow them with management.endpoint.election.access=unrestricted";
+    }
+    this.routes = new AdminRoutes(admin, hint);
+  }
+
+  @ReadOperation(produces = ANY)
+  public WebEndpointResponse<byte[]> read(@Selector String page) {
+    return page.equals("overview") ? answer(routes.overview()) : serve(page);
+  }
+
+  @ReadOperation(produces = ANY)
+  public WebEndpointResponse<byte[]> file(@Selector String page, @Selector String file) {
+    return serve(page + "/" + file);
+  }
+
+  /** Actuator requires a JSON content type. Boot 3 knows only Spring's own {@code Nullable}. */
+  @WriteOperation(produces = ANY)
+  public WebEndpointResponse<byte[]> act(
+      @Selector String page,
+      @Nullable String action,
+      @Nullable String name,
+      @Nullable String to,
+      @Nullable String run) {
+    return page.equals("actions")
+        ? answer(routes.act(JsonValue.object("action", action, "name", name, "to", to, "run", run)))
+        : new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+  }
+
+  private static WebEndpointResponse<byte[]> serve(String path) {
+    return DashboardFile.ofApplication(path)
+        .map(file -> answer(new AdminRoutes.Answer(200, file.mediaType(), file.text())))
+        .orElseGet(() -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND));
+  }
+
+  private static WebEndpointResponse<byte[]> answer(AdminRoutes.Answer answer) {
+    return new WebEndpointResponse<>(
+        answer.body().getBytes(UTF_8), answer.status(), MimeType.valueOf(answer.mediaType()));
+  }
+}

@@ -1,0 +1,29 @@
+package io.election.quarkus.runtime;
+
+import io.election.quarkus.KeyValues;
+import io.election.quarkus.StartRefused;
+import java.util.Locale;
+import org.eclipse.microprofile.config.Config;
+
+/** The values of {@code election.control}. */
+enum ControlAccess {
+  NONE,
+  READ,
+  WRITE;
+
+  /** Reads the key, and refuses any other value. */
+  static ControlAccess of(Config config) {
+    return StartRefused.translate(
+        () -> KeyValues.unchecked(config).value("election.control", text -> parse(text, config)));
+  }
+
+  private static ControlAccess parse(String text, Config config) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "auto" -> DashboardRoute.isWanted(config) ? READ : NONE;
+      case "none" -> NONE;
+      case "read" -> READ;
+      case "write" -> WRITE;
+      default -> throw new IllegalArgumentException("write auto, none, read or write");
+    };
+  }
+}
