@@ -217,9 +217,18 @@ public final class LeasedElections implements BackendElections, WatchableElectio
         opened.close();
         throw unreachable;
       }
+      // The engine's limits follow the semicolon. The status shows them.
+      String store = opened.description().split(";", 2)[0];
       LOG.log(
           Level.INFO,
-          () -> "client " + client.name() + ": who leads is decided by " + opened.description());
+          () ->
+              "client "
+                  + client.name()
+                  + ": keeps its leases in "
+                  + store
+                  + " (ttl "
+                  + options.ttl.toMillis()
+                  + " ms)");
       return new LeasedElections(
           opened,
           keepsJobRecords ? opened.jobStore() : Optional.empty(),

@@ -5,6 +5,7 @@ import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.LeaseRecords.WriteResults;
 import io.election.jdbc.TableSetup.Table;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -193,8 +194,7 @@ public final class LeaseTable implements LeaseRecords {
 
   @Override
   public String description() {
-    return setup.description()
-        + "; if the database loses its latest commits, it can forget who leads";
+    return setup.description() + "; if the database loses its latest commits, a token can repeat";
   }
 
   /** Stops the calls that are under way and ends the threads. The data source stays open. */

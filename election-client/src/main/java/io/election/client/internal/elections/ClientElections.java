@@ -66,6 +66,7 @@ public final class ClientElections implements LeaseControl {
   /** See {@link io.election.api.Elections#election}. */
   public LeasedElection election(String name) {
     lookalikes.check(ElectionName.check(name));
+    keeper.announce(name);
     return enter(name);
   }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
@@ -43,6 +44,10 @@ abstract class LeaseKeeper {
   private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
 
   private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
+
+  /** Limits the log of a client that enters thousands of elections. */
+  private static final int MOST_ANNOUNCED = 20;
+
   private static final Logger LOG = QueuedLogger.create();
 
   final LongSupplier clock;
@@ -65,6 +70,7 @@ abstract class LeaseKeeper {
 
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
+  private final Set<String> announced = ConcurrentHashMap.newKeySet();
   private final LeaderLookups lookups;
   private final Thread thread;
   private volatile Consumer<? super String> troubleListener = cause -> {};
@@ -124,8 +130,38 @@ abstract class LeaseKeeper {
   /** The level at which the beginning and the end of a leadership are logged. */
   abstract Level levelOfLeaderships();
 
+  private Level levelOf(String name) {
+    return announced.contains(name) ? Level.INFO : levelOfLeaderships();
+  }
+
+  /** Logs that the application enters an election, once for each name. For any thread. */
+  final void announce(String name) {
+    if (announced.size() < MOST_ANNOUNCED && announced.add(name)) {
+      execute(
+          () ->
+              say(
+                  Level.INFO,
+                  "joins the election " + ElectionName.shown(name) + ", and waits for its turn"));
+    }
+  }
+
+  final void logLeader(String name, Leader leader, boolean isObserved) {
+    // A lookup can see this client's own lease before the grant arrives, or after the loss.
+    if ((isObserved || announced.contains(name)) && !leader.id().equals(client.name())) {
+      say(
+          Level.INFO,
+          "the leader of "
+              + ElectionName.shown(name)
+              + " is "
+              + ElectionName.shown(leader.id())
+              + " (token "
+              + leader.term()
+              + ")");
+    }
+  }
+
   void logLoss(String name, LossReason reason) {
-    say(levelOfLeaderships(), "no longer leads " + ElectionName.shown(name) + " (" + reason + ")");
+    say(levelOf(name), "no longer leads " + ElectionName.shown(name) + " (" + reason + ")");
   }
 
   /** Tells what keeps the client from taking part not only to the log. To be called once. */
@@ -326,7 +362,7 @@ abstract class LeaseKeeper {
     if (effect instanceof ClientEffect.Began<LeasedElection> began) {
       LeasedElection election = began.election();
       say(
-          levelOfLeaderships(),
+          levelOf(election.name()),
           "leads " + ElectionName.shown(election.name()) + ", with token " + began.token());
       election.acquired(began.token());
       nextRiskNanos = clock.getAsLong();
@@ -386,7 +422,7 @@ abstract class LeaseKeeper {
   final void hasNoTrouble() {
     if (!troubles.isEmpty()) {
       troubles.clear();
-      say(Level.INFO, "the trouble has ended");
+      say(Level.INFO, "requests for leases succeed again");
     }
   }
 

@@ -257,6 +257,9 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
       return;
     }
     other = leader;
+    if (leader != null) {
+      keeper.logLeader(name, leader, isObserved);
+    }
     work.changed(
         leader == null
             ? leaderChanged(null, termOf(before), "nobody leads")

@@ -228,6 +228,6 @@ final class LeasedPartitions implements Partitions {
     String subject = "partitions of " + ElectionName.shown(name()) + ": ";
     trouble.ifPresentOrElse(
         cause -> keeper.warn(subject + cause),
-        () -> keeper.say(Level.INFO, subject + "the trouble has ended"));
+        () -> keeper.say(Level.INFO, subject + "the group works normally again"));
   }
 }
