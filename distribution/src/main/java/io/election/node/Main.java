@@ -57,8 +57,12 @@ public final class Main {
   private static void helpAndExit(int exitCode, Throwable failure) {
     if (StartFailure.isWithoutId(failure)) {
       ElectionCommandLine.run(new ConfiguredNode(), "help");
+      // The help says how to give an id. The exit code still tells a service manager that no node
+      // ran.
+      StartFailure.exit(exitCode, null);
+    } else {
+      StartFailure.exit(exitCode, failure);
     }
-    StartFailure.exit(exitCode, failure);
   }
 
   /** Each start would print four lines of warnings about Netty. */

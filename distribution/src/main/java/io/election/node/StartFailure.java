@@ -16,7 +16,7 @@ final class StartFailure {
   private StartFailure() {}
 
   /** The end of the process: an ordinary one, or a start that failed. */
-  static void exit(int exitCode, Throwable failure) {
+  static void exit(int exitCode, @Nullable Throwable failure) {
     if (failure != null) {
       System.err.println(describe(failure));
       System.err.flush();

@@ -147,7 +147,7 @@ class StartRefusalIT {
     try (LoggedProcess node = NodeJar.run(directory)) {
       assertThat(node.exitCode()).isEqualTo(1);
       assertThat(node.output()).contains("Usage: election", "Commands:", "-Dnode.id=2");
-      assertThat(node.errors()).contains("node.id is missing");
+      assertThat(node.errors()).doesNotContain("node.id is missing");
     }
   }
 

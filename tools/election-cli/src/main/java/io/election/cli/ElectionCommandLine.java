@@ -137,6 +137,7 @@ public final class ElectionCommandLine implements Runnable {
     if (!spec.helpCommand()) {
       spec.addMixin("help", CommandSpec.forAnnotatedObject(new HelpOption()));
       spec.usageMessage()
+          .sortOptions(false)
           .synopsisHeading("Usage: ")
           .descriptionHeading("%n")
           .parameterListHeading("%n")
@@ -152,7 +153,7 @@ public final class ElectionCommandLine implements Runnable {
 
   private static int explainUsage(ParameterException exception, String[] arguments) {
     CommandLine command = exception.getCommandLine();
-    printError(command, usageMessage(exception) + "; " + wayOut(command));
+    printError(command, usageMessage(exception) + suggestion(exception) + "; " + wayOut(command));
     return ExitCode.USAGE.number();
   }
 
@@ -165,6 +166,24 @@ public final class ElectionCommandLine implements Runnable {
     String firstLine =
         String.valueOf(exception.getMessage()).lines().findFirst().orElse("wrong usage");
     return firstLine.replaceFirst("^Error: ", "").replaceFirst("\\.$", "");
+  }
+
+  private static String suggestion(ParameterException exception) {
+    if (!(exception instanceof UnmatchedArgumentException unmatched)
+        || unmatched.getUnmatched().isEmpty()) {
+      return "";
+    }
+    String typed = unmatched.getUnmatched().get(0);
+    // Picocli also offers words that have little in common with the typed one.
+    return unmatched.getSuggestions().stream()
+        .filter(word -> lettersMissing(typed, word) + lettersMissing(word, typed) <= 2)
+        .findFirst()
+        .map(word -> " (did you mean " + word + "?)")
+        .orElse("");
+  }
+
+  private static long lettersMissing(String word, String other) {
+    return word.chars().filter(letter -> other.indexOf(letter) < 0).count();
   }
 
   private static String wayOut(CommandLine command) {

@@ -167,4 +167,18 @@ class ElectionCommandLineTest {
             "election: unknown command elect; the commands are cluster, status, watch,"
                 + " transfer, resign, pause, resume, members, elections, run, doctor, simulate, class-data, completion, help");
   }
+
+  @Test
+  void mistypedWordGetsASuggestion() {
+    assertThat(Ran.election("stauts").err()).contains("stauts (did you mean status?)");
+    assertThat(Ran.election("elections", "relaese").err()).contains("did you mean release?");
+    assertThat(Ran.election("status", "--jsno").err()).contains("did you mean --json?");
+  }
+
+  @Test
+  void helpOfRunBeginsWithAnExampleAndEndsWithTheLogin() {
+    assertThat(Ran.election("run", "--help").out())
+        .containsSubsequence(
+            "Examples:", "Options:", "--election=", "--health-cmd", "--user", "--certificate");
+  }
 }

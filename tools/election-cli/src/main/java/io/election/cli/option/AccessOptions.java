@@ -25,6 +25,9 @@ import picocli.CommandLine.Spec;
  */
 public final class AccessOptions {
 
+  /** The help lists these options after those of the command itself. */
+  private static final int LAST = 100;
+
   private static final String USER = "ELECTION_USER";
   private static final String PASSWORD = "ELECTION_PASSWORD";
   private static final String TOKEN = "ELECTION_TOKEN";
@@ -37,16 +40,18 @@ public final class AccessOptions {
 
   @Option(
       names = "--user",
+      order = LAST,
       paramLabel = "NAME",
       description =
-          "Who logs in; default ELECTION_USER. The password is in ELECTION_PASSWORD or a file, or"
-              + " is asked for on a terminal.")
+          "The user to log in as; default ELECTION_USER. The password comes from ELECTION_PASSWORD,"
+              + " a file or a prompt.")
   private @Nullable String user;
 
   @Option(
       names = "--password-file",
+      order = LAST,
       paramLabel = "FILE",
-      description = "Holds the password and nothing else.")
+      description = "A file that contains the password.")
   private @Nullable Path passwordFile;
 
   /** So that who tries it is told what to do, and what he typed is not repeated as an error. */
@@ -58,24 +63,28 @@ public final class AccessOptions {
 
   @Option(
       names = "--token-file",
+      order = LAST,
       paramLabel = "FILE",
-      description = "Holds a bearer token to log in with; default the token in ELECTION_TOKEN.")
+      description = "A file that contains a bearer token; default the token in ELECTION_TOKEN.")
   private @Nullable Path tokenFile;
 
   @Option(
       names = "--certificate-authority",
+      order = LAST,
       paramLabel = "FILE",
-      description = "For https: the certificates (PEM) of who vouches for the nodes.")
+      description = "For https: the certificate authorities (PEM) to trust.")
   private @Nullable Path authority;
 
   @Option(
       names = "--certificate",
+      order = LAST,
       paramLabel = "FILE",
       description = "For https: the certificate (PEM) to log in with.")
   private @Nullable Path certificate;
 
   @Option(
       names = "--private-key",
+      order = LAST,
       paramLabel = "FILE",
       description = "The private key (PEM) of that certificate.")
   private @Nullable Path privateKey;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lays out rows in 80 columns. Each column is as wide as its content. If that is too much, the
- * widest text columns wrap, so that nothing is cut off and no cell leaves its column.
+ * Lays out rows. Each column is as wide as its content. On a terminal the widest text columns wrap,
+ * so that a row fits into 80 columns. In a pipe, each row stays one line.
  */
 public final class TextTable {
 
@@ -34,16 +34,18 @@ public final class TextTable {
 
   private final Palette palette;
   private final Charset charset;
+  private final boolean wraps;
   private final List<Column> columns;
   private final int[] wanted;
   private final List<Row> pending = new ArrayList<>();
   private int[] printed = {};
 
   public TextTable(Palette palette, Column... columns) {
-    this(palette, TerminalText.outputCharset(), columns);
+    this(palette, TerminalText.outputCharset(), InteractiveTerminal.isAttached(), columns);
   }
 
-  TextTable(Palette palette, Charset charset, Column... columns) {
+  TextTable(Palette palette, Charset charset, boolean wraps, Column... columns) {
+    this.wraps = wraps;
     this.palette = palette;
     this.charset = charset;
     this.columns = List.of(columns);
@@ -72,7 +74,7 @@ public final class TextTable {
    * only if a column has changed its width.
    */
   public List<String> flush() {
-    int[] widths = fitted();
+    int[] widths = wraps ? fitted() : wanted.clone();
     if (!Arrays.equals(widths, printed)) {
       pending.add(0, new Row(columns.stream().map(Column::title).toList(), Ink.DIM));
       printed = widths;

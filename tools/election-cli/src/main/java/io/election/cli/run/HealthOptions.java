@@ -38,7 +38,7 @@ final class HealthOptions {
   @Option(
       names = "--health-url",
       paramLabel = "URL",
-      description = "Likewise: ask there; any answer but HTTP 2xx is a failure.")
+      description = "Check this URL in the same way; any answer but HTTP 2xx is a failure.")
   private @Nullable URI url;
 
   /**

@@ -37,9 +37,13 @@ import picocli.CommandLine.Spec;
       "Wait until the node at the first --url leads, then run CMD. With --election, no node has to"
           + " run on this machine: of all processes that run with the same NAME, one runs CMD.",
       "",
-      "Before the lease ends, CMD and all that it started are gone: SIGTERM when less than two"
-          + " fifths of the lease are certain, or the node asks for it; SIGKILL when less than one"
-          + " fifth is.",
+      "Examples:",
+      "  election run --election report -- ./report.sh --all",
+      "  election run --url http://127.0.0.1:7101 -- ./server",
+      "",
+      "CMD and its child processes are stopped before the lease ends. They get SIGTERM when less"
+          + " than two fifths of the lease remain or the node hands over, and SIGKILL when less"
+          + " than one fifth remains.",
       "",
       "CMD finds the fencing token in ELECTION_TERM, and either ELECTION_NAME or ELECTION_NODE_ID"
           + " and ELECTION_LEADER (host:port). It has to stay in the foreground: when it ends, what"
@@ -66,8 +70,6 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private AccessOptions login;
 
-  @Mixin private HealthOptions health;
-
   @Option(
       names = "--election",
       paramLabel = "NAME",
@@ -83,7 +85,7 @@ public final class RunCommand implements Callable<Integer> {
       converter = DurationOption.class,
       description =
           "With --election: after a crash of this process or machine, another one takes over when"
-              + " so long has passed; from 1s, default 10s.")
+              + " this time has passed; from 1s, default 10s.")
   private @Nullable Duration ttl;
 
   @Option(
@@ -120,14 +122,16 @@ public final class RunCommand implements Callable<Integer> {
       defaultValue = "0.05",
       converter = ShareOption.class,
       description =
-          "What to allow for clocks that run at different rates, here and at the node; the node's"
+          "The allowed difference between the clock rates here and at the node; use the node's"
               + " election.max-clock-drift (default: ${DEFAULT-VALUE}).")
   private double maxClockDrift;
+
+  @Mixin private HealthOptions health;
 
   @Parameters(
       arity = "1..*",
       paramLabel = "CMD",
-      description = "The program and its arguments; what stands behind it is all its own.")
+      description = "The program and its arguments; options after CMD are passed to it.")
   private List<String> command;
 
   @Override

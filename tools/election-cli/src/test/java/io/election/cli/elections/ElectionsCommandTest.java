@@ -108,7 +108,7 @@ class ElectionsCommandTest {
   }
 
   @Test
-  void hostileAndLongNamesFitTheTableAndKeepTheirValueInJson() throws Exception {
+  void hostileAndLongNamesStayOneLineInAPipeAndKeepTheirValueInJson() throws Exception {
     String hostile =
         BILLING
             .replace("billing", "x".repeat(200) + "\\u202e")
@@ -118,7 +118,8 @@ class ElectionsCommandTest {
     String table = Ran.election("elections", "list", "--url", leader.url()).out();
     String json = Ran.election("elections", "list", "--json", "--url", leader.url()).out();
 
-    assertThat(table.lines()).allMatch(line -> line.matches("[^\\p{Cc}\\p{Cf}]{1,80}"));
+    assertThat(table.lines()).hasSize(2).allMatch(line -> line.matches("[^\\p{Cc}\\p{Cf}]+"));
+    assertThat(table).contains("x".repeat(200));
     assertThat(table).contains("\\u202e\\u001b");
     assertThat(json).matches("[ -~\\r\\n]*");
     assertThat(new ObjectMapper().readTree(json)).isEqualTo(new ObjectMapper().readTree(hostile));

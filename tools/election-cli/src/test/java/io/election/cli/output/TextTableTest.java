@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class TextTableTest {
 
   private static TextTable table(Charset charset) {
-    return new TextTable(new Palette(false), charset, Column.text("NAME"), Column.number("TOKEN"));
+    return new TextTable(
+        new Palette(false), charset, true, Column.text("NAME"), Column.number("TOKEN"));
   }
 
   @Test
