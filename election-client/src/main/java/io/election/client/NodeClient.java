@@ -321,6 +321,42 @@ public final class NodeClient {
             url, "/elections/events?prefix=" + encoded(prefix), access, timeout.multipliedBy(2)));
   }
 
+  /**
+   * Reads the elections, partitions and jobs of an application: {@code GET /election/overview}. In
+   * Spring Boot, the URL of this client ends in Actuator's path.
+   */
+  public JsonValue overview() throws NodeException {
+    String path = "/election/overview";
+    Answer answer = exchange("GET", path, null, timeout);
+    JsonValue json = NodeJson.object(answer.body());
+    if (answer.isDone() && json.get("jobs").isArray()) {
+      return json;
+    } else if (answer.body().length == LONGEST_ANSWER_BYTES) {
+      throw new NodeException(url, Problem.FAILED, "the overview is larger than 1 MiB");
+    } else if (answer.isDone()) {
+      throw new NodeException(url, Problem.NOT_OFFERED, "does not offer " + path);
+    }
+    throw new HttpRefusal(url, path, answer.httpStatus(), json).explained(access);
+  }
+
+  /**
+   * Sends an application one action, at most once: {@code POST /election/actions}.
+   *
+   * @return the application's confirmation, as one line for people
+   */
+  public String act(JsonValue action) throws NodeException {
+    String path = "/election/actions";
+    Answer answer = exchangeOnce("POST", path, action, HAND_OVER_TIMEOUT.plus(timeout));
+    HttpRefusal reply =
+        new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()));
+    if (answer.isDone() && reply.hasWords()) {
+      return reply.words();
+    }
+    throw reply.isOfLogin()
+        ? reply.explained(access)
+        : new NodeException(url, Problem.FAILED, reply.words());
+  }
+
   private static String pathOf(String name) {
     return "/elections/" + encoded(name);
   }

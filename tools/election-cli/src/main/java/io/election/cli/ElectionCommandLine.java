@@ -1,6 +1,7 @@
 package io.election.cli;
 
 import io.election.api.Version;
+import io.election.cli.application.JobsCommand;
 import io.election.cli.cluster.ClassDataCommand;
 import io.election.cli.cluster.ClusterCommand;
 import io.election.cli.completion.CompletionCommand;
@@ -57,6 +58,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       CandidacyCommand.Resume.class,
       MembersCommand.class,
       ElectionsCommand.class,
+      JobsCommand.class,
       RunCommand.class,
       DoctorCommand.class,
       SimulateCommand.class,

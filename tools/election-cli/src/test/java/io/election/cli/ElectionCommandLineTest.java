@@ -39,6 +39,7 @@ class ElectionCommandLineTest {
         "pause",
         "resume",
         "elections",
+        "jobs",
         "run",
         "doctor",
         "simulate",
@@ -165,7 +166,7 @@ class ElectionCommandLineTest {
     assertThat(Ran.election("elect").err())
         .isEqualToIgnoringNewLines(
             "election: unknown command elect; the commands are cluster, status, watch,"
-                + " transfer, resign, pause, resume, members, elections, run, doctor, simulate, class-data, completion, help");
+                + " transfer, resign, pause, resume, members, elections, jobs, run, doctor, simulate, class-data, completion, help");
   }
 
   @Test

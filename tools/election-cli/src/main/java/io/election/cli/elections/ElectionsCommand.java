@@ -1,7 +1,9 @@
 package io.election.cli.elections;
 
 import io.election.api.Leader;
+import io.election.api.json.JsonValue;
 import io.election.api.named.ElectionName;
+import io.election.cli.application.AskedReplica;
 import io.election.cli.option.AccessOptions;
 import io.election.cli.option.ElectionNameOption;
 import io.election.cli.option.NodeAddresses;
@@ -15,8 +17,12 @@ import io.election.client.ClusterClient;
 import io.election.client.NamedElectionStatus;
 import io.election.client.NodeClient;
 import io.election.client.NodeException;
+import io.election.client.Survey;
+import io.election.client.internal.http.JacksonTrees;
+import io.election.client.internal.http.NodeJson;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -37,6 +43,7 @@ import picocli.CommandLine.Spec;
       ElectionsCommand.Show.class,
       ElectionsWatchCommand.class,
       ElectionsCommand.Release.class,
+      ElectionsCommand.Move.class,
       PartitionsCommand.class
     })
 public final class ElectionsCommand implements Runnable {
@@ -51,10 +58,10 @@ public final class ElectionsCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "say what to do: list, show, watch, release or partitions");
+        spec.commandLine(), "say what to do: list, show, watch, release, transfer or partitions");
   }
 
-  /** What they have in common: the leader is asked, wherever it is. */
+  /** Asks the leader of a cluster, or any replica of an application. */
   abstract static class Question implements Callable<Integer> {
 
     /** A long list is printed in parts, so that it need not fit into memory. */
@@ -78,19 +85,53 @@ public final class ElectionsCommand implements Runnable {
 
     abstract void ask(NodeClient leader) throws NodeException, InterruptedException;
 
+    abstract void ask(AskedReplica replica) throws InterruptedException;
+
     @Override
     public Integer call() throws InterruptedException {
       try {
-        ask(leader());
+        ClusterClient cluster = cluster();
+        Survey survey = cluster.findLeader();
+        if (survey.otherEngine().isPresent() || AskedReplica.mayBeIn(survey)) {
+          AskedReplica replica = replica();
+          replica.warnOfProblems(spec.commandLine().getErr());
+          ask(replica);
+        } else {
+          ask(cluster.at(CommandFailure.requireLeader(survey)));
+        }
       } catch (NodeException failure) {
         throw CommandFailure.of(failure);
       }
       return ExitCode.DONE.number();
     }
 
-    NodeClient leader() throws NodeException, InterruptedException {
-      ClusterClient cluster = cluster();
-      return cluster.at(CommandFailure.requireLeader(cluster.findLeader()));
+    AskedReplica replica() {
+      List<URI> urls = addresses.toAsk();
+      return AskedReplica.first(urls, login.access(urls));
+    }
+
+    /** Reads a row of an overview, which has neither a time nor the number of candidates. */
+    static NamedElectionStatus status(JsonValue row) {
+      JsonValue holder = row.get("holder");
+      return new NamedElectionStatus(
+          row.get("name").text(),
+          row.get("state").text(),
+          holder.isNull()
+              ? null
+              : new Leader(
+                  holder.get("name").text(),
+                  holder.get("address").text(),
+                  NodeJson.numberOrZero(row, "token"),
+                  Instant.EPOCH),
+          -1,
+          JacksonTrees.of(row));
+    }
+
+    static List<NamedElectionStatus> elections(AskedReplica replica, String prefix) {
+      return replica.list("elections").stream()
+          .map(Question::status)
+          .filter(election -> election.name().startsWith(prefix))
+          .toList();
     }
 
     ClusterClient cluster() {
@@ -110,7 +151,7 @@ public final class ElectionsCommand implements Runnable {
           election.state().toLowerCase(Locale.ROOT),
           leader == null ? "-" : leader.id(),
           leader == null ? "-" : String.valueOf(leader.term()),
-          election.waiting());
+          election.waiting() < 0 ? "-" : election.waiting());
       if (table.pendingRows() == ROWS_AT_ONCE) {
         flush();
       }
@@ -165,6 +206,12 @@ public final class ElectionsCommand implements Runnable {
     Browse() {}
 
     @Override
+    void ask(AskedReplica replica) {
+      elections(replica, prefix).forEach(this::tell);
+      flush();
+    }
+
+    @Override
     void ask(NodeClient leader) throws NodeException {
       leader.elections(prefix, this::tell);
       flush();
@@ -185,6 +232,12 @@ public final class ElectionsCommand implements Runnable {
     private String name;
 
     Show() {}
+
+    @Override
+    void ask(AskedReplica replica) {
+      tell(status(replica.named("elections", name)));
+      flush();
+    }
 
     @Override
     void ask(NodeClient leader) throws NodeException {
@@ -213,6 +266,11 @@ public final class ElectionsCommand implements Runnable {
     Release() {}
 
     @Override
+    void ask(AskedReplica replica) {
+      print(replica.act(JsonValue.object("action", "release", "name", name), asJson));
+    }
+
+    @Override
     void ask(NodeClient leader) throws NodeException {
       NamedElectionStatus election = leader.releaseElection(name);
       String shown = ElectionName.shown(election.name());
@@ -231,6 +289,40 @@ public final class ElectionsCommand implements Runnable {
                     ? " may have a holder that has not reached the new leader yet; try again"
                     : " has no holder"));
       }
+    }
+  }
+
+  /** {@code election elections transfer}. */
+  @Command(
+      name = "transfer",
+      description = "Hand a name over to a replica of an application.",
+      footer = {"", EXIT_CODES})
+  static final class Move extends Question {
+
+    @Parameters(
+        index = "0",
+        paramLabel = "NAME",
+        converter = ElectionNameOption.class,
+        description = "The name of the election.")
+    private String name;
+
+    @Parameters(index = "1", paramLabel = "REPLICA", description = "The name of the next holder.")
+    private String successor;
+
+    Move() {}
+
+    @Override
+    void ask(AskedReplica replica) {
+      print(
+          replica.act(
+              JsonValue.object("action", "transfer", "name", name, "to", successor), asJson));
+    }
+
+    @Override
+    void ask(NodeClient leader) {
+      throw new CommandFailure(
+          ExitCode.ERROR,
+          "a cluster cannot choose the next holder of a name; use election elections release");
     }
   }
 }

@@ -3,6 +3,8 @@ package io.election.cli.elections;
 import io.election.api.Leader;
 import io.election.api.named.ElectionName;
 import io.election.api.thread.DaemonThreads;
+import io.election.cli.application.AskedReplica;
+import io.election.cli.output.CommandFailure;
 import io.election.cli.output.OutputReader;
 import io.election.cli.output.TimeText;
 import io.election.client.ClusterClient;
@@ -14,6 +16,7 @@ import io.election.client.NodeException.Problem;
 import io.election.client.NodeStatus;
 import java.time.Clock;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -31,6 +34,7 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
 
   private static final long MILLIS_BEFORE_NEXT_TRY = 250;
   private static final long MILLIS_BETWEEN_LOOKS = 500;
+  private static final long MILLIS_BETWEEN_POLLS = 1_000;
   private static final Set<Problem> PASSING = Set.of(Problem.NO_ANSWER, Problem.NOT_LEADER);
 
   private final HolderChanges changes = new HolderChanges();
@@ -43,6 +47,34 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
   private String prefix;
 
   ElectionsWatchCommand() {}
+
+  /** An application has no stream of changes, so it is polled. */
+  @Override
+  void ask(AskedReplica first) throws InterruptedException {
+    List<NamedElectionStatus> printed = List.of();
+    List<NamedElectionStatus> current = elections(first, prefix);
+    boolean isAnswering = true;
+    try (OutputReader reader = OutputReader.find()) {
+      while (!reader.isGone()) {
+        for (NamedElectionStatus election : current) {
+          if (!printed.contains(election) && !say(asJson ? json(election) : sentence(election))) {
+            return;
+          }
+        }
+        printed = current;
+        Thread.sleep(MILLIS_BETWEEN_POLLS);
+        try {
+          current = elections(replica(), prefix);
+          isAnswering = true;
+        } catch (CommandFailure failure) {
+          if (isAnswering) {
+            warn(failure.getMessage() + "; retrying");
+          }
+          isAnswering = false;
+        }
+      }
+    }
+  }
 
   @Override
   void ask(NodeClient first) throws NodeException, InterruptedException {
@@ -127,7 +159,7 @@ final class ElectionsWatchCommand extends ElectionsCommand.Question {
         + ElectionName.shown(election.name())
         + ": "
         + (leader == null
-            ? "nobody leads"
+            ? (election.state().equals("UNKNOWN") ? "the holder is unknown" : "nobody leads")
             : String.format(Locale.ROOT, "%s leads with token %d", leader.id(), leader.term()));
   }
 }

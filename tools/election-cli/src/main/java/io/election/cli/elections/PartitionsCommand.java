@@ -6,6 +6,7 @@ import io.election.api.json.JsonValue;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.api.named.PartitionGroup.Slot;
+import io.election.cli.application.AskedReplica;
 import io.election.cli.option.ElectionNameOption;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
@@ -53,7 +54,31 @@ final class PartitionsCommand extends ElectionsCommand.Question {
             holders.put(election.name(), election.holder());
           }
         });
-    List<Row> rows = rows(holders);
+    printRows(rows(holders));
+  }
+
+  @Override
+  void ask(AskedReplica replica) {
+    JsonValue group = replica.named("partitions", name);
+    if (!group.get("problem").isNull()) {
+      warn(group.get("problem").text());
+    }
+    Map<String, Row> rows = new LinkedHashMap<>();
+    int partition = 0;
+    for (JsonValue owner : group.get("owners").elements()) {
+      rows.computeIfAbsent(
+              owner.get("name").text(),
+              worker ->
+                  owner.isNull()
+                      ? new Row(null, "unowned", new ArrayList<>())
+                      : new Row(worker, "working", new ArrayList<>()))
+          .partitions()
+          .add(partition++);
+    }
+    printRows(List.copyOf(rows.values()));
+  }
+
+  private void printRows(List<Row> rows) {
     if (asJson) {
       for (Row row : rows) {
         say(

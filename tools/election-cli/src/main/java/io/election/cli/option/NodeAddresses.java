@@ -24,7 +24,7 @@ public final class NodeAddresses {
       names = "--url",
       paramLabel = "URL",
       description = {
-        "A node to ask, like http://127.0.0.1:7101; may be given several times.",
+        "A node or replica, like http://127.0.0.1:7101; may be given several times.",
         "Default: the comma-separated URLs in ELECTION_URL, else the default"
             + " members http://127.0.0.1:7101, :7102 and :7103."
       })

@@ -1,6 +1,7 @@
 package io.election.cli.output;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -29,5 +30,16 @@ public final class TimeText {
   /** In milliseconds, with a decimal where it says something. */
   public static String measured(double millis) {
     return String.format(Locale.ROOT, millis < 99.95 ? "%.1f ms" : "%.0f ms", millis);
+  }
+
+  /** A duration in one unit, such as {@code 12 ms} or {@code 7 h}. */
+  public static String rough(long millis) {
+    Duration time = Duration.ofMillis(millis);
+    if (time.toMinutes() < 2) {
+      return millis < 1_000 ? millis + " ms" : time.toSeconds() + " s";
+    } else if (time.toHours() < 2) {
+      return time.toMinutes() + " min";
+    }
+    return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " d";
   }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.cli.application.AskedReplica;
+import io.election.cli.application.ReplicaOverviews;
 import io.election.cli.option.AccessOptions;
 import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
@@ -17,6 +19,7 @@ import io.election.client.Survey;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +35,8 @@ import picocli.CommandLine.Spec;
       "",
       "With --json: one array with one object for each node asked. It is the",
       "node's own answer to GET /election with its \"url\" before it; a node that",
-      "did not answer has \"url\" and \"error\" only.",
+      "did not answer has \"url\" and \"error\" only. A Spring Boot replica has its",
+      "answer to GET /actuator/election/overview instead.",
       "",
       "Exit codes: 0 there is a leader, 1 the login is refused, 2 usage,",
       "  4 no leader or the leader is draining, 5 no node answered."
@@ -53,6 +57,12 @@ public final class StatusCommand implements Callable<Integer> {
     List<URI> nodes = addresses.toAsk();
     Survey survey = Survey.of(nodes, login.access(nodes));
     PrintWriter out = spec.commandLine().getOut();
+    if (AskedReplica.mayBeIn(survey)) {
+      Optional<ReplicaOverviews> replicas = ReplicaOverviews.of(nodes, login.access(nodes));
+      if (replicas.isPresent()) {
+        return replicas.get().print(out, asJson).number();
+      }
+    }
     if (asJson) {
       out.println(TerminalText.json(json(survey)));
     } else if (survey.otherEngine().isPresent()) {

@@ -138,7 +138,7 @@ class ElectionsCommandTest {
       delimiter = '|',
       textBlock =
           """
-          elections                          | say what to do: list, show, watch, release or partitions
+          elections                          | say what to do: list, show, watch, release, transfer or partitions
           elections show a/release           | the name of an election must not end with 'release'
           run --ttl 5s true                  | --ttl belongs to --election NAME
           run --election a/events true       | the name of an election must not end with 'events'

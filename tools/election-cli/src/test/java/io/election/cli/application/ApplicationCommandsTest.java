@@ -1,0 +1,137 @@
+package io.election.cli.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.json.JsonValue;
+import io.election.cli.Ran;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands against a scripted replica of a Spring Boot application. */
+class ApplicationCommandsTest {
+
+  private static final String ACTIONS = "/actuator/election/actions";
+  private static final String OVERVIEW =
+      """
+      {"application":"orders","replica":"web-2","engine":"jdbc","engineDescription":"a table",
+       "now":"2026-01-01T09:00:00Z","mayChange":true,"changeHint":"set the key","problems":[],
+       "elections":[{"name":"orders","state":"HELD","holder":{"name":"web-1"},"token":"7"}],
+       "partitions":[{"name":"tenants","owners":[{"name":"web-1"},{"name":"web-1"},null]}],
+       "jobs":[
+        {"id":"orders/org.acme.Billing#send","recorded":true,"nextDue":"2026-01-02T02:00:00Z",
+         "lastRun":{"replica":"web-1","started":"2026-01-01T02:00:00Z"},
+         "result":{"outcome":"FAILED","durationMs":12,"error":"full\\u001b[2J\\n"}},
+        {"id":"orders/org.acme.Mail#send","recorded":true,"paused":true,
+         "running":{"id":"run-1","alive":false}}]}
+      """;
+
+  @AutoClose private final ScriptedNode replica = new ScriptedNode();
+
+  @BeforeEach
+  void script() {
+    shows(OVERVIEW);
+    replica.answers(ACTIONS, 200, "{\"detail\":\"stored\"}");
+  }
+
+  private void shows(String overview) {
+    replica.answers("/actuator/election/overview", 200, overview);
+  }
+
+  private Ran run(String words) {
+    return Ran.election((words + " --url " + replica.url()).split(" "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/actuator", "/actuator/election/index.html"})
+  void listsJobsAndEscapesTheirErrors(String path) {
+    assertThat(Ran.election("jobs", "--url", replica.url() + path).out().lines())
+        .map(line -> line.replaceAll(" {2,}", "|"))
+        .containsExactly(
+            "JOB|STATE|LAST RUN|ON|RESULT|NEXT",
+            "Billing#send|idle|7 h ago|web-1|failed, 12 ms|in 17 h",
+            "Mail#send|lost,paused|-|-|-|-",
+            "Billing#send: full\\u001b[2J\\u000a");
+  }
+
+  @Test
+  void jsonKeepsEveryValue() {
+    assertThat(run("jobs list --json").out().lines().map(JsonValue::parse))
+        .containsExactlyElementsOf(JsonValue.parse(OVERVIEW).get("jobs").elements());
+    assertThat(JsonValue.parse(run("status --json").out()).elements().get(0).members())
+        .containsAllEntriesOf(JsonValue.parse(OVERVIEW).members())
+        .containsKey("url");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "jobs pause Billing#send | action:pause,name:orders/org.acme.Billing#send",
+        "jobs run orders/org.acme.Mail#send | action:run,name:orders/org.acme.Mail#send",
+        "jobs abandon Mail#send | action:abandon,name:orders/org.acme.Mail#send,run:run-1",
+        "elections release orders | action:release,name:orders",
+        "elections transfer orders web-2 | action:transfer,name:orders,to:web-2"
+      })
+  void sendsOneActionToTheReplicaThatAnswers(String words, String sent) throws Exception {
+    Ran ran = run(words + " --url " + ScriptedNodes.nobody());
+
+    assertThat(ran.out().strip()).as(ran.err()).isEqualTo("stored");
+    assertThat(replica.orders())
+        .map(order -> order.replace("\"", ""))
+        .singleElement()
+        .asString()
+        .contains("{" + sent + "}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pause send, 2, matches several jobs",
+    "pause ling#send, 2, has no job",
+    "pause, 2, name the job",
+    "stop send, 2, unknown action",
+    "abandon Billing#send, 1, no known run"
+  })
+  void unclearRequestChangesNothing(String words, int exitCode, String reason) {
+    Ran ran = run("jobs " + words);
+
+    assertThat(ran.exitCode()).isEqualTo(exitCode);
+    assertThat(ran.err()).hasLineCount(1).contains(reason);
+    assertThat(replica.orders()).isEmpty();
+  }
+
+  @Test
+  void refusalsNameTheirRemedy() {
+    replica.answers(ACTIONS, 409, "{\"detail\":\"resume it first\"}");
+    Ran refused = run("jobs run Mail#send");
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.err()).contains("resume it first");
+    shows(OVERVIEW.replace("\"mayChange\":true", "\"mayChange\":false"));
+    assertThat(run("jobs run Mail#send").err()).contains("set the key");
+    replica.answers("/actuator/election/overview", 401, "{}");
+    assertThat(run("status").err()).contains("log in with --user");
+    shows("<html>");
+    assertThat(run("jobs").err()).contains("exposure.include=election");
+  }
+
+  @Test
+  void statusAndElectionsShowTheHolders() {
+    Ran status = run("status");
+    assertThat(status.exitCode()).isZero();
+    assertThat(status.out())
+        .startsWith("web-1 leads orders with token 7")
+        .containsPattern("web-2 +follower");
+    assertThat(run("elections list").out())
+        .containsPattern("orders +held +web-1 +7 +-")
+        .isEqualTo(run("elections show orders").out());
+    assertThat(run("elections partitions tenants").out())
+        .containsPattern("web-1 +working +2 +0-1\\s+- +unowned +1 +2");
+    shows(OVERVIEW.replace("\"HELD\",\"holder\":{\"name\":\"web-1\"}", "\"FREE\""));
+    assertThat(run("status").exitCode()).isEqualTo(4);
+  }
+}
