@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class FakeNode {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Map<String, String> MEDIA_TYPES =
+  static final Map<String, String> MEDIA_TYPES =
       Map.of(
           "html", "text/html",
           "js", "text/javascript",

@@ -31,7 +31,30 @@ class ScriptedNamesIT extends ScriptedDashboard {
         .map(cell -> cell.getDomAttribute("title"))
         .containsExactly("0: ada", "1: bob", "2: no owner");
     assertThat(cells).map(cell -> cell.getCssValue("background-color")).doesNotHaveDuplicates();
+    assertThat(cells)
+        .map(cell -> cell.getDomProperty("textContent"))
+        .containsExactly("0A", "1B", "2");
+    assertThat(page.elections()).contains("1 name").doesNotContain("orders/");
     assertThat(Axe.violations(page)).isEmpty();
+    page.size(1366, 768, 1);
+    assertThat(List.of("#partitions .cells", "#elections tbody tr"))
+        .allMatch(page::isOnFirstScreen);
+
+    cluster.lead("orders/0", "bob");
+    cluster.lead("billing", "builder-3");
+    awaitText(page::history, "Partition 0 of orders moved from ada to bob.");
+    awaitText(page::history, "billing moved from builder-2 to builder-3.");
+  }
+
+  @Test
+  void sortsNumbersByValueAcrossPages() {
+    IntStream.range(0, 30).forEach(shard -> cluster.lead("shard-" + shard, "ada"));
+    open();
+    awaitText(page::elections, "30 names");
+
+    assertThat(page.elections())
+        .containsSubsequence("shard-2", "shard-9", "shard-10")
+        .doesNotContain("shard-20");
   }
 
   @Test
@@ -49,6 +72,24 @@ class ScriptedNamesIT extends ScriptedDashboard {
     page.pressInElections("next");
     awaitText(page::elections, "shards/0039");
     assertThat(page.elections()).contains("21 to 40").doesNotContain("shards/0019");
+
+    // The page reads 3,000 names at a time.
+    page.await(
+        "the second reading",
+        () -> {
+          page.run(
+              """
+      const shown = document.querySelector('[data-part=shown]');
+      const next = document.querySelector('[data-part=next]');
+      const isLast = () => /to 3,0/.test(shown.textContent);
+      for (let turns = 0; turns < 150 && !isLast(); turns++) next.click();
+      """);
+          return page.elections() + page.attribute("[data-part=next]", "aria-disabled");
+        },
+        text -> text.contains("to 3,000") && text.endsWith("false"));
+    page.pressInElections("next");
+    awaitText(page::elections, "3,001 to 3,020");
+    assertThat(page.elections()).contains("shards/3000");
 
     page.searchElections("shards/49");
     awaitText(page::elections, "shards/4900");
@@ -143,11 +184,9 @@ class ScriptedNamesIT extends ScriptedDashboard {
   void pictureOfNamedElections() {
     cluster.lead("billing", "billing-7d9f");
     cluster.lead("nightly-report", "reports-2");
-    IntStream.range(0, 64)
-        .forEach(
-            shard ->
-                cluster.lead(
-                    String.format(Locale.ROOT, "shards/%02d", shard), "shop-" + shard % 5));
+    IntStream.range(0, 3)
+        .forEach(slot -> cluster.lead("tenants/workers/36/" + slot, "shop-" + slot));
+    IntStream.range(0, 36).forEach(each -> cluster.lead("tenants/" + each, "shop-" + each / 4 % 3));
     page.size(1280, 800, 1);
     open();
     awaitText(page::elections, "billing");

@@ -49,7 +49,10 @@ class DashboardFilesTest {
   void asksForNothingFromElsewhere() {
     String page = when().get("/").then().extract().asString();
 
-    assertThat(page).contains("dashboard/main.js").doesNotContain("http:").doesNotContain("https:");
+    assertThat(page)
+        .contains("dashboard/start.js")
+        .doesNotContain("http:")
+        .doesNotContain("https:");
   }
 
   @Test

@@ -1,8 +1,8 @@
+import { writeBreakable } from './elements.js';
 import { shown, write } from './words.js';
 
 const TIME = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' });
 const DAY = new Intl.DateTimeFormat(undefined, { month: 'short', day: 'numeric' });
-const DAY_MS = 86_400_000;
 /** A longer name loses its middle. Its tooltip and the Release dialog show all of it. */
 const LONGEST = 40;
 
@@ -10,10 +10,15 @@ const LONGEST = 40;
 export class ElectionsTable {
   #body;
   #onRelease;
+  #onTransfer;
   #rows = new Map();
 
-  /** @param onRelease called with an election that a person wants to take from its leader */
-  constructor(body, onRelease) {
+  /**
+   * @param onRelease called with an election that a person wants to take from its leader
+   * @param onTransfer called with an election that should move to this replica; a cluster has none
+   */
+  constructor(body, onRelease, onTransfer) {
+    this.#onTransfer = onTransfer;
     this.#body = body;
     this.#onRelease = onRelease;
   }
@@ -34,7 +39,7 @@ export class ElectionsTable {
     let next = this.#body.firstElementChild;
     for (const election of elections) {
       const known = this.#rows.get(election.name);
-      const row = known ?? new Row(election.name, this.#onRelease);
+      const row = known ?? new Row(election.name, this.#onRelease, this.#onTransfer);
       if (known === undefined) {
         this.#rows.set(election.name, row);
         this.#body.insertBefore(row.element, next);
@@ -54,10 +59,12 @@ class Row {
   #waiting = this.#cell();
   #name = document.createElement('span');
   #address = document.createElement('span');
-  #button = document.createElement('button');
+  #actions = this.#cell();
+  #release;
+  #transfer;
   #election = null;
 
-  constructor(name, onRelease) {
+  constructor(name, onRelease, onTransfer) {
     const head = document.createElement('th');
     head.scope = 'row';
     writeName(head, shown(name));
@@ -65,24 +72,30 @@ class Row {
     this.#name.className = 'holder';
     this.#address.className = 'muted';
     this.#leader.append(this.#name, ' ', this.#address);
-    this.#button.type = 'button';
-    this.#button.className = 'quiet';
-    this.#button.textContent = 'Release';
-    this.#button.setAttribute('aria-label', `Release ${shown(name)}`);
-    this.#button.addEventListener('click', () => onRelease(this.#election));
-    this.#cell().append(this.#button);
+    this.#release = this.#button('Release', `Release ${shown(name)}`, onRelease);
+    this.#transfer = this.#button('Move here', `Move here: ${shown(name)}`, onTransfer);
+  }
+
+  #button(text, label, onClick) {
+    const button = this.#actions.appendChild(document.createElement('button'));
+    button.className = 'quiet';
+    button.textContent = text;
+    button.setAttribute('aria-label', label);
+    button.addEventListener('click', () => onClick(this.#election));
+    return button;
   }
 
   show(election, isStale) {
-    const { state, holder, token, since, waiting } = election;
+    const { state, holder, token, since = null, waiting = '–', mayRelease = true, mayTransfer = false } = election;
     this.#election = election;
     writeName(this.#name, holder === null ? (state === 'UNKNOWN' ? 'not known yet' : 'nobody') : shown(holder.name));
     write(this.#address, holder?.address ?? '');
     write(this.#token, token ?? '–');
     write(this.#since, since === null ? '–' : time(new Date(since)));
     write(this.#waiting, String(waiting));
-    this.#button.hidden = holder === null;
-    this.#button.setAttribute('aria-disabled', isStale);
+    this.#release.hidden = holder === null || !mayRelease;
+    this.#transfer.hidden = holder === null || !mayTransfer;
+    [this.#release, this.#transfer].forEach((button) => button.setAttribute('aria-disabled', isStale));
   }
 
   #cell() {
@@ -93,8 +106,8 @@ class Row {
 function writeName(element, name) {
   const letters = [...name];
   const isLong = letters.length > LONGEST;
-  write(element, isLong ? [...letters.slice(0, LONGEST / 2), '…', ...letters.slice(1 - LONGEST / 2)].join('') : name);
+  writeBreakable(element, isLong ? [...letters.slice(0, LONGEST / 2), '…', ...letters.slice(1 - LONGEST / 2)].join('') : name);
   element.title = isLong ? name : '';
 }
 
-export const time = (date) => (Date.now() - date < DAY_MS ? TIME.format(date) : `${DAY.format(date)}, ${TIME.format(date)}`);
+export const time = (date) => (date.toDateString() === new Date().toDateString() ? TIME.format(date) : `${DAY.format(date)}, ${TIME.format(date)}`);

@@ -1,14 +1,20 @@
 import { confirm } from './dialogs.js';
 import { ElectionsTable, time } from './elections-table.js';
-import { getJson, sendJson } from './http.js';
+import { sendJson } from './http.js';
+import { Moves } from './moves.js';
+import { readNames } from './names.js';
+import { PartitionGrids } from './partitions.js';
 import { sentence, shown as shownName, verb, write } from './words.js';
 
 /** There may be a hundred thousand names: a person looks through some, and searches for the others. */
 const PAGE = 20;
-const ASK_MS = 2_000;
+const ASK_MS = 1_000;
+/** For each so many names read, the next reading waits one more interval. */
+const NAMES_AN_INTERVAL = 500;
 const TIMEOUT_MS = 5_000;
-/** After so long without an answer, the table no longer counts as the present. */
+/** The table no longer counts as the present once a reading is this late. */
 const STALE_MS = ASK_MS + TIMEOUT_MS;
+const FIRST = [{ after: '', offset: 0, before: 0 }];
 /** What is done stays to be read for so long. */
 const OUTCOME_MS = 20_000;
 const COUNT = new Intl.NumberFormat('en');
@@ -21,11 +27,17 @@ export class Elections {
   #question;
   #base;
   #table;
+  #onMoves;
+  #grids = new PartitionGrids();
+  #moves = new Moves();
+  #askAt = 0;
+  /** The number of names that belong to groups of partitions. */
+  #grouped = 0;
   #leader = null;
   #prefix = '';
-  /** After which name each page begins, up to the one that is shown. */
-  #starts = [''];
-  /** The last answer, with the request that it belongs to: term, prefix, page, date, and at (by performance.now). */
+  /** For each page up to the shown one: the name after which its reading begins, its offset there, and the rows before it. */
+  #starts = FIRST;
+  /** The last answer, with the request that it belongs to: term, prefix, starts, date, and until (by performance.now). */
   #answer = null;
   #offersNone = null;
   #asked = 0;
@@ -36,16 +48,17 @@ export class Elections {
    * @param place its elements are known by data-part
    * @param question the dialog that asks before something is done
    * @param base where a member can be asked, by its id
+   * @param onMoves hears which names and partitions have moved
    */
-  constructor(place, question, base) {
+  constructor(place, question, base, onMoves) {
+    this.#onMoves = onMoves;
     this.#place = place;
     this.#question = question;
     this.#base = base;
     this.#table = new ElectionsTable(place.querySelector('tbody'), (election) => this.#release(election));
-    this.#part('search').addEventListener('input', ({ target }) => this.#show(target.value, ['']));
-    this.#part('back').addEventListener('click', () => this.#turn(this.#starts.length > 1, this.#starts.slice(0, -1)));
-    this.#part('next').addEventListener('click', () => this.#turn(this.#answer.next !== null, [...this.#starts, this.#answer.next]));
-    setInterval(() => document.hidden || this.#ask(), ASK_MS);
+    this.#part('search').addEventListener('input', ({ target }) => this.#show(target.value, FIRST));
+    this.#part('back').addEventListener('click', () => this.#turn(this.#answer.starts.slice(0, -1)));
+    this.#part('next').addEventListener('click', () => this.#turn(this.#nextStarts()));
   }
 
   /** @param present what is known of the cluster now, also while the page shows an election that is over */
@@ -53,7 +66,7 @@ export class Elections {
     const leader = leading ?? draining;
     const before = this.#leader;
     this.#leader = leader;
-    if (leader?.id !== before?.id || leader?.term !== before?.term || leader?.sight !== before?.sight) {
+    if (at >= this.#askAt || leader?.id !== before?.id || leader?.term !== before?.term || leader?.sight !== before?.sight) {
       this.#ask();
     }
     if (!this.#busy && at - this.#saidAt > OUTCOME_MS) {
@@ -62,16 +75,32 @@ export class Elections {
     this.#draw();
   }
 
-  #turn(isPossible, starts) {
-    if (isPossible && !this.#isStale()) {
+  #turn(starts) {
+    if (starts.length === 0 || this.#isStale() || this.#answer.prefix !== this.#prefix) {
+      return;
+    }
+    if ([this.#starts, this.#answer.starts].every((others) => others.at(-1).after === starts.at(-1).after)) {
+      this.#starts = this.#answer.starts = starts;
+      this.#draw();
+    } else {
       this.#show(this.#prefix, starts);
     }
+  }
+
+  /** Is empty on the last page. */
+  #nextStarts() {
+    const { elections, next, starts } = this.#answer ?? { elections: [], next: null, starts: FIRST };
+    const { after, offset, before } = starts.at(-1);
+    if (offset + PAGE < elections.length) {
+      return [...starts, { after, offset: offset + PAGE, before: before + PAGE }];
+    }
+    return next === null ? [] : [...starts, { after: next, offset: 0, before: before + elections.length - offset }];
   }
 
   /** Whether the table shows anything but a recent answer of the present leader. */
   #isStale() {
     const [leader, answer] = [this.#leader, this.#answer];
-    return leader?.sight !== 'direct' || answer?.term !== leader.term || performance.now() - answer.at > STALE_MS;
+    return leader?.sight !== 'direct' || answer?.term !== leader.term || performance.now() > answer.until;
   }
 
   #show(prefix, starts) {
@@ -86,48 +115,61 @@ export class Elections {
       return;
     }
     const asked = ++this.#asked;
-    const url = new URL('elections', this.#base(leader.id));
-    url.search = new URLSearchParams({ prefix: this.#prefix, after: this.#starts.at(-1), limit: PAGE });
+    this.#askAt = Infinity;
     // What fails is asked again soon, perhaps of the next leader.
-    const answer = await getJson(url, TIMEOUT_MS).catch(({ status }) => {
+    const answer = await readNames(this.#base(leader.id), this.#prefix, this.#starts.at(-1).after, TIMEOUT_MS).catch(({ status }) => {
       this.#offersNone = NOT_OFFERED.includes(status) ? leader.id : null;
       return null;
     });
-    if (answer === null || asked !== this.#asked) {
+    if (asked !== this.#asked) {
       return;
     }
-    if (answer.elections.length === 0 && this.#starts.length > 1) {
-      this.#show(this.#prefix, ['']); // All that was on this page is gone.
+    this.#askAt = performance.now() + ASK_MS * (1 + Math.floor((answer?.read ?? 0) / NAMES_AN_INTERVAL));
+    if (answer === null) {
       return;
     }
-    this.#answer = { ...answer, term: leader.term, prefix: this.#prefix, page: this.#starts.length - 1, at: performance.now(), date: new Date() };
+    const { after, offset } = this.#starts.at(-1);
+    if (offset > 0 ? offset >= answer.elections.length : after !== '' && answer.read === 0) {
+      this.#show(this.#prefix, FIRST); // All that was on this page is gone.
+      return;
+    }
+    this.#answer = { ...answer, term: leader.term, prefix: this.#prefix, starts: this.#starts, until: this.#askAt + STALE_MS, date: new Date() };
+    if (this.#prefix === '' && after === '') {
+      this.#grouped = answer.read - answer.elections.length;
+    }
+    this.#onMoves(this.#moves.note(answer.elections, answer.groups, !(answer.inheritingMs > 0)));
     this.#draw();
   }
 
   #draw() {
-    const { elections, next, names, prefix, page } = this.#answer ?? { elections: [], next: null, names: 0, prefix: '', page: 0 };
+    const { elections: all = [], groups = [], next = null, names = 0, prefix = '', starts = FIRST } = this.#answer ?? {};
+    const { offset, before } = starts.at(-1);
+    const elections = all.slice(offset, offset + PAGE);
     const state = this.#state(elections.length, names);
     this.#place.hidden = state === null;
     // The card keeps its place once it has it: a job that holds a name for a moment must not rearrange the page each time.
     const layout = this.#place.parentElement.dataset;
     layout.names = state !== null && (names > 0 || layout.names === 'true');
+    layout.groups = groups.length > 0;
+    this.#grids.show(groups, this.#isStale(), next === null ? '' : 'There may be more groups. Filter the named elections to find one.');
     if (state === null) {
       return;
     }
     const isStale = this.#isStale();
-    const isFirst = page === 0;
-    const before = page * PAGE;
+    const isFirst = starts.length === 1;
+    const isLast = this.#nextStarts().length === 0;
+    const count = names - this.#grouped;
     this.#place.dataset.empty = names === 0 && prefix === '';
     this.#place.dataset.stale = isStale && names > 0;
     this.#table.show(elections, isStale);
     write(this.#part('holder'), isStale ? 'Last holder' : 'Holder');
-    write(this.#part('count'), names === 0 ? '' : `${COUNT.format(names)} ${verb(names, 'name', 'names')}`);
+    write(this.#part('count'), count <= 0 ? '' : `${COUNT.format(count)} ${verb(count, 'name', 'names')}`);
     this.#part('words').hidden = state === '';
     write(this.#part('state'), state);
-    this.#part('pages').hidden = isFirst && next === null;
+    this.#part('pages').hidden = isFirst && isLast;
     write(this.#part('shown'), `${COUNT.format(before + 1)} to ${COUNT.format(before + elections.length)}`);
     this.#part('back').setAttribute('aria-disabled', isStale || isFirst);
-    this.#part('next').setAttribute('aria-disabled', isStale || next === null);
+    this.#part('next').setAttribute('aria-disabled', isStale || isLast);
     const isElsewhere = this.#leader !== null && this.#leader.sight !== 'direct';
     const link = this.#part('link');
     link.hidden = !isElsewhere;
@@ -158,6 +200,9 @@ export class Elections {
     }
     if (shown > 0) {
       return '';
+    }
+    if (this.#answer.groups.length > 0) {
+      return 'There are only partitions here.';
     }
     return this.#answer.prefix === ''
       ? 'No name is in use. Any program can hold one: election run --election NAME'

@@ -4,6 +4,8 @@ import { write } from './words.js';
 
 const TIME = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' });
 
+const MOST_OBSERVED = 100;
+
 /** Tells what happened up to the moment that the page shows, the latest first. */
 export class HistoryList {
   #list;
@@ -15,6 +17,7 @@ export class HistoryList {
   /** How much later it is by this node's clock than by the browser's. */
   #aheadMs = 0;
   #stories = [];
+  #observed = [];
   #upTo = Infinity;
 
   /**
@@ -45,6 +48,14 @@ export class HistoryList {
     this.update();
   }
 
+  /** Adds changes that this page has just observed, each with a tone and a text. */
+  add(changes) {
+    if (changes.length > 0) {
+      this.#observed = [...this.#observed, ...changes.map((change) => ({ ...change, time: Date.now() }))].slice(-MOST_OBSERVED);
+      this.update();
+    }
+  }
+
   unavailable(nodeId) {
     this.#events = [];
     this.#nodeId = nodeId;
@@ -73,7 +84,8 @@ export class HistoryList {
     }));
     const told = tell(this.#events, this.#nodeId, sightings).map((story) => this.#better(story, sightings));
     this.#causes.keep(told.map(({ term }) => term));
-    this.#stories = [...told, ...unsaid(told, sightings)].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
+    const observed = this.#observed.map((change) => ({ ...change, term: null, at: new Date(change.time + this.#aheadMs).toISOString() }));
+    this.#stories = [...told, ...unsaid(told, sightings), ...observed].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
     this.#draw();
   }
 

@@ -1,15 +1,16 @@
-import { login } from './login.js';
+import { IS_APPLICATION, login } from './login.js';
 
 /** Requests to a node, as who is logged in. */
+
+const SERVER = IS_APPLICATION ? 'replica' : 'node';
 
 /** The JSON at this address. Throws if there is none in time; a TypeError where nobody listens, as fetch does. */
 export async function getJson(url, timeoutMs) {
   const response = await ask(url, { signal: AbortSignal.timeout(timeoutMs) });
-  const answer = await response.json();
   if (!response.ok) {
-    throw refusal(response, answer);
+    throw refusal(response, await response.json().catch(() => ({})));
   }
-  return answer;
+  return response.json();
 }
 
 /** Opens a stream that lasts until the signal ends it. */
@@ -20,6 +21,10 @@ export const openStream = (url, signal) => ask(url, { headers: { Accept: 'text/e
  * leader that the node gives to programs, and whether it refused.
  */
 export async function sendJson(method, url, body, timeoutMs) {
+  // Actuator cannot forbid frames, and another site could lure a click into one.
+  if (window.top !== window.self) {
+    throw new Error('this page changes nothing from inside a frame; open it in a tab of its own');
+  }
   for (;;) {
     const { authorization } = login;
     const response = await send(method, url, body, timeoutMs);
@@ -35,7 +40,7 @@ export async function sendJson(method, url, body, timeoutMs) {
 
 /** An error in the node's words. */
 function refusal({ status }, { detail, title, reason, leaderId }) {
-  return Object.assign(new Error(detail ?? title ?? `the node answered ${status}`), { status, reason, leaderId, isRefusal: status < 500 });
+  return Object.assign(new Error(detail ?? title ?? `the ${SERVER} answered ${status}`), { status, reason, leaderId, isRefusal: status < 500 });
 }
 
 async function send(method, url, body, timeoutMs) {
@@ -49,8 +54,8 @@ async function send(method, url, body, timeoutMs) {
   } catch (failure) {
     throw new Error(
       failure.name === 'TimeoutError'
-        ? `there was no answer within ${timeoutMs / 1000} seconds; the ring shows the result`
-        : 'the node did not answer this page',
+        ? `there was no answer within ${timeoutMs / 1000} seconds; the ${IS_APPLICATION ? 'table' : 'ring'} shows the result`
+        : `the ${SERVER} did not answer this page`,
     );
   }
 }
@@ -65,8 +70,8 @@ async function ask(url, options) {
   return response;
 }
 
-/** Without the credentials that a browser has: it would ask for those by itself, in a window of its own. */
+/** A node gets none of the browser's credentials, for which the browser would open its own window. An application may need its cookie. */
 function request(url, { headers = {}, ...options }) {
   const who = login.authorization === null ? {} : { Authorization: login.authorization };
-  return fetch(url, { cache: 'no-store', credentials: 'omit', headers: { ...headers, ...who }, ...options });
+  return fetch(url, { cache: 'no-store', credentials: IS_APPLICATION ? 'same-origin' : 'omit', headers: { ...headers, ...who }, ...options });
 }

@@ -1,7 +1,9 @@
 import { write } from './words.js';
 
-const TO_SEE = 'Log in to see this cluster';
-const TO_STEER = 'Log in with the role admin to control this cluster';
+export const IS_APPLICATION = document.documentElement.dataset.source === 'application';
+
+const TO_SEE = `Log in to see this ${IS_APPLICATION ? 'application' : 'cluster'}`;
+const TO_STEER = IS_APPLICATION ? 'Log in to control this application' : 'Log in with the role admin to control this cluster';
 
 /** As whom nodes are asked. It is kept in memory alone: a page that is loaded anew knows nothing, so that is how one logs out. */
 class Login {

@@ -11,7 +11,6 @@ import { Members } from './members.js';
 import { Motion } from './motion.js';
 import { Notices } from './notices.js';
 import { Page } from './page.js';
-import { PartitionGrids } from './partitions.js';
 import { Replay } from './replay.js';
 import { Ring } from './ring.js';
 import { Sightings } from './sightings.js';
@@ -78,8 +77,7 @@ const control = new Control(at('control'), {
   },
 });
 
-const elections = new Elections(at('elections'), at('confirm'), baseOf);
-const partitions = new PartitionGrids(at('partitions'), at('elections').querySelector('input'), baseOf);
+const elections = new Elections(at('elections'), at('confirm'), baseOf, (moves) => history.add(moves));
 
 login.connect(new LoginForm(at('login-dialog')), at('login'), () => {
   connections.hurry();
@@ -115,7 +113,6 @@ function draw() {
   ring.update(moment, control.shown);
   members.update(moment, control.shown);
   elections.update(present);
-  partitions.update(present);
   history.upTo(replay.toldUpTo);
   page.update(moment, replay, { cause: history.causeOf(moment.election?.term), missing: login.missing });
   listen();

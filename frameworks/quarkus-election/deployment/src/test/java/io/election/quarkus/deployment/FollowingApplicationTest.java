@@ -124,7 +124,7 @@ class FollowingApplicationTest {
 
   @Test
   void dashboardStandsBesideWhatItAsks() {
-    assertThat(get("/api/election.html").asString()).contains("src=\"dashboard/main.js\"");
+    assertThat(get("/api/election.html").asString()).contains("src=\"dashboard/start.js\"");
     assertThat(get("/api/dashboard/main.js").statusCode()).isEqualTo(200);
     assertThat(get("/api/election").statusCode()).isEqualTo(200);
   }

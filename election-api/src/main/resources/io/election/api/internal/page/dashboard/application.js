@@ -1,0 +1,119 @@
+// Shows an application through the replica that served this page.
+import { Actions } from './actions.js';
+import { ElectionsTable, time } from './elections-table.js';
+import { find } from './elements.js';
+import { HistoryList } from './history-list.js';
+import { getJson } from './http.js';
+import { JobChanges } from './job-changes.js';
+import { JobsTable, labelled } from './jobs.js';
+import { LoginForm } from './login-form.js';
+import { login } from './login.js';
+import { Moves } from './moves.js';
+import { naturally } from './names.js';
+import { PartitionGrids } from './partitions.js';
+import { sentence, shown, verb, write } from './words.js';
+
+const ASK_MS = 1_000;
+/** A replica waits for its store before it answers. */
+const TIMEOUT_MS = 15_000;
+const MOST_NAMES = 20;
+
+/** @type {any} The latest answer. */
+let overview = null;
+/** @type {string | null} The reason for which the latest request failed. */
+let failure = null;
+let asked = 0;
+let timer;
+
+const search = /** @type {HTMLInputElement} */ (find('#elections input'));
+const actions = new Actions(() => failure !== null, ask);
+const jobs = new JobsTable(find('#jobs tbody'), (action, job) => actions.onJob(action, job));
+const names = new ElectionsTable(find('#elections tbody'), (row) => actions.release(row), (row) => actions.transfer(row, overview.replica));
+const grids = new PartitionGrids();
+const history = new HistoryList(find('#history'), find('#history-source'), { all: [] }, async () => []);
+const moves = new Moves();
+const jobChanges = new JobChanges();
+
+async function ask() {
+  clearTimeout(timer);
+  const request = ++asked;
+  const answer = await getJson('overview', TIMEOUT_MS).then(prepared).catch((error) => error);
+  if (request !== asked) {
+    return;
+  }
+  timer = setTimeout(() => document.hidden || ask(), ASK_MS);
+  if (answer instanceof Error) {
+    failure = 'status' in answer ? sentence(answer.message) : 'Reload this page, or open that of another replica.';
+  } else {
+    failure = null;
+    overview = answer;
+    history.add([...moves.note(answer.elections, answer.groups), ...jobChanges.note(answer.jobs)]);
+  }
+  draw();
+}
+
+function prepared(answer) {
+  const groups = answer.partitions.map(({ name, workers, owners: holders }) => {
+    const owners = holders.map((holder) => holder?.name ?? null);
+    const slots = [...new Set(owners)].filter(Boolean).sort(naturally).map((owner, slot) => [owner, slot]);
+    return { name, workers, slots, owners };
+  });
+  return { ...answer, groups, jobs: labelled(answer.jobs) };
+}
+
+function draw() {
+  const [tone, text] = headline();
+  write(find('#headline'), text);
+  find('#headline').dataset.tone = tone;
+  document.title = `${text} – Election`;
+  const isStale = failure !== null;
+  const age = overview === null ? '' : ` The tables are from ${time(new Date(overview.now))}.`;
+  write(find('#caption'), isStale ? failure + age : overview.problems.map(sentence).join(' '));
+  if (overview === null) {
+    return;
+  }
+  const { application, replica, engine, engineDescription, mayChange, changeHint, partitions } = overview;
+  write(find('#cluster'), `application ${shown(application)}`);
+  write(find('#summary'), `You see replica ${shown(replica)} · engine ${engine}`);
+  write(find('#about'), `Engine ${engine}: ${engineDescription}.`);
+  write(find('#read-only'), mayChange ? '' : sentence(changeHint));
+  document.body.dataset.readOnly = String(!mayChange);
+  find('#jobs').hidden = overview.jobs.length === 0;
+  find('#jobs').dataset.stale = String(isStale);
+  jobs.show(overview.jobs, Date.parse(overview.now), isStale);
+  grids.show(overview.groups, isStale, partitions.flatMap(({ name, problem }) => (problem ? `${shown(name)}: ${problem}.` : [])).join(' '));
+  drawNames(isStale);
+}
+
+function headline() {
+  if (failure !== null) {
+    return ['bad', login.missing ?? `${overview === null ? 'The replica' : shown(overview.replica)} does not answer`];
+  }
+  const { holder, state } = overview.elections[0] ?? {};
+  if (holder) {
+    return ['good', `${shown(holder.name)} leads`];
+  }
+  return state === 'FREE' ? ['wait', `Nobody leads ${shown(overview.application)}`] : ['bad', 'The leader is unknown'];
+}
+
+/** @param {boolean} isStale */
+function drawNames(isStale) {
+  const { elections, replica } = overview;
+  const found = elections.filter(({ name }) => name.startsWith(search.value)).sort((one, other) => naturally(one.name, other.name));
+  const rows = found.slice(0, MOST_NAMES).map((row) => ({ ...row, mayTransfer: row.mayTransfer && row.holder?.name !== replica }));
+  names.show(rows, isStale);
+  find('#elections').hidden = false;
+  find('#elections').dataset.stale = String(isStale);
+  search.hidden = elections.length <= MOST_NAMES && search.value === '';
+  const part = rows.length < elections.length ? `${rows.length} of ` : '';
+  write(find('#elections [data-part=count]'), `${part}${elections.length} ${verb(elections.length, 'name', 'names')}`);
+}
+
+write(find('#headline'), 'Asking the replica…');
+write(find('#elections-title'), 'Elections');
+write(find('#history-source'), 'Changes that this page has seen, newest first.');
+// The login also reports each refusal, and a request at once would be refused again.
+login.connect(new LoginForm(find('#login-dialog')), find('#login'), () => {});
+search.addEventListener('input', draw);
+document.addEventListener('visibilitychange', () => document.hidden || ask());
+ask();
