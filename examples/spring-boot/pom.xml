@@ -28,6 +28,15 @@
       <artifactId>election-spring-boot-starter</artifactId>
       <version>0.2.0</version>
     </dependency>
+    <!-- Only the dashboard and the command line need these two. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

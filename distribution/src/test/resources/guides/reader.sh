@@ -79,7 +79,7 @@ cluster() {
   eventually leads
 }
 
-# Enters a new directory with the pom.xml of this example, without our dependency.
+# Enters a new directory with the pom.xml of this example, without our dependency and those after it.
 projectWithoutElection() {
   cd "$(mktemp -d -p /run)"
   sed -z 's#<dependency>\s*<groupId>io.election<.*</dependency>##' "$CHECKOUT/examples/$1/pom.xml" >pom.xml

@@ -10,7 +10,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Issues an invoice each second, on one replica at a time. */
+/** Issues an invoice every five seconds, on one replica at a time. */
 @Component
 public class InvoiceJob {
 
@@ -23,7 +23,7 @@ public class InvoiceJob {
   }
 
   /** If this replica freezes here and another one takes over, the transaction rolls back. */
-  @Scheduled(fixedRate = 1000)
+  @Scheduled(cron = "*/5 * * * * *")
   @LeaderOnly
   @Fenced
   @Transactional
@@ -31,5 +31,14 @@ public class InvoiceJob {
     long token = LeaderCall.current().token();
     database.update("insert into invoice (token) values (?)", token);
     LOG.info("issued an invoice with token {}", token);
+  }
+
+  /** Runs at night, or when you press "Run now" on the dashboard. */
+  @Scheduled(cron = "0 0 2 * * *")
+  @LeaderOnly
+  void report() {
+    LOG.info(
+        "reported {} invoices",
+        database.queryForObject("select count(*) from invoice", Long.class));
   }
 }
