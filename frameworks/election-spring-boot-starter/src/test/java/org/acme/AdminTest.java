@@ -74,9 +74,9 @@ class AdminTest {
     @Scheduled(fixedRateString = "24h", initialDelayString = "24h")
     @LeaderOnly
     @JobOptions(id = "report")
-    Object report() throws Exception {
+    void report() throws Exception {
       runs.count.incrementAndGet();
-      return runs.body.call();
+      runs.body.call();
     }
   }
 

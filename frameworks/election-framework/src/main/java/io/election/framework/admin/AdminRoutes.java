@@ -105,7 +105,7 @@ public final class AdminRoutes {
     switch (action) {
       case "pause" -> {
         admin.pause(name);
-        return "job " + name + " is paused; a run that has begun goes on";
+        return "job " + name + " is paused; a present run goes on, and skipped firings are not caught up";
       }
       case "resume" -> {
         admin.resume(name);

@@ -1,5 +1,8 @@
 package io.election.framework.admin;
 
+import io.election.tasks.schedule.JobSchedule;
+import io.election.api.log.QueuedLogger;
+import java.lang.System.Logger.Level;
 import io.election.api.admin.AdminException;
 import io.election.api.admin.AdminException.Kind;
 import io.election.api.admin.Overview;
@@ -150,7 +153,13 @@ public final class JobAdmin {
 
   /** See {@link JobActions#pause}. */
   public void pause(String id) {
-    change(id, (record, first) -> JobActions.pause(record));
+    JobRecord before = change(id, (record, first) -> JobActions.pause(record));
+    Instant due = before.nextDue();
+    // An overdue interval job runs when it is resumed.
+    boolean isInterval = local(id).filter(job -> job.spec().schedule() instanceof JobSchedule.Interval).isPresent();
+    if (!isInterval && !before.paused() && due != null && due.isBefore(Instant.now())) {
+      QueuedLogger.create().log(Level.WARNING, "job " + id + " is paused while its firing of " + due + " is owed; the pause may drop that firing");
+    }
   }
 
   /** See {@link JobActions#resume}. */
@@ -169,8 +178,11 @@ public final class JobAdmin {
     change(id, (record, first) -> JobActions.abandon(record, run, Instant.now()));
   }
 
-  /** J15: a lost race is decided anew, and a failed write is never repeated. */
-  private void change(String id, BinaryOperator<JobRecord> action) {
+  /** J15: a lost race is decided anew, and a failed write is never repeated.
+ *
+ * @return the record before the change
+ */
+  private JobRecord change(String id, BinaryOperator<JobRecord> action) {
     try {
       JobStore.Found stored = read(id);
       JobRecord first = stored.record();
@@ -178,7 +190,7 @@ public final class JobAdmin {
         JobRecord next = action.apply(stored.record(), first);
         if (next.equals(stored.record())
             || Objects.requireNonNull(store).write(next, stored.version()).isPresent()) {
-          return;
+          return stored.record();
         }
         stored = read(id);
       }
