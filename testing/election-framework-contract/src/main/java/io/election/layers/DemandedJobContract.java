@@ -4,6 +4,7 @@ import static io.election.fixtures.servers.LocalHost.await;
 import static io.election.layers.JobWork.DAILY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.lease.JobRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,5 +48,15 @@ public abstract class DemandedJobContract extends JobContract {
 
     assertThat(awaitRun(DAILY).attempt()).isEqualTo(2);
     assertThat(awaitRun(DAILY).due()).hasValue(due);
+  }
+
+  /** Rule J15. */
+  @Test
+  public void operatorRunsAJob() {
+    await(() -> record(DAILY).lastSuccess() != null);
+    runs(DAILY).clear();
+    bean(ElectionAdmin.class).runNow(record(DAILY).id());
+    awaitRun(DAILY);
+    assertThat(record(DAILY).runRequested()).isFalse();
   }
 }

@@ -4,7 +4,6 @@ import static io.election.fixtures.servers.LocalHost.await;
 import static io.election.layers.JobWork.SECOND;
 import static io.election.layers.JobWork.YEARLY;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Elections;
 import io.election.api.LeaderCall;
@@ -201,7 +200,7 @@ public abstract class JobContract {
 
   /** Rule J15. */
   @Test
-  public void operatorPausesResumesAndRunsAJob() {
+  public void operatorPausesAndResumesAJob() {
     ElectionAdmin admin = bean(ElectionAdmin.class);
     String id = record(YEARLY).id();
     admin.pause(id);
@@ -211,15 +210,10 @@ public abstract class JobContract {
         .containsExactly(id);
     admin.resume(id);
     assertThat(record(YEARLY).paused()).isFalse();
-    if (firesOnDemand()) {
-      // A run of the yearly job would settle the firings that another test lets it catch up.
-      await(() -> record(JobWork.DAILY).lastSuccess() != null);
-      runs(JobWork.DAILY).clear();
-      admin.runNow(record(JobWork.DAILY).id());
-      awaitRun(JobWork.DAILY);
-    } else {
-      assertThatThrownBy(() -> admin.runNow(id)).hasMessageContaining("cannot fire on demand");
-    }
+    assertThat(admin.overview().jobs())
+        .filteredOn(job -> job.id().equals(id))
+        .extracting(Overview.Job::mayRun)
+        .containsExactly(firesOnDemand());
   }
 
   @Test

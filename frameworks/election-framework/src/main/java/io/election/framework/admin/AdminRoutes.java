@@ -105,7 +105,9 @@ public final class AdminRoutes {
     switch (action) {
       case "pause" -> {
         admin.pause(name);
-        return "job " + name + " is paused; a present run goes on, and skipped firings are not caught up";
+        return "job "
+            + name
+            + " is paused; a present run goes on, and skipped firings are not caught up";
       }
       case "resume" -> {
         admin.resume(name);

@@ -1,19 +1,19 @@
 package io.election.framework.admin;
 
-import io.election.tasks.schedule.JobSchedule;
-import io.election.api.log.QueuedLogger;
-import java.lang.System.Logger.Level;
 import io.election.api.admin.AdminException;
 import io.election.api.admin.AdminException.Kind;
 import io.election.api.admin.Overview;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.api.log.QueuedLogger;
 import io.election.framework.jobs.LocalJob;
 import io.election.tasks.internal.DrivenJob;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.schedule.JobActions;
+import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ public final class JobAdmin {
         election(id).orElseThrow(),
         record.schedule(),
         record,
-        run == null || driven == null ? null : !driven.hasExpired(run),
+        (run == null || driven == null) ? null : !driven.hasExpired(run),
         problem != null,
         JobActions.obstacleToRun(record, spec(id)).isEmpty(),
         problem);
@@ -156,9 +156,17 @@ public final class JobAdmin {
     JobRecord before = change(id, (record, first) -> JobActions.pause(record));
     Instant due = before.nextDue();
     // An overdue interval job runs when it is resumed.
-    boolean isInterval = local(id).filter(job -> job.spec().schedule() instanceof JobSchedule.Interval).isPresent();
+    boolean isInterval =
+        local(id).filter(job -> job.spec().schedule() instanceof JobSchedule.Interval).isPresent();
     if (!isInterval && !before.paused() && due != null && due.isBefore(Instant.now())) {
-      QueuedLogger.create().log(Level.WARNING, "job " + id + " is paused while its firing of " + due + " is owed; the pause may drop that firing");
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "job "
+                  + id
+                  + " is paused while its firing of "
+                  + due
+                  + " is owed; the pause may drop that firing");
     }
   }
 
@@ -178,10 +186,11 @@ public final class JobAdmin {
     change(id, (record, first) -> JobActions.abandon(record, run, Instant.now()));
   }
 
-  /** J15: a lost race is decided anew, and a failed write is never repeated.
- *
- * @return the record before the change
- */
+  /**
+   * J15: a lost race is decided anew, and a failed write is never repeated.
+   *
+   * @return the record before the change
+   */
   private JobRecord change(String id, BinaryOperator<JobRecord> action) {
     try {
       JobStore.Found stored = read(id);
