@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class FakeNode {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Map<String, String> MEDIA_TYPES =
+  static final Map<String, String> MEDIA_TYPES =
       Map.of(
           "html", "text/html",
           "js", "text/javascript",
@@ -322,7 +322,8 @@ final class FakeNode {
   }
 
   private static void file(HttpExchange exchange, String path) throws IOException {
-    try (InputStream file = FakeNode.class.getResourceAsStream("/io/election/http/page" + path)) {
+    try (InputStream file =
+        FakeNode.class.getResourceAsStream("/io/election/api/internal/page" + path)) {
       if (file == null) {
         send(exchange, 404, "text/plain", new byte[0]);
       } else {

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.LeaderMarks;
+import io.election.api.internal.LeaseControl;
 import io.election.api.internal.WatchableElections;
 import io.election.api.lease.BackendElections;
 import io.election.api.lease.JobStore;
@@ -216,9 +217,18 @@ public final class LeasedElections implements BackendElections, WatchableElectio
         opened.close();
         throw unreachable;
       }
+      // The engine's limits follow the semicolon. The status shows them.
+      String store = opened.description().split(";", 2)[0];
       LOG.log(
           Level.INFO,
-          () -> "client " + client.name() + ": who leads is decided by " + opened.description());
+          () ->
+              "client "
+                  + client.name()
+                  + ": keeps its leases in "
+                  + store
+                  + " (ttl "
+                  + options.ttl.toMillis()
+                  + " ms)");
       return new LeasedElections(
           opened,
           keepsJobRecords ? opened.jobStore() : Optional.empty(),
@@ -284,6 +294,11 @@ public final class LeasedElections implements BackendElections, WatchableElectio
     election.keepObserving();
     keeper.execute(election::leader);
     return election;
+  }
+
+  @Override
+  public LeaseControl leaseControl() {
+    return participation;
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.MembersControl;
 import io.election.api.Registration;
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
@@ -80,6 +81,7 @@ final class CdiApplication {
     addDefault(missing, Elections.class, () -> runtime().elections());
     addDefault(missing, ElectionMonitor.class, () -> runtime().monitor());
     addDefault(missing, MembersControl.class, () -> runtime().members());
+    addDefault(missing, ElectionAdmin.class, this::admin);
     for (String written : found.names().keySet()) {
       if (!found.hasOwn(written)) {
         missing.add(
@@ -145,6 +147,13 @@ final class CdiApplication {
     }
     Elections all = found.hasOwn(Elections.class) ? bean(Elections.class) : runtime().elections();
     return application.declared(all, expanded(written));
+  }
+
+  private ElectionAdmin admin() {
+    if (!found.hasOwn(Election.class)) {
+      runtime();
+    }
+    return application.admin();
   }
 
   private <T> T bean(Class<T> type) {

@@ -68,7 +68,7 @@ final class DatabaseJobs implements LeaderMarks {
     return new Participant(
         engine.watch(),
         engine.elections(),
-        engine.transfer(),
+        engine.leaders(),
         stop,
         Optional.of(driver),
         engine.members());

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Elections;
 import io.election.api.LeaderCall;
+import io.election.api.admin.ElectionAdmin;
+import io.election.api.admin.Overview;
 import io.election.api.lease.JobRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -194,6 +196,24 @@ public abstract class JobContract {
     assertThat(result.error()).contains("IllegalStateException");
     assertThat(calls.get(1).job()).hasValue(SECOND + "/" + JobWork.ID);
     assertThat(calls.get(1).due()).isPresent().isEqualTo(calls.get(0).due());
+  }
+
+  /** Rule J15. */
+  @Test
+  public void operatorPausesAndResumesAJob() {
+    ElectionAdmin admin = bean(ElectionAdmin.class);
+    String id = record(YEARLY).id();
+    admin.pause(id);
+    assertThat(admin.overview().jobs())
+        .filteredOn(job -> job.record() != null && job.record().paused())
+        .extracting(Overview.Job::id)
+        .containsExactly(id);
+    admin.resume(id);
+    assertThat(record(YEARLY).paused()).isFalse();
+    assertThat(admin.overview().jobs())
+        .filteredOn(job -> job.id().equals(id))
+        .extracting(Overview.Job::mayRun)
+        .containsExactly(firesOnDemand());
   }
 
   @Test

@@ -39,6 +39,7 @@ class ElectionCommandLineTest {
         "pause",
         "resume",
         "elections",
+        "jobs",
         "run",
         "doctor",
         "simulate",
@@ -165,6 +166,20 @@ class ElectionCommandLineTest {
     assertThat(Ran.election("elect").err())
         .isEqualToIgnoringNewLines(
             "election: unknown command elect; the commands are cluster, status, watch,"
-                + " transfer, resign, pause, resume, members, elections, run, doctor, simulate, class-data, completion, help");
+                + " transfer, resign, pause, resume, members, elections, jobs, run, doctor, simulate, class-data, completion, help");
+  }
+
+  @Test
+  void mistypedWordGetsASuggestion() {
+    assertThat(Ran.election("stauts").err()).contains("stauts (did you mean status?)");
+    assertThat(Ran.election("elections", "relaese").err()).contains("did you mean release?");
+    assertThat(Ran.election("status", "--jsno").err()).contains("did you mean --json?");
+  }
+
+  @Test
+  void helpOfRunBeginsWithAnExampleAndEndsWithTheLogin() {
+    assertThat(Ran.election("run", "--help").out())
+        .containsSubsequence(
+            "Examples:", "Options:", "--election=", "--health-cmd", "--user", "--certificate");
   }
 }
