@@ -251,7 +251,7 @@ final class FakeNode {
               .put("leaseRemainingMs", leads && !drains ? LEASE_MS - sinceHeartbeat : 0)
               .put("paused", paused)
               .put("storage", "file")
-              .put("version", "0.2.0")
+              .put("version", "0.3.0")
               .putNull("impediment");
       if (drains) {
         json.put("draining", true);
