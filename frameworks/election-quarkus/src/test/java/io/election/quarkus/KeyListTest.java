@@ -47,13 +47,14 @@ class KeyListTest {
       return "entry(\"%s\", \"%s\")".formatted(name, defaultValue);
     }
 
-    String referenceRow() {
+    String referenceName() {
       String placeholder = name.equals("election.members") ? ".ID" : ".USER";
-      return "| `%s` | %s | %s |\n"
-          .formatted(
-              isMap ? name + placeholder : name,
-              defaultValue.isEmpty() ? "–" : "`" + defaultValue + "`",
-              markdown);
+      return isMap ? name + placeholder : name;
+    }
+
+    String referenceRow() {
+      String shownDefault = defaultValue.isEmpty() ? "–" : "`" + defaultValue + "`";
+      return "| `%s` | %s | %s |".formatted(referenceName(), shownDefault, markdown);
     }
 
     String springProperty() {
@@ -108,12 +109,21 @@ class KeyListTest {
             .collect(joining()));
   }
 
+  /** The page groups and orders the keys, and each row is generated. */
   @Test
   void referencePageIsUpToDate() throws IOException {
-    assertGenerated(
-        "../../docs/reference/configuration.md",
-        "(\\| `election\\..*\n)+",
-        keys().stream().map(Key::referenceRow).collect(joining()));
+    String page = "../../docs/reference/configuration.md";
+    List<Key> keys = keys();
+    Matcher rows =
+        Pattern.compile("(?m)^\\| `(election\\.[^`]*)`").matcher(Files.readString(Path.of(page)));
+
+    assertThat(rows.results().map(row -> row.group(1)))
+        .as("the keys in %s; each needs one row in the table of its mode", page)
+        .containsExactlyInAnyOrderElementsOf(keys.stream().map(Key::referenceName).toList());
+    for (Key key : keys) {
+      String row = "(?m)^\\| `" + Pattern.quote(key.referenceName()) + "`.*";
+      assertGenerated(page, row, key.referenceRow());
+    }
   }
 
   /** Compares the first match of {@code region} in the file. */
