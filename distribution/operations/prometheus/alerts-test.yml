@@ -415,6 +415,8 @@ tests:
         values: "1x20"
       - series: 'election_impediment{job="election", instance="b", node="2", kind="learning"}'
         values: "1x20"
+      - series: 'election_impediment{job="election", instance="c", node="3", kind="no-stable-leader"}'
+        values: "1x20"
     alert_rule_test:
       - eval_time: 1m
         alertname: ElectionNodeTakesNoPart
@@ -425,6 +427,11 @@ tests:
           - exp_labels: {job: election, node: "1", kind: told-to-stop, severity: warning}
             exp_annotations:
               summary: "Node 1 of election takes no part in elections: told-to-stop"
+              description: It runs, but cannot lead. Its status says why, and what to do.
+              runbook: docs/howto/monitor.md#electionnodetakesnopart
+          - exp_labels: {job: election, node: "3", kind: no-stable-leader, severity: warning}
+            exp_annotations:
+              summary: "Node 3 of election has no stable leader"
               description: It runs, but cannot lead. Its status says why, and what to do.
               runbook: docs/howto/monitor.md#electionnodetakesnopart
 

@@ -176,7 +176,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Node {{ $labels.node }} of {{ $labels.job }} takes no part in elections: {{ $labels.kind }}"
+          summary: "Node {{ $labels.node }} of {{ $labels.job }} {{ if eq $labels.kind `no-stable-leader` }}has no stable leader{{ else }}takes no part in elections: {{ $labels.kind }}{{ end }}"
           description: "It runs, but cannot lead. Its status says why, and what to do."
           runbook: docs/howto/monitor.md#electionnodetakesnopart
 

@@ -129,7 +129,12 @@ record Examination(List<ExaminedNode> nodes, Map<URI, String> silent) {
         answered.json().path("warnings").forEach(warning -> warnings.add(warning.asText()));
         samples.add(
             new Reading(
-                askedNanos, answeredNanos, answered.uptimeNanos(), answered.status(), warnings));
+                askedNanos,
+                answeredNanos,
+                answered.uptimeNanos(),
+                answered.status(),
+                warnings,
+                answered.json().at("/impediment/kind").asText()));
       }
     }
     return List.copyOf(samples);

@@ -21,6 +21,10 @@ record ExaminedNode(URI url, List<Reading> samples) {
     return samples.get(samples.size() - 1).warnings();
   }
 
+  String impedimentKind() {
+    return samples.get(samples.size() - 1).impedimentKind();
+  }
+
   int id() {
     return status().nodeId();
   }
@@ -40,15 +44,17 @@ record ExaminedNode(URI url, List<Reading> samples) {
    * @param answeredNanos when the answer had come
    * @param uptimeNanos what the node's election clock showed in between; null if it does not say
    * @param warnings what the node says about its settings
+   * @param impedimentKind empty if the node names none
    */
   record Reading(
       long askedNanos,
       long answeredNanos,
       @Nullable Long uptimeNanos,
       NodeStatus status,
-      List<String> warnings) {
+      List<String> warnings,
+      String impedimentKind) {
     Reading(long askedNanos, long answeredNanos, @Nullable Long uptimeNanos, NodeStatus status) {
-      this(askedNanos, answeredNanos, uptimeNanos, status, List.of());
+      this(askedNanos, answeredNanos, uptimeNanos, status, List.of(), "");
     }
 
     long roundTripNanos() {

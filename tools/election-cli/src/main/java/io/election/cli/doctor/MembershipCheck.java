@@ -1,5 +1,6 @@
 package io.election.cli.doctor;
 
+import io.election.cli.output.ImpedimentText;
 import io.election.cli.status.Voters;
 import io.election.client.NodeStatus.Member;
 import io.election.engine.Quorum;
@@ -83,11 +84,8 @@ final class MembershipCheck {
             node ->
                 Finding.fail(
                     "nodes",
-                    String.format(
-                        Locale.ROOT,
-                        "%s takes no part in elections: %s",
-                        node.name(),
-                        node.status().impediment().detail())))
+                    ImpedimentText.of(
+                        node.id(), node.impedimentKind(), node.status().impediment().detail())))
         .toList();
   }
 

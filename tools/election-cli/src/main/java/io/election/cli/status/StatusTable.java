@@ -1,6 +1,7 @@
 package io.election.cli.status;
 
 import io.election.cli.output.CommandFailure;
+import io.election.cli.output.ImpedimentText;
 import io.election.cli.output.Palette;
 import io.election.cli.output.Palette.Ink;
 import io.election.cli.output.TerminalText;
@@ -46,11 +47,8 @@ final class StatusTable {
         add(table, address, answered);
         NodeStatus.Impediment impediment = answered.status().impediment();
         if (impediment != null) {
-          notes.add(
-              "node "
-                  + answered.status().nodeId()
-                  + " takes no part in elections: "
-                  + impediment.detail());
+          String kind = answered.json().at("/impediment/kind").asText();
+          notes.add(ImpedimentText.of(answered.status().nodeId(), kind, impediment.detail()));
         }
       } else {
         Optional<String> id = idOf(reply, survey).map(String::valueOf);

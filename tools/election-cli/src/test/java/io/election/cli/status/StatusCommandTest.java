@@ -49,6 +49,14 @@ class StatusCommandTest {
         .endsWith("node 1 takes no part in elections: it is full moon");
   }
 
+  @Test
+  void nodeWithoutAStableLeaderIsNotSaidToTakeNoPart() throws Exception {
+    String url = nodes.answering(200, impeded("NO_STABLE_LEADER", "calls time out"));
+
+    assertThat(Ran.election("status", "--url", url).out().lines())
+        .contains("node 1 has no stable leader: calls time out");
+  }
+
   private static String impeded(String kind, String detail) {
     return ScriptedNodes.standing(1, 7)
         .replace(

@@ -152,6 +152,7 @@ function ownWords({ status, answeredAt }, now) {
     paused: status.paused,
     // Why it takes no part in elections; a node of an earlier version does not say.
     impediment: status.impediment?.detail ?? null,
+    impedimentKind: status.impediment?.kind ?? null,
     follows: status.role === 'FOLLOWER' ? status.leaderId : null,
     leads: status.isLeader,
     // Elected, but no majority has answered it yet.

@@ -86,9 +86,10 @@ export class Control {
     });
     this.#part('add').setAttribute('aria-disabled', add(null, this.#view, this.#base).refusal !== null);
     const refusals = [...new Set(this.#actions.map(({ refusal }) => refusal).filter(Boolean))];
+    const effect = member.impedimentKind === 'NO_STABLE_LEADER' ? 'has no stable leader' : 'takes no part in elections';
     const state =
       impediment !== null
-        ? `It takes no part in elections: ${impediment}`
+        ? `It ${effect}: ${impediment}`
         : refusals.map(sentence).join(' ') || 'Choose another node in the ring or in the table.';
     write(this.#part('state'), this.#part('outcome').textContent === '' ? state : '');
   }
