@@ -35,6 +35,19 @@ class ReleasedJsonTest {
       "token":"30064771073","since":"2026-01-01T00:00:00Z","waiting":2}\
       """;
 
+  private static final String OVERVIEW =
+      """
+      {"application":"orders","replica":"web-2","mayChange":true,"problems":[],"elections":[],
+       "jobs":[{"id":"orders/report","election":"orders","schedule":"cron 0 0 2 * * * UTC",
+        "recorded":true,"paused":false,"runRequested":false,"mayRun":true,
+        "nextDue":"2026-01-02T02:00:00Z","overdue":true,"problem":"is overdue",
+        "lastRun":{"replica":"web-1","due":"2026-01-01T02:00:00Z",
+         "started":"2026-01-01T02:00:00Z","attempt":1,"token":"7"},
+        "running":{"id":"run-1","alive":true},
+        "result":{"outcome":"FAILED","durationMs":12,"error":"no disk"},
+        "lastSuccess":"2025-12-30T02:00:01Z"}]}
+      """;
+
   private final ScriptedNodes nodes = new ScriptedNodes();
   private final Set<String> fields = new HashSet<>();
 
@@ -89,6 +102,16 @@ class ReleasedJsonTest {
     node.answers(
         "/elections", 200, "{\"elections\":[" + partition + "," + worker + "],\"next\":null}");
     run("elections partitions", "orders", "--url", leader);
+
+    ScriptedNode replica = nodes.node();
+    replica
+        .answers("/actuator/election/overview", 200, OVERVIEW)
+        .answers("/actuator/election/actions", 200, "{\"detail\":\"stored\"}");
+    run("jobs list", "--url", replica.url());
+    for (String command : List.of("jobs pause", "jobs resume", "jobs run", "jobs abandon")) {
+      run(command, "report", "--url", replica.url());
+    }
+    run("elections transfer", "orders", "web-2", "--url", replica.url());
 
     Baseline.ofProject().isKeptBy("json.txt", fields);
   }
