@@ -160,7 +160,7 @@ public interface ElectionKeys {
 
   /**
    * The access to a Quarkus application's jobs over HTTP: {@code none}, {@code read} or {@code
-   * write}. {@code auto} allows reading where the dashboard is served.
+   * write}. {@code auto} allows reading only in dev mode.
    */
   // Spring: unused
   @WithDefault("auto")

@@ -34,6 +34,7 @@ class IdleReplicaTest {
               classes -> classes.addClasses(Work.class, OfWorkers.class, JobBackend.class))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("quarkus.application.name", "shop")
+          .overrideConfigKey("election.dashboard", "true")
           .overrideConfigKey("election.etcd.endpoints[0]", "http://127.0.0.1:1")
           .overrideConfigKey("election.etcd.endpoints[1]", "http://127.0.0.1:2")
           .overrideConfigKey("quarkus.scheduler.enabled", "false")
@@ -93,7 +94,7 @@ class IdleReplicaTest {
   }
 
   @Test
-  void jobsAreNeitherShownNorChangedByDefault() {
+  void dashboardKeyAloneNeitherShowsNorChangesJobs() {
     RestAssured.get("/election/overview").then().statusCode(403);
     RestAssured.get("/election/index.html").then().statusCode(404);
     var answer =

@@ -2,6 +2,7 @@ package io.election.quarkus.runtime;
 
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
+import io.quarkus.runtime.LaunchMode;
 import java.util.Locale;
 import org.eclipse.microprofile.config.Config;
 
@@ -14,12 +15,12 @@ enum ControlAccess {
   /** Reads the key, and refuses any other value. */
   static ControlAccess of(Config config) {
     return StartRefused.translate(
-        () -> KeyValues.unchecked(config).value("election.control", text -> parse(text, config)));
+        () -> KeyValues.unchecked(config).value("election.control", ControlAccess::parse));
   }
 
-  private static ControlAccess parse(String text, Config config) {
+  private static ControlAccess parse(String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
-      case "auto" -> DashboardRoute.isWanted(config) ? READ : NONE;
+      case "auto" -> LaunchMode.current() == LaunchMode.DEVELOPMENT ? READ : NONE;
       case "none" -> NONE;
       case "read" -> READ;
       case "write" -> WRITE;

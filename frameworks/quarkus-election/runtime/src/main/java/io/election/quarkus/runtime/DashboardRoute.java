@@ -23,7 +23,7 @@ public class DashboardRoute {
     this.config = config;
   }
 
-  static boolean isWanted(Config config) {
+  private static boolean isWanted(Config config) {
     return LaunchMode.current() == LaunchMode.DEVELOPMENT
         || config.getOptionalValue("election.dashboard", Boolean.class).orElse(false);
   }
