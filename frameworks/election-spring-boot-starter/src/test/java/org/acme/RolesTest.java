@@ -78,6 +78,11 @@ class RolesTest {
 
   static class Shop {
     @Bean
+    ApplicationListener<?> unrelatedListener() {
+      return event -> {};
+    }
+
+    @Bean
     @Profile("!web")
     Jobs jobs() {
       return new Jobs();
@@ -162,6 +167,22 @@ class RolesTest {
     void acquired() {}
   }
 
+  static class FiltersEvents {
+    boolean hasLed;
+
+    @EventListener
+    void any(Object event) {
+      hasLed |= event instanceof LeadershipAcquired;
+    }
+  }
+
+  static class RegistersListener {
+    RegistersListener(ConfigurableApplicationContext context) {
+      context.addApplicationListener(
+          ApplicationListener.forPayload((LeadershipAcquired event) -> {}));
+    }
+  }
+
   static class ListensByLambda {
     @Bean
     ApplicationListener<PayloadApplicationEvent<LeadershipAcquired>> listener() {
@@ -178,6 +199,8 @@ class RolesTest {
         LazyBean.class,
         Listens.class,
         ListensByLambda.class,
+        FiltersEvents.class,
+        RegistersListener.class,
         LifecycleTest.SlowWork.class
       })
   void otherUsesCampaignBeforeTheirFirstCall(Class<?> bean) {

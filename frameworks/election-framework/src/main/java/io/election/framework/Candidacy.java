@@ -4,6 +4,9 @@ import io.election.api.Election;
 import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
 import io.election.api.Registration;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,6 +37,25 @@ public final class Candidacy {
   /** Returns whether a generic signature names an election, its monitor or one of its events. */
   public static boolean isUsedBy(String signature) {
     return TYPES.matcher(signature).find();
+  }
+
+  /**
+   * Returns whether the code of a listener names an event of elections, as an {@code instanceof}
+   * does. For a lambda, it reads the enclosing class.
+   */
+  public static boolean readsEvents(Class<?> listener) {
+    String file =
+        "/" + listener.getName().replaceFirst("\\$\\$.*", "").replace('.', '/') + ".class";
+    try (InputStream code = listener.getResourceAsStream(file)) {
+      String text =
+          code == null ? "" : new String(code.readAllBytes(), StandardCharsets.ISO_8859_1);
+      return Stream.concat(
+              Stream.of(ElectionEvent.class),
+              Stream.of(ElectionEvent.class.getPermittedSubclasses()))
+          .anyMatch(event -> text.contains(event.getName().replace('.', '/')));
+    } catch (IOException unreadable) {
+      return false;
+    }
   }
 
   /** Reports a use. It has no effect on an election of the application's own. */

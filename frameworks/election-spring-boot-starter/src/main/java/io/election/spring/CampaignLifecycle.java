@@ -3,9 +3,11 @@ package io.election.spring;
 import io.election.api.Election;
 import io.election.api.Registration;
 import io.election.framework.Candidacy;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.support.AbstractApplicationContext;
 
 /**
  * Starts last and stops first, so the application campaigns only while all of it runs. It also
@@ -36,6 +38,12 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
     if (publishing == null && election != null) {
       // Not earlier: Spring registers the @EventListener methods after it has made all beans.
       publishing = Candidacy.relay(election, events::publishEvent);
+      if (Candidacy.isIdle(election)
+          && events instanceof AbstractApplicationContext context
+          && List.copyOf(context.getApplicationListeners()).stream()
+              .anyMatch(ForeseenWork::readsEvents)) {
+        Candidacy.use(election);
+      }
     }
     holder.start();
     isRunning = true;

@@ -12,6 +12,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -19,6 +20,8 @@ import org.springframework.beans.factory.CannotLoadBeanClassException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -148,11 +151,30 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   private static boolean usesElection(Method method) {
     EventListener listener =
         AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+    if (listener != null
+        && Stream.of(method.getParameterTypes())
+            .anyMatch(type -> type.isAssignableFrom(PayloadApplicationEvent.class))
+        && Candidacy.readsEvents(method.getDeclaringClass())) {
+      return true;
+    }
     return !method.isSynthetic()
         && !AnnotatedElementUtils.hasAnnotation(method, Bean.class)
         && Candidacy.isUsedBy(
             method.toGenericString()
                 + (listener == null ? "" : Arrays.toString(listener.classes())));
+  }
+
+  /** Returns whether a listener, which need not be a bean, handles the events of an election. */
+  static boolean readsEvents(Object listener) {
+    Class<?> type = listener.getClass();
+    // ApplicationListener.forPayload wraps the application's consumer.
+    if (type.getNestHost() == ApplicationListener.class) {
+      return Stream.of(type.getDeclaredFields())
+          .filter(field -> field.getType() == Consumer.class && field.trySetAccessible())
+          .flatMap(field -> Stream.ofNullable(ReflectionUtils.getField(field, listener)))
+          .anyMatch(ForeseenWork::readsEvents);
+    }
+    return isOfApplication(type) && Candidacy.readsEvents(type);
   }
 
   private static boolean isOfApplication(Class<?> type) {
