@@ -112,6 +112,20 @@ class ConsumersTest {
   }
 
   @Test
+  void configurationTellsBroadcastFromSharedSubscription() {
+    String channels = "mp.messaging.incoming.";
+    assertThat(
+            deployments.refusal(
+                List.of(OfConnector.class),
+                channels + "raw.connector=smallrye-mqtt",
+                channels + "raw.topic=prices",
+                channels + "orders.connector=smallrye-mqtt",
+                channels + "orders.topic=$share/shop/orders"))
+        .contains("direct()")
+        .doesNotContain("processed()");
+  }
+
+  @Test
   void localBroadcastAndThrowingConsumersAreAccepted() {
     assertThat(deployments.startWithFakes(List.of(Harmless.class, OfTopic.class)).isRunning())
         .isTrue();

@@ -557,8 +557,26 @@ class MessageListenersTest {
   void consumerThatCannotBeControlledIsRefused(List<Class<?>> own, String remedy) {
     List<Class<?>> all = new ArrayList<>(beans(Contexts.Fake.class, own.get(0)));
     all.addAll(own);
-    assertThat(contexts.refusal(all, "queue=" + queue))
+    assertThat(contexts.refusal(all, "queue=" + queue, "spring.cloud.stream.default.group=shop"))
         .contains(own.get(0).getName(), "would drop its messages", remedy, "@ReceivesBroadcast");
+  }
+
+  @Test
+  void boundFunctionIsBroadcastUnlessItHasGroup() {
+    List<Class<?>> beans =
+        List.of(Contexts.Fake.class, Functions.class, BindableFunctionProxyFactory.class);
+    String bindings = "spring.cloud.stream.bindings.";
+
+    assertThat(contexts.start(beans, bindings + "other-in-0.group=shop").isRunning()).isTrue();
+    assertThat(contexts.refusal(beans, bindings + "priceSink-in-0.group=shop"))
+        .contains("would drop its messages");
+  }
+
+  static class Functions {
+    @Bean
+    Sink priceSink() {
+      return new Sink();
+    }
   }
 
   @Lazy

@@ -99,7 +99,7 @@ final class CdiApplication {
 
   /** Returns one line for each use that is refused. */
   List<String> problems() {
-    List<String> problems = new ArrayList<>(found.problems());
+    List<String> problems = new ArrayList<>(found.problems(keys));
     for (Map.Entry<String, String> name : found.names().entrySet()) {
       try {
         expanded(name.getKey());

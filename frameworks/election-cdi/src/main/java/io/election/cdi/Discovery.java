@@ -7,6 +7,7 @@ import io.election.api.MembersControl;
 import io.election.api.admin.ElectionAdmin;
 import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
+import io.election.member.keys.KeySource;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -125,7 +126,12 @@ final class Discovery {
   }
 
   synchronized void addObserver(ObserverMethod<?> observer) {
-    addUse(observer.getObservedType(), observer.getObservedQualifiers());
+    boolean filtersEvents =
+        observer.getObservedType().equals(Object.class)
+            && Candidacy.readsEvents(observer.getBeanClass());
+    addUse(
+        filtersEvents ? Election.class : observer.getObservedType(),
+        observer.getObservedQualifiers());
     nameAmong(observer.getObservedQualifiers())
         .ifPresent(name -> names.putIfAbsent(name, observer.getBeanClass().getName()));
   }
@@ -145,11 +151,14 @@ final class Discovery {
     return Optional.ofNullable(views.get(type));
   }
 
-  synchronized List<String> problems() {
+  synchronized List<String> problems(KeySource keys) {
     classes.values().stream()
         .flatMap(List::stream)
         .filter(use -> MessageRules.wouldDrop(use.annotation()))
-        .flatMap(use -> MessageRules.problem(use.bean(), use.method(), classes.keySet()).stream())
+        .flatMap(
+            use ->
+                MessageRules.problem(use.bean(), use.method(), classes.keySet(), keys::rawValue)
+                    .stream())
         .forEach(problems::add);
     return List.copyOf(problems);
   }

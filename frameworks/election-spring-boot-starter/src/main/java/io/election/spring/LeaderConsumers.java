@@ -146,7 +146,10 @@ final class LeaderConsumers
                         }));
     // A delivery does not tell its container, so all containers of a method are treated alike.
     Set<Use> competing = new HashSet<>();
-    all.stream().filter(each -> !each.isBroadcast()).map(this::uses).forEach(competing::addAll);
+    all.stream()
+        .filter(each -> !each.isBroadcast(new Broadcasts(context)))
+        .map(this::uses)
+        .forEach(competing::addAll);
     competing.removeIf(ListenerMethods::receivesBroadcast);
     for (ListenerContainer container : all) {
       List<Use> uses = uses(container);

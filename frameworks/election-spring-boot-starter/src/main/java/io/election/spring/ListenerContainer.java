@@ -108,14 +108,22 @@ record ListenerContainer(SmartLifecycle lifecycle) {
   }
 
   /** Returns whether each replica certainly has a subscription of its own. */
-  boolean isBroadcast() {
+  boolean isBroadcast(Broadcasts broadcasts) {
     if (is(JMS + BASE)) {
       return isOn("pubSubDomain") && !isOn("subscriptionDurable") && !isOn("subscriptionShared");
+    }
+    if (is(KAFKA + BASE)) {
+      Object override = get("containerProperties.kafkaConsumerProperties[group.id]");
+      // Without a group, each consumer reads the partitions that it is assigned.
+      return override == null
+          && (get("groupId") instanceof String group
+              ? handlers().stream().allMatch(each -> broadcasts.isOwnGroup(group, each.method()))
+              : get("containerProperties.topicPartitions") != null);
     }
     return is(RABBIT + BASE)
         && get("queueNames") instanceof String[] queues
         && queues.length > 0
-        && Stream.of(queues).allMatch(queue -> queue.matches("|(spring|amq)\\.gen-.*"));
+        && Stream.of(queues).allMatch(broadcasts::isOwnQueue);
   }
 
   /** Returns the reason and the remedy if a stop would lose or withhold messages. */

@@ -20,8 +20,7 @@ final class ListenerMethods {
   private static final Pattern WITH_REGISTRY =
       Pattern.compile("(Jms|Rabbit|Kafka)(Listener|Handler)");
   private static final Pattern OTHER =
-      Pattern.compile(
-          "(Amqp|Pulsar|ReactivePulsar|Sqs|ServiceBus|EventHubs)(Listener|Handler|Reader)");
+      Pattern.compile("(Amqp|Pulsar|ReactivePulsar|Sqs|ServiceBus|EventHubs)(Listener|Handler)");
   private static final Pattern INTEGRATION =
       Pattern.compile("ServiceActivator|Transformer|Filter|Router|Splitter|Aggregator");
 
@@ -58,12 +57,15 @@ final class ListenerMethods {
         "(Jms|Amqp|Kafka|Mqtt|RabbitStream|PubSub|Sqs|Kinesis|ServiceBus|EventHubs|RedisQueue)\\w*(MessageDriven\\w+|Inbound(ChannelAdapter|Gateway)|(Message|Polling)Source)|Abstract(Jms|Amqp|Kafka)Channel");
   }
 
-  /** Spring Cloud Stream binds the listed functions, or else the only one. */
+  /**
+   * Spring Cloud Stream binds the listed functions, or else the only one. Broadcasts do not count.
+   */
   private static boolean isBound(String name, ApplicationContext context) {
     String functions =
         context.getEnvironment().getProperty("spring.cloud.function.definition", name);
     return List.of(functions.split("[;|,\\s]+")).contains(name)
-        && has(context, "BindableFunctionProxyFactory");
+        && has(context, "BindableFunctionProxyFactory")
+        && !new Broadcasts(context).isAnonymousBinding(name);
   }
 
   private static boolean overrides(Use use, String type, String method) {

@@ -11,8 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the methods that receive messages from outside the process. A follower must not skip
@@ -75,8 +78,13 @@ public final class MessageRules {
    * way to stop a consumer.
    *
    * @param beans the classes of all beans, which may feed the method's channel
+   * @param keys returns a configured value with its placeholders
    */
-  public static Optional<String> problem(Class<?> bean, Method method, Collection<Class<?>> beans) {
+  public static Optional<String> problem(
+      Class<?> bean,
+      Method method,
+      Collection<Class<?>> beans,
+      Function<String, @Nullable String> keys) {
     if (method.isAnnotationPresent(ReceivesBroadcast.class)
         || bean.isAnnotationPresent(ReceivesBroadcast.class)) {
       return Optional.empty();
@@ -87,7 +95,7 @@ public final class MessageRules {
             : isListener(bean, method)
                 || values(method, "io.quarkus.vertx.ConsumeEvent", "local")
                     .anyMatch("false"::equals)
-                || readsConnector(method, beans, new HashSet<>());
+                || readsConnector(method, beans, keys, new HashSet<>());
     return isConsumer ? Optional.of(refusal(bean, method)) : Optional.empty();
   }
 
@@ -110,7 +118,10 @@ public final class MessageRules {
    * A channel that no bean feeds is a connector's. A processor passes acknowledgements upstream.
    */
   private static boolean readsConnector(
-      AnnotatedElement reader, Collection<Class<?>> beans, Set<String> seen) {
+      AnnotatedElement reader,
+      Collection<Class<?>> beans,
+      Function<String, @Nullable String> keys,
+      Set<String> seen) {
     for (String channel : values(reader, MESSAGING + "Incoming", "value").toList()) {
       List<AnnotatedElement> sources =
           beans.stream()
@@ -118,13 +129,47 @@ public final class MessageRules {
               .flatMap(MessageRules::members)
               .filter(member -> feeds(member, channel))
               .toList();
-      if (sources.isEmpty()
+      if ((sources.isEmpty() && !isBroadcast(channel, keys))
           || (seen.add(channel)
-              && sources.stream().anyMatch(source -> readsConnector(source, beans, seen)))) {
+              && sources.stream().anyMatch(source -> readsConnector(source, beans, keys, seen)))) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Reads values as they are written, because a placeholder may resolve otherwise at run time. */
+  private static boolean isBroadcast(String channel, Function<String, @Nullable String> keys) {
+    String own = "mp.messaging.incoming." + channel + ".";
+    String connector = firstOf(keys, own + "connector");
+    String shared = "mp.messaging.connector." + connector + ".";
+    UnaryOperator<String> attribute = name -> firstOf(keys, own + name, shared + name);
+    return switch (connector) {
+      case "smallrye-in-memory" -> true;
+      case "smallrye-kafka" ->
+          isRandom(firstOf(keys, own + "group.id", shared + "group.id", "kafka.group.id"));
+      // A shared subscription begins with $share or $queue.
+      case "smallrye-mqtt" -> !attribute.apply("topic").contains("$");
+      case "smallrye-jms" ->
+          attribute.apply("destination-type").equals("topic")
+              && attribute.apply("durable").matches("|false");
+      default ->
+          Stream.of("group.id", "queue.name", "subscriptionName")
+              .map(attribute)
+              .anyMatch(MessageRules::isRandom);
+    };
+  }
+
+  /** After a colon, the random value is only a default. */
+  private static boolean isRandom(String written) {
+    return written.contains("${quarkus.uuid}") && !written.contains(":");
+  }
+
+  private static String firstOf(Function<String, @Nullable String> keys, String... names) {
+    return Stream.of(names)
+        .flatMap(name -> Stream.ofNullable(keys.apply(name)))
+        .findFirst()
+        .orElse("");
   }
 
   private static boolean feeds(AnnotatedElement member, String channel) {

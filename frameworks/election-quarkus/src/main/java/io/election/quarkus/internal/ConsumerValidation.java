@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.jspecify.annotations.Nullable;
 
 /** Fails the build if a follower would drop messages, with or without the Quarkus extension. */
 public class ConsumerValidation implements BuildCompatibleExtension {
@@ -70,6 +72,10 @@ public class ConsumerValidation implements BuildCompatibleExtension {
                     .findFirst());
   }
 
+  private static @Nullable String written(String key) {
+    return ConfigProvider.getConfig().getConfigValue(key).getRawValue();
+  }
+
   /** Reports each refused method. */
   @Validation
   public void validate(Messages messages) {
@@ -77,7 +83,8 @@ public class ConsumerValidation implements BuildCompatibleExtension {
         (bean, methods) ->
             methods.forEach(
                 method ->
-                    MessageRules.problem(bean, method, skipped.keySet())
+                    MessageRules.problem(
+                            bean, method, skipped.keySet(), ConsumerValidation::written)
                         .ifPresent(messages::error)));
   }
 }

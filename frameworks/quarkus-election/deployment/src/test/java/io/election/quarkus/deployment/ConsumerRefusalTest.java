@@ -29,6 +29,8 @@ class ConsumerRefusalTest {
       new QuarkusUnitTest()
           .withApplicationRoot(
               classes -> classes.addClasses(Exclusive.class, Orders.class, Ticks.class))
+          .overrideConfigKey("mp.messaging.incoming.rates.group.id", "shop-${quarkus.uuid}")
+          .overrideConfigKey("mp.messaging.incoming.orders.group.id", "${GROUP:${quarkus.uuid}}")
           .assertException(
               refusal ->
                   assertThat(
@@ -55,6 +57,9 @@ class ConsumerRefusalTest {
 
     @ConsumeEvent("local")
     void localEvent(String text) {}
+
+    @Incoming("rates")
+    void ofOwnGroup(String text) {}
 
     @Incoming("ticks")
     void localChannel(String text) {}
