@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Four nodes change from {@code rest} to {@code stream} and back, one at a time, and each leads
- * after its change. The fifth runs the jar that {@code -Dreleased.jar} names, and leads too.
- * Without that property it runs this jar, which tests the procedure alone.
+ * after its change. The fifth runs the jar that {@code -Dreleased.jar} names, and leads too. That
+ * jar must accept {@code stream}, as 0.2.0 does. Without the property it runs this jar.
  */
 @Tag("faults")
 @Tag("long")
@@ -43,8 +43,8 @@ class TransportChangeIT {
       cluster.judge();
       for (int id : Cluster.without(OLD)) {
         assertThat(cluster.node(id).output())
-            .as("nodes of this version take the upgrade")
-            .doesNotContainPattern("calls node [1-4] by the transport rest");
+            .as("nodes of both versions take the upgrade")
+            .doesNotContainPattern("calls node [1-5] by the transport rest");
       }
     }
   }
