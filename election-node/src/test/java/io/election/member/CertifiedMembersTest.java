@@ -139,10 +139,9 @@ class CertifiedMembersTest {
             Optional.empty(),
             null,
             null);
-    PeerSecurity security = new PeerSecurity(Optional.empty(), Optional.empty(), node);
     return StreamTransport.open(
         new TransportSettings(
-            9, List.of(), Awaiting.LIMIT, Awaiting.LIMIT, security, LastWords.OFF),
+            9, List.of(), Awaiting.LIMIT, Awaiting.LIMIT, PeerSecurity.NONE, LastWords.OFF),
         node,
         "",
         InetAddress::getAllByName);
@@ -155,5 +154,11 @@ class CertifiedMembersTest {
       Optional<ElectionMonitor> monitor,
       PeerRequestHandler peerRequests,
       NamedRequestHandler namedRequests)
-      implements LocalNode, KnownMembers {}
+      implements LocalNode, KnownMembers {
+
+    @Override
+    public KnownMembers knownMembers() {
+      return this;
+    }
+  }
 }

@@ -10,9 +10,9 @@ import javax.net.ssl.SSLContext;
 /**
  * The node in this process, for a transport that receives messages itself.
  *
- * <p>A transport is opened before the engine exists. So it may call {@link #listenAddress} and
- * {@link #tls} at once, and the other methods only from {@link PeerTransport#prepare} on. Any
- * thread may call them.
+ * <p>A transport is opened before the engine exists. So it may call {@link #listenAddress}, {@link
+ * #knownMembers} and {@link #tls} at once, and the other methods only from {@link
+ * PeerTransport#prepare} on. Any thread may call them.
  */
 public interface LocalNode {
 
@@ -26,6 +26,11 @@ public interface LocalNode {
    * @see MemberTlsFiles
    */
   Optional<Supplier<SSLContext>> tls();
+
+  /** The current members, and the certificates that identify them. */
+  default KnownMembers knownMembers() {
+    return KnownMembers.ANY;
+  }
 
   /** Takes the requests of other members. */
   PeerRequestHandler peerRequests();

@@ -7,20 +7,13 @@ import java.util.Optional;
  * with both, a message has to pass both.
  *
  * @param tlsConfiguration the name of the TLS configuration that holds this member's certificate
- *     and those whom it trusts
+ *     and those whom it trusts; {@link LocalNode#knownMembers} matches certificates with members
  * @param sharedSecret signs every message
- * @param members says whose a certificate is
  */
-public record PeerSecurity(
-    Optional<String> tlsConfiguration, Optional<SharedSecret> sharedSecret, KnownMembers members) {
+public record PeerSecurity(Optional<String> tlsConfiguration, Optional<SharedSecret> sharedSecret) {
 
   /** Whoever reaches the transport is believed. */
   public static final PeerSecurity NONE = new PeerSecurity(Optional.empty(), Optional.empty());
-
-  /** Security in which a certificate names its member as {@code node-ID}. */
-  public PeerSecurity(Optional<String> tlsConfiguration, Optional<SharedSecret> sharedSecret) {
-    this(tlsConfiguration, sharedSecret, KnownMembers.ANY);
-  }
 
   /** Whether anybody has to prove who they are. */
   public boolean isNone() {

@@ -67,6 +67,7 @@ public final class MemberRuntime implements AutoCloseable {
   private final PeerWatch monitor;
   private final FoundingWatch founding;
   private final NodeConfiguration configuration;
+  private final MemberIdentities identities;
   private final Optional<Reloading<SSLContext>> tls;
   private final boolean listensFirst;
   private final Duration releasePatience;
@@ -101,7 +102,12 @@ public final class MemberRuntime implements AutoCloseable {
     }
     NodeTokenFloor floor = new NodeTokenFloor(configuration.tokenFloor());
     this.configuration = configuration;
-    KnownMembers known = configuration.security().members();
+    identities =
+        new MemberIdentities(
+            configuration.clusterId(),
+            configuration.members(),
+            configuration.join(),
+            configuration.security().sharedSecret().isPresent());
     Optional<Reloading<SSLContext>> openedTls = Optional.empty();
     PeerTransport openedTransport = null;
     ElectionStore openedStore = null;
@@ -123,7 +129,7 @@ public final class MemberRuntime implements AutoCloseable {
                 configuration
                     .endpoint()
                     .tls()
-                    .map(files -> files.open(configuration.nodeId(), known));
+                    .map(files -> files.open(configuration.nodeId(), identities));
         transport =
             openedTransport =
                 transportFactory.open(configuration.transportSettings(), new Receiver());
@@ -157,9 +163,7 @@ public final class MemberRuntime implements AutoCloseable {
               metrics.electionMeter(),
               random,
               application);
-      if (known instanceof MemberIdentities identities) {
-        identities.follow(loop::configuration);
-      }
+      identities.follow(loop::configuration);
       warmUp =
           configuration.warmsUp()
               ? new EngineWarmUp(configuration.nodeId(), transport, loop.election())
@@ -420,6 +424,11 @@ public final class MemberRuntime implements AutoCloseable {
 
   /** This node as its transport sees it. */
   private final class Receiver implements LocalNode, OperatedNode {
+
+    @Override
+    public KnownMembers knownMembers() {
+      return identities;
+    }
 
     @Override
     public ElectionMonitor fullMonitor() {

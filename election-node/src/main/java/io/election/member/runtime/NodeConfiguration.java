@@ -111,18 +111,13 @@ public record NodeConfiguration(
     keys.flag("election.security.open-steering");
     keys.flag("election.dashboard");
     Optional<SharedSecret> secret = isAlone ? Optional.empty() : keys.sharedSecret();
+    PeerSecurity security = new PeerSecurity(tls, secret);
     try {
-      List<String> join = isAlone ? List.of() : keys.join();
-      PeerSecurity security =
-          new PeerSecurity(
-              tls,
-              secret,
-              new MemberIdentities(clusterId(keys), members, join, secret.isPresent()));
       return new NodeConfiguration(
           clusterId(keys),
           self.id(),
           members,
-          join,
+          isAlone ? List.of() : keys.join(),
           founding(keys, isAlone),
           (forgets ? PATIENT : timings(keys)).withDrainTimeout(keys.drainTimeout()),
           isAlone ? 1 : priority(keys),

@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,8 +77,7 @@ class NodeConfigurationTest {
                 false,
                 "file",
                 "rest",
-                new PeerSecurity(
-                    Optional.empty(), Optional.empty(), configuration.security().members()),
+                PeerSecurity.NONE,
                 false,
                 LastWords.OFF,
                 Path.of("data", "node-2"),

@@ -1,6 +1,7 @@
 package io.election.transport.stream;
 
 import io.election.api.Member;
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.TransportSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -20,6 +21,7 @@ record Dialer(
     Reactor reactor,
     TransportSettings settings,
     Optional<Supplier<SSLContext>> tls,
+    KnownMembers members,
     String pathPrefix,
     StreamTransport.Resolver resolver) {
 

@@ -88,7 +88,7 @@ final class InboundConnections {
       long heapBytes) {
     this.self = settings.nodeId();
     this.secret = settings.security().sharedSecret();
-    this.members = settings.security().members();
+    this.members = node.knownMembers();
     this.node = node;
     this.clock = clock;
     this.wallClock = wallClock;

@@ -4,6 +4,7 @@ import io.election.api.internal.OperatedNode;
 import io.election.api.internal.OperatorRoutes;
 import io.election.api.internal.OperatorSignature;
 import io.election.api.json.JsonValue;
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.SharedSecret;
@@ -37,6 +38,7 @@ final class OperatorPort {
 
   private final OperatedNode node;
   private final PeerSecurity security;
+  private final KnownMembers members;
   private final LongSupplier clock;
 
   /** When each unused challenge was issued, oldest first. */
@@ -45,9 +47,10 @@ final class OperatorPort {
   /** A request without its body. */
   record Request(String method, String path, HttpHead head, boolean readsStatus) {}
 
-  OperatorPort(OperatedNode node, PeerSecurity security, LongSupplier clock) {
+  OperatorPort(OperatedNode node, PeerSecurity security, KnownMembers members, LongSupplier clock) {
     this.node = node;
     this.security = security;
+    this.members = members;
     this.clock = clock;
   }
 
@@ -104,7 +107,7 @@ final class OperatorPort {
 
   private boolean isOfMember(MemberCertificate shown) {
     return node.fullMonitor().status().members().stream()
-        .anyMatch(member -> security.members().identifies(shown, member.id()));
+        .anyMatch(member -> members.identifies(shown, member.id()));
   }
 
   private boolean isSigned(Request request, byte[] body, SharedSecret secret) {

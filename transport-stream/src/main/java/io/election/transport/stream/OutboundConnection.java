@@ -1,7 +1,6 @@
 package io.election.transport.stream;
 
 import io.election.api.Member;
-import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,14 +85,15 @@ final class OutboundConnection implements SocketWire.Endpoint {
             "Host: " + peer.address(),
             "Connection: upgrade",
             "Upgrade: " + StreamTransport.PROTOCOL,
-            StreamTransport.HEADER + ": " + offer.toHeader(dialer.settings().security().members()),
+            StreamTransport.HEADER + ": " + offer.toHeader(dialer.members()),
             "\r\n");
     socket.write(StandardCharsets.US_ASCII.encode(request));
   }
 
   private void requirePeer(Optional<MemberCertificate> shown) throws SSLException {
-    KnownMembers members = dialer.settings().security().members();
-    if (shown.filter(certificate -> members.identifies(certificate, peer.id())).isEmpty()) {
+    if (shown
+        .filter(certificate -> dialer.members().identifies(certificate, peer.id()))
+        .isEmpty()) {
       throw new SSLPeerUnverifiedException(
           String.format(
               Locale.ROOT,

@@ -52,7 +52,9 @@ final class PortListener {
     this.node = node;
     this.inbound = inbound;
     operators =
-        node instanceof OperatedNode own ? new OperatorPort(own, security, reactor::now) : null;
+        node instanceof OperatedNode own
+            ? new OperatorPort(own, security, node.knownMembers(), reactor::now)
+            : null;
     if (address.isUnresolved()) {
       throw new UnknownHostException("the host name cannot be resolved");
     }

@@ -102,7 +102,7 @@ public final class StreamTransport implements PeerTransport {
     this.settings = settings;
     members = settings.peers();
     reactor = new Reactor("election-stream-" + settings.nodeId(), this::sweep);
-    dialer = new Dialer(reactor, settings, node.tls(), pathPrefix, resolver);
+    dialer = new Dialer(reactor, settings, node.tls(), node.knownMembers(), pathPrefix, resolver);
     inbound =
         new InboundConnections(settings, node, reactor::now, Instant::now, this::memberConnected);
     InetSocketAddress address = node.listenAddress().orElse(null);

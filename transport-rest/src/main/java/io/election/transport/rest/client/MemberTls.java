@@ -2,9 +2,9 @@ package io.election.transport.rest.client;
 
 import io.election.api.Member;
 import io.election.api.file.Pem;
-import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.TransportSettings;
+import io.election.transport.rest.security.PeerIdentities;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.vertx.core.Vertx;
@@ -42,15 +42,12 @@ class MemberTls {
   /** The latest state of each configuration that has passed the checks. */
   private final Map<String, TlsConfiguration> inUse = new ConcurrentHashMap<>();
 
-  private volatile KnownMembers members = KnownMembers.ANY;
+  private final PeerIdentities identities;
 
-  MemberTls(TlsConfigurationRegistry registry, Vertx vertx) {
+  MemberTls(TlsConfigurationRegistry registry, Vertx vertx, PeerIdentities identities) {
     this.registry = registry;
     this.vertx = vertx;
-  }
-
-  void identifyBy(KnownMembers known) {
-    members = known;
+    this.identities = identities;
   }
 
   /**
@@ -67,7 +64,7 @@ class MemberTls {
                 new PeerTlsConfiguration(
                     usable(name, settings.nodeId()),
                     peer.id(),
-                    members,
+                    identities.members(),
                     settings.rpcTimeout(),
                     vertx));
   }
@@ -205,7 +202,7 @@ class MemberTls {
     return own(tls).stream()
         .map(MemberCertificate::new)
         .sorted(Comparator.comparing(certificate -> !certificate.names(nodeId)))
-        .filter(certificate -> members.acceptOwn(certificate, nodeId))
+        .filter(certificate -> identities.members().acceptOwn(certificate, nodeId))
         .findFirst();
   }
 

@@ -7,6 +7,7 @@ import io.election.api.transport.TransportSettings;
 import io.election.http.access.Endpoints;
 import io.election.http.access.MemberPrincipal;
 import io.election.http.access.TlsFiles;
+import io.election.transport.rest.security.PeerIdentities;
 import io.election.transport.stream.StreamTransport;
 import io.quarkus.tls.CertificateUpdatedEvent;
 import io.vertx.core.Vertx;
@@ -35,6 +36,7 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
   private final Event<CertificateUpdatedEvent> updates;
   private final StreamRoute route;
   private final MemberPrincipal principal;
+  private final PeerIdentities identities;
 
   RestPeerTransportFactory(
       PeerEventLoop eventLoop,
@@ -42,7 +44,9 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
       Config config,
       Event<CertificateUpdatedEvent> updates,
       StreamRoute route,
-      MemberPrincipal principal) {
+      MemberPrincipal principal,
+      PeerIdentities identities) {
+    this.identities = identities;
     this.route = route;
     this.principal = principal;
     this.eventLoop = eventLoop;
@@ -75,6 +79,7 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
   }
 
   PeerTransport openBoth(TransportSettings settings, LocalNode node, boolean prefersStream) {
+    identities.follow(node.knownMembers());
     RestPeerTransport rest = openRest(settings);
     try {
       Optional<Supplier<SSLContext>> context =
@@ -120,7 +125,6 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
     if (configuration.isEmpty()) {
       return start(settings);
     }
-    tls.identifyBy(settings.security().members());
     String name = configuration.get();
     TlsFiles files = new TlsFiles(config, name);
     watches.add(

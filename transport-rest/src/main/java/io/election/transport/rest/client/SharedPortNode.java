@@ -2,6 +2,7 @@ package io.election.transport.rest.client;
 
 import io.election.api.ElectionMonitor;
 import io.election.api.named.NamedRequestHandler;
+import io.election.api.transport.KnownMembers;
 import io.election.api.transport.LocalNode;
 import io.election.api.transport.PeerRequestHandler;
 import java.net.InetSocketAddress;
@@ -19,6 +20,11 @@ import javax.net.ssl.SSLContext;
 record SharedPortNode(
     LocalNode node, Optional<Supplier<SSLContext>> tls, boolean takesNamed, boolean protectsReads)
     implements LocalNode {
+
+  @Override
+  public KnownMembers knownMembers() {
+    return node.knownMembers();
+  }
 
   @Override
   public Optional<InetSocketAddress> listenAddress() {

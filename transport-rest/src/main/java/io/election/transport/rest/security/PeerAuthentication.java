@@ -1,6 +1,5 @@
 package io.election.transport.rest.security;
 
-import io.election.api.transport.KnownMembers;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.Refusal;
@@ -23,7 +22,7 @@ public class PeerAuthentication {
 
   private final int self;
   private final boolean certificates;
-  private final KnownMembers members;
+  private final PeerIdentities identities;
 
   /** Follows its file; empty if members do not sign. */
   private final Optional<SharedSecret> secret;
@@ -34,10 +33,11 @@ public class PeerAuthentication {
   private final ReplayWindow window = new ReplayWindow();
 
   @Inject
-  PeerAuthentication(TransportSettings settings) {
+  PeerAuthentication(TransportSettings settings, PeerIdentities identities) {
     this(
         settings.nodeId(),
         settings.security(),
+        identities,
         InstantSource.system(),
         millisSince(System.nanoTime()));
   }
@@ -50,9 +50,14 @@ public class PeerAuthentication {
    * @param wallClock says whether a certificate is valid, and nothing else
    * @param clock milliseconds since this process began
    */
-  PeerAuthentication(int self, PeerSecurity security, InstantSource wallClock, LongSupplier clock) {
+  PeerAuthentication(
+      int self,
+      PeerSecurity security,
+      PeerIdentities identities,
+      InstantSource wallClock,
+      LongSupplier clock) {
     this.self = self;
-    this.members = security.members();
+    this.identities = identities;
     this.certificates = security.tlsConfiguration().isPresent();
     this.secret = security.sharedSecret();
     this.wallClock = wallClock;
@@ -70,13 +75,17 @@ public class PeerAuthentication {
         certificates ? Optional.of(certificate(request)) : Optional.empty();
     if (secret.isEmpty()) {
       return new ProvenSender(
-          request.address(), certificate, Optional.empty(), Optional.empty(), members);
+          request.address(), certificate, Optional.empty(), Optional.empty(), identities.members());
     }
     RequestSignature signature = signature(request);
     SigningKey key = keyOf(signature, request);
     requireFresh(signature, key);
     return new ProvenSender(
-        request.address(), certificate, Optional.of(signature), Optional.of(key), members);
+        request.address(),
+        certificate,
+        Optional.of(signature),
+        Optional.of(key),
+        identities.members());
   }
 
   /**

@@ -35,6 +35,7 @@ class PeerAuthenticationTest {
         new PeerSecurity(
             certificates ? Optional.of("peers") : Optional.empty(),
             signatures ? Optional.of(SECRET) : Optional.empty()),
+        new PeerIdentities(),
         () -> now,
         () -> runsForMillis);
   }
@@ -109,6 +110,7 @@ class PeerAuthenticationTest {
                 Optional.empty(),
                 Optional.of(
                     new SharedSecret("the secret from now on\nthe secret of this cluster"))),
+            new PeerIdentities(),
             () -> now,
             () -> runsForMillis);
     RequestSignature signature = signed(authentication, 2, SELF);
