@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * replica whose server or peers are away: that concerns all replicas at once, and none would serve
  * any request.
  *
- * @param isUp false for a fault of this replica, and for a member that is not admitted yet
+ * @param isUp false for a fault of this replica, and for a member that can expect to be admitted
+ *     soon
  * @param details strings, numbers and booleans, in the order for people
  */
 public record ElectionHealth(boolean isUp, Map<String, Object> details) {
@@ -30,12 +31,12 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
           Impediment.Kind.STORE,
           Impediment.Kind.STALL,
           Impediment.Kind.TOLD_TO_STOP,
-          Impediment.Kind.SUPERSEDED,
-          Impediment.Kind.NO_MEMBER,
-          Impediment.Kind.OTHER_DIRECTORY,
-          Impediment.Kind.LEARNING);
+          Impediment.Kind.SUPERSEDED);
 
   private static final Duration SHORTEST_SEARCH = Duration.ofSeconds(10);
+
+  /** Outlasts a stale address in the caches of DNS and the JVM, which usually keep it 30 s each. */
+  private static final Duration LONGEST_WAIT_FOR_LEADER = Duration.ofSeconds(90);
 
   /** Looks at an election. It answers from memory. */
   public static ElectionHealth of(ElectionMonitor monitor) {
@@ -49,7 +50,7 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
     if (leader != null) {
       details.put("leader", leader.id());
     }
-    return searchesForCluster(status)
+    return searchesForCluster(status) || awaitsAdmission(status)
         ? of(MemberRuntime.impediment(status), EnumSet.allOf(Impediment.Kind.class), details)
         : of(status.impediment(), OWN_FAULTS, details);
   }
@@ -65,6 +66,24 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
         && !status.members().isEmpty()
         && heard <= status.members().size() / 2
         && (status.impediment() == null || status.uptime().compareTo(SHORTEST_SEARCH) < 0);
+  }
+
+  /**
+   * Admission needs a leader that reaches this member. The wait for one is limited, because a
+   * platform may publish this member's address, or start the missing voter, only once it is ready.
+   */
+  private static boolean awaitsAdmission(ElectionStatus status) {
+    Impediment impediment = status.impediment();
+    boolean lacksVote =
+        impediment != null
+            && switch (impediment.kind()) {
+              case OTHER_DIRECTORY, LEARNING -> true;
+              // A removed member has a list, and no vote to wait for.
+              case NO_MEMBER -> status.members().isEmpty();
+              default -> false;
+            };
+    return lacksVote
+        && (status.followsLiveLeader() || status.uptime().compareTo(LONGEST_WAIT_FOR_LEADER) < 0);
   }
 
   /** Adds the overdue jobs. They turn no replica down, since a restart of all would not help. */

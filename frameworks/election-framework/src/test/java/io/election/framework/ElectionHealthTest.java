@@ -12,6 +12,7 @@ import io.election.api.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,12 +39,31 @@ class ElectionHealthTest {
       0, 2, 1, NOT_FOUNDED, true
       # Its peers are away; it was removed.
       7, 1, 6, NO_MAJORITY, true
-      7, 3, 60, NO_MEMBER, false
+      7, 3, 60, NO_MEMBER, true
+      # No leader calls it: the platform hides it, or holds the next member back, until it is ready.
+      7, 3, 89, OTHER_DIRECTORY, false
+      7, 3, 90, OTHER_DIRECTORY, true
+      7, 2, 90, LEARNING, true
+      # It has election.join and no list. It was replaced, or is added after the deployment.
+      0, 0, 89, NO_MEMBER, false
+      0, 0, 90, NO_MEMBER, true
       """)
   void aMemberIsUpOnceItCanVoteOrHasFoundNoCluster(
       long birth, int heard, int seconds, Impediment.Kind kind, boolean isUp) {
+    assertThat(health(birth, heard, seconds, kind, false).isUp()).isEqualTo(isUp);
+  }
+
+  @Test
+  void aMemberStaysDownWhileALeaderIsAdmittingIt() {
+    assertThat(health(7, 3, 3600, Impediment.Kind.LEARNING, true).isUp()).isFalse();
+  }
+
+  private static ElectionHealth health(
+      long birth, int heard, int seconds, Impediment.Kind kind, boolean followsLeader) {
     List<Member> members =
-        IntStream.rangeClosed(1, 3).mapToObj(id -> new Member(id, "localhost", id)).toList();
+        IntStream.rangeClosed(1, heard == 0 ? 0 : 3)
+            .mapToObj(id -> new Member(id, "localhost", id))
+            .toList();
     ElectionStatus status =
         new ElectionStatus(
             "test",
@@ -54,7 +74,7 @@ class ElectionHealthTest {
             null,
             false,
             Duration.ZERO,
-            false,
+            followsLeader,
             false,
             "file",
             kind == null ? null : new Impediment(kind, "the cause"),
@@ -67,6 +87,6 @@ class ElectionHealthTest {
                 .toList(),
             Duration.ofSeconds(seconds));
 
-    assertThat(ElectionHealth.of(new Shown(status, List.of())).isUp()).isEqualTo(isUp);
+    return ElectionHealth.of(new Shown(status, List.of()));
   }
 }

@@ -111,7 +111,7 @@ class SpringBootMembersIT {
     assertThat(election("members", "remove", "3"))
         .contains("node 3 was removed; the majority is 2 of 2");
     replicas.get(4).awaitNextRun();
-    replicas.get(5).await(() -> readiness(3) == 503);
+    replicas.get(5).await(() -> readiness(3) == 200);
     BootReplica.assertNoOverlap(replicas);
   }
 }
