@@ -19,6 +19,7 @@ import io.election.api.transport.PeerSecurity;
 import io.election.api.transport.TransportSettings;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
+import io.election.client.NodeException;
 import io.election.fixtures.Awaiting;
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.transport.stream.StreamTransport;
@@ -28,6 +29,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -36,6 +39,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,8 +57,12 @@ class CertifiedMembersTest {
   }
 
   private MemberTlsFiles issue(String name) throws IOException {
+    return write(authority.issue(name));
+  }
+
+  private MemberTlsFiles write(CertificateAuthority.Identity identity) throws IOException {
     Path folder = Files.createTempDirectory(directory, "tls");
-    authority.issue(name).write(folder, "own");
+    identity.write(folder, "own");
     authority.write(folder.resolve("ca.crt"));
     return new MemberTlsFiles(
         folder.resolve("own.crt"), folder.resolve("own.key"), folder.resolve("ca.crt"));
@@ -66,7 +74,10 @@ class CertifiedMembersTest {
   }
 
   private NodeClient operator(String name) throws IOException {
-    MemberTlsFiles files = issue(name);
+    return operator(issue(name));
+  }
+
+  private NodeClient operator(MemberTlsFiles files) throws IOException {
     return new NodeClient(
         URI.create("https://" + members.address(1)),
         NodeAccess.ANONYMOUS.withCertificates(
@@ -120,6 +131,20 @@ class CertifiedMembersTest {
       until(() -> !isListed.getAsBoolean(), () -> operator.removeMember(9));
       assertThatThrownBy(() -> ask(nine)).hasMessageContaining(refusal);
     }
+  }
+
+  /** A client that resumes a TLS session does not show its certificate again. */
+  @Test
+  @Tag("long")
+  void anOperatorIsRefusedOnceItsCertificateHasExpired() throws Exception {
+    start(members.builder(1, members.address(1)), "node-1");
+    CertificateAuthority.Validity validity = CertificateAuthority.validFor(Duration.ofSeconds(15));
+    NodeClient operator = operator(write(authority.issue("CN=node-1", validity, "node-1")));
+    operator.pause();
+
+    Awaiting.await("the certificate expires", () -> Instant.now().isAfter(validity.until()));
+
+    assertThatThrownBy(operator::resume).isInstanceOf(NodeException.class);
   }
 
   private NamedResponse ask(StreamTransport caller) {

@@ -11,6 +11,7 @@ import io.election.api.transport.SharedSecret;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +41,7 @@ final class OperatorPort {
   private final PeerSecurity security;
   private final KnownMembers members;
   private final LongSupplier clock;
+  private final InstantSource wallClock;
 
   /** When each unused challenge was issued, oldest first. */
   private final Map<String, Long> challenges = new LinkedHashMap<>();
@@ -47,11 +49,17 @@ final class OperatorPort {
   /** A request without its body. */
   record Request(String method, String path, HttpHead head, boolean readsStatus) {}
 
-  OperatorPort(OperatedNode node, PeerSecurity security, KnownMembers members, LongSupplier clock) {
+  OperatorPort(
+      OperatedNode node,
+      PeerSecurity security,
+      KnownMembers members,
+      LongSupplier clock,
+      InstantSource wallClock) {
     this.node = node;
     this.security = security;
     this.members = members;
     this.clock = clock;
+    this.wallClock = wallClock;
   }
 
   /** Answers one of {@link #ROUTES}, or a request for a protected status page. */
@@ -95,7 +103,7 @@ final class OperatorPort {
       return "give the members a shared secret or certificates, or let everybody control them with election.security.open-steering=true";
     } else if (security.tlsConfiguration().isPresent()
         && shown.filter(this::isOfMember).isEmpty()) {
-      return "this request needs the certificate of a member; use --certificate and --private-key";
+      return "this request needs a valid certificate of a member; use --certificate and --private-key";
     } else if (security
         .sharedSecret()
         .filter(secret -> !isSigned(request, body, secret))
@@ -105,9 +113,11 @@ final class OperatorPort {
     return null;
   }
 
+  /** A resumed TLS session can outlast its certificate. */
   private boolean isOfMember(MemberCertificate shown) {
-    return node.fullMonitor().status().members().stream()
-        .anyMatch(member -> members.identifies(shown, member.id()));
+    return shown.isValidAt(wallClock.instant())
+        && node.fullMonitor().status().members().stream()
+            .anyMatch(member -> members.identifies(shown, member.id()));
   }
 
   private boolean isSigned(Request request, byte[] body, SharedSecret secret) {

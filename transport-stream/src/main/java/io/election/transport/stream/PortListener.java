@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,7 +54,8 @@ final class PortListener {
     this.inbound = inbound;
     operators =
         node instanceof OperatedNode own
-            ? new OperatorPort(own, security, node.knownMembers(), reactor::now)
+            ? new OperatorPort(
+                own, security, node.knownMembers(), reactor::now, InstantSource.system())
             : null;
     if (address.isUnresolved()) {
       throw new UnknownHostException("the host name cannot be resolved");
