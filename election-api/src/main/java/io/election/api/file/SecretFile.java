@@ -36,7 +36,7 @@ public final class SecretFile {
     List<String> secrets = new ArrayList<>();
     for (int index : filled) {
       String secret = lines.get(index).strip();
-      Matcher comment = COMMENT.matcher(secret);
+      Matcher comment = COMMENT.matcher(secret.replaceFirst("^[\\h\\p{Cf}]+", ""));
       boolean hasComment = comment.find();
       // A random secret may begin with #. Beside another one, it looks commented out.
       if ((hasComment && comment.start() < shortest)

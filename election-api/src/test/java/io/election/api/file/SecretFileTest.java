@@ -52,6 +52,8 @@ class SecretFileTest {
         Arguments.of("# the secret of our cluster", ":1: a comment"),
         Arguments.of("S\n  // replaced last week", ":2: a comment"),
         Arguments.of("#S\nS", ":1: a comment"),
+        Arguments.of("S\n\u00A0 // replaced last week", ":2: a comment"),
+        Arguments.of("\u200B# the secret of our cluster", ":1: a comment"),
         Arguments.of("0123 # the new secret", ":1: a comment"),
         Arguments.of("S\n\n0123", ":3: a secret has at least 16 characters"),
         Arguments.of(" \n", " is empty"));
