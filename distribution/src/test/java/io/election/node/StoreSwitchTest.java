@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,15 @@ class StoreSwitchTest {
     assertThatThrownBy(() -> start(FILE)).hasMessageContaining("is damaged");
     assertThat(start(H2)).isEqualTo(STATE);
     assertThat(log.told()).anyMatch(line -> line.contains("ignores the record in store file"));
+  }
+
+  @Test
+  void aDamagedDatabaseBesideAnOlderRecordIsReportedAsDamaged() throws Exception {
+    save(FILE, EARLIER, 0);
+    save(H2, STATE, 60_000);
+    Files.write(recordOf(H2), Arrays.copyOf(Files.readAllBytes(recordOf(H2)), 8192));
+
+    assertThatThrownBy(() -> start(H2)).hasMessageStartingWith(recordOf(H2) + " is damaged");
   }
 
   @Test
