@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +45,40 @@ class ProcessOutputIT {
     try (LoggedProcess program = LoggedProcess.start(directory, Map.of(), command)) {
       program.await(() -> program.errors().contains("; retrying"));
       assertThat(program.output()).isEmpty();
+    }
+  }
+
+  @Test
+  void aNodeKeepsItsLogSettingsIfAnAgentLogsFirst() throws IOException {
+    Manifest manifest = new Manifest();
+    Attributes attributes = manifest.getMainAttributes();
+    attributes.putValue("Manifest-Version", "1.0");
+    attributes.putValue("Premain-Class", EarlyAgent.class.getName());
+    String file = EarlyAgent.class.getName().replace('.', '/') + ".class";
+    try (InputStream code = EarlyAgent.class.getResourceAsStream("/" + file);
+        OutputStream agent = Files.newOutputStream(directory.resolve("agent.jar"));
+        JarOutputStream jar = new JarOutputStream(agent, manifest)) {
+      jar.putNextEntry(new JarEntry(file));
+      code.transferTo(jar);
+    }
+    List<String> command =
+        NodeJar.withoutArchive(
+            List.of("-javaagent:agent.jar", "-Delection.warm-up=false"),
+            NodeJar.node(1, ports, "-Dquarkus.log.console.format=ours %s%n"));
+
+    try (LoggedProcess node = LoggedProcess.start(directory, Map.of(), command)) {
+      node.await(() -> (node.output() + node.errors()).contains("found no"));
+      assertThat(node.output()).contains("ours node 1 found no");
+    }
+  }
+
+  /** Gets a logger before the main method runs, as the JMX agent does. */
+  public static final class EarlyAgent {
+
+    private EarlyAgent() {}
+
+    public static void premain(String options) {
+      System.getLogger("agent").log(System.Logger.Level.DEBUG, "options: " + options);
     }
   }
 
