@@ -193,7 +193,7 @@ class MembersCommandTest {
   @ParameterizedTest
   @CsvSource({
     "members, no command was given; the commands of members are list",
-    "members ad 4=host:1, unknown command ad; the commands of members are list",
+    "members ad 4=host:1, unknown command ad (did you mean add?); the commands of members are list",
     "members add 4=host:1 --learner --witness, 'election: --learner, --witness are mutually exclusive'"
   })
   void aWrongLineSaysWhatThereIs(String line, String reason) throws Exception {
