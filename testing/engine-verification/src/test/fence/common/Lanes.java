@@ -32,7 +32,8 @@ final class Lanes {
       String outcome = "returned";
       try {
         guarded.accept(lane);
-      } catch (RuntimeException failure) {
+      } catch (Exception failure) {
+        // WildFly throws the checked RollbackException without declaring it.
         LeaderCall call = CALL.get();
         outcome = (call == null ? "not begun " : call.mayWork() ? "RIGHTFUL " : "stale ") + failure;
       }

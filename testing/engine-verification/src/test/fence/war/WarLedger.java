@@ -3,7 +3,6 @@ package org.acme;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
 import jakarta.annotation.Resource;
-import jakarta.annotation.sql.DataSourceDefinition;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -20,12 +19,6 @@ import javax.sql.DataSource;
 
 /** The leases are in the server's database, and the fence is in this one. */
 @Singleton
-@DataSourceDefinition(
-    name = "java:app/ledger",
-    className = "org.postgresql.xa.PGXADataSource",
-    url = "LEDGER_URL",
-    user = "LEDGER_USER",
-    password = "none")
 public class WarLedger {
 
   @Resource ManagedThreadFactory threads;
@@ -63,7 +56,7 @@ public class WarLedger {
   private static DataSource database() {
     try {
       return InitialContext.doLookup(
-          System.getProperty("jboss.home.dir") == null ? "jdbc/ledger" : "java:app/ledger");
+          System.getProperty("jboss.home.dir") == null ? "jdbc/ledger" : "java:jboss/ledger");
     } catch (NamingException unbound) {
       throw new IllegalStateException(unbound);
     }

@@ -3,7 +3,7 @@
              xsi:schemaLocation="https://jakarta.ee/xml/ns/persistence https://jakarta.ee/xml/ns/persistence/persistence_3_0.xsd"
              version="3.0">
   <persistence-unit name="ledger">
-    <jta-data-source>java:app/ledger</jta-data-source>
+    <jta-data-source>java:jboss/ledger</jta-data-source>
     <properties>
       <property name="wildfly.jpa.twophasebootstrap" value="false"/>
     </properties>

@@ -122,14 +122,14 @@ class FenceFreezeIT {
     try (FileSystem archive = FileSystems.newFileSystem(copy)) {
       for (String name : List.of("persistence.xml", "microprofile-config.properties")) {
         Path file = archive.getPath("WEB-INF/classes/META-INF", name);
-        Files.writeString(file, Files.readString(file).replace("java:app/", "jdbc/"));
+        Files.writeString(file, Files.readString(file).replace("java:jboss/", "jdbc/"));
       }
     }
     return JakartaServer.payara(
         copy,
         leases,
         "add-library " + war.resolveSibling("orders-1.0/WEB-INF/lib/postgresql-42.7.8.jar"),
-        "create-jdbc-connection-pool --datasourceclassname org.postgresql.ds.PGSimpleDataSource --restype javax.sql.DataSource --property user=election:password=none:url="
+        "create-jdbc-connection-pool --isconnectvalidatereq=true --validationmethod custom-validation --validationclassname org.glassfish.api.jdbc.validation.PostgresConnectionValidation --datasourceclassname org.postgresql.ds.PGSimpleDataSource --restype javax.sql.DataSource --property user=election:password=none:url="
             + url.substring(0, url.indexOf('?')).replace(":", "\\:")
             + " ledger",
         "create-jdbc-resource --connectionpoolid ledger jdbc/ledger");
@@ -165,7 +165,11 @@ class FenceFreezeIT {
     for (String folder : List.of("common", kind)) {
       try (Stream<Path> files = Files.list(Path.of("src/test/fence", folder))) {
         for (Path file : files.toList()) {
-          String into = file.toString().endsWith(".java") ? "java/org/acme" : "resources/META-INF";
+          String name = file.toString();
+          String into =
+              name.endsWith(".java")
+                  ? "java/org/acme"
+                  : name.endsWith("-ds.xml") ? "webapp/WEB-INF" : "resources/META-INF";
           Files.writeString(
               Files.createDirectories(project.resolve("src/main/" + into))
                   .resolve(file.getFileName()),
