@@ -66,12 +66,17 @@ abstract class SessionLoad implements AutoCloseable {
 
   /** Waits until one node leads and the two others follow, and returns the leader. */
   int awaitSettled() throws Exception {
-    int leader = awaitLeaderBeside(0);
-    for (int follower : ProcessCluster.beside(leader)) {
-      processes.awaitAny(
-          "node " + follower + " follows", List.of(follower), 20, node -> isTrue(follows(node)));
+    return processes.awaitAny(
+        "a node leads and the others follow", ProcessCluster.NODES, 20, this::isFollowedLeader);
+  }
+
+  private boolean isFollowedLeader(int node) throws Exception {
+    for (int follower : ProcessCluster.beside(node)) {
+      if (!isTrue(follows(follower))) {
+        return false;
+      }
     }
-    return leader;
+    return isTrue(leads(node));
   }
 
   int awaitLeaderBeside(int other) throws Exception {
