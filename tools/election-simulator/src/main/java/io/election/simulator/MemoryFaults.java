@@ -17,7 +17,8 @@ import java.util.SplittableRandom;
  * <p><b>How far this goes.</b> A directory that is lost never votes again: the leader takes its
  * successor in as a new member (rule C11). So any may be lost, as long as a majority of every list
  * that somebody goes by is there, with one that may lead; a majority of lost directories is a new
- * cluster.
+ * cluster. A list that names no directory for a member accepts any, so a directory that has been in
+ * a term is lost only after every list with that member names one.
  *
  * <p>An older copy of the same directory keeps its promises, since all have the same length and
  * each started node is quiet for that long (rules D8, D10), but not its votes. Peers tell it of the
@@ -110,7 +111,14 @@ final class MemoryFaults {
   private boolean canBeReplaced(SimulatedNode lost) {
     return cluster.nodes().stream()
         .map(node -> node.disk().content().configuration())
-        .allMatch(list -> isMajorityThere(list, lost));
+        .allMatch(list -> isMajorityThere(list, lost) && !acceptsSecondVote(list, lost));
+  }
+
+  private boolean acceptsSecondVote(Configuration list, SimulatedNode lost) {
+    boolean hasBeenInATerm = lost.disk().content().term() > 0 || isForgetful(lost);
+    return hasBeenInATerm
+        && list.members().stream()
+            .anyMatch(member -> member.id() == lost.id() && member.directory() == null);
   }
 
   private boolean isMajorityThere(Configuration list, SimulatedNode lost) {
