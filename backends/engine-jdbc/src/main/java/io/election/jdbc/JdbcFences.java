@@ -2,6 +2,7 @@ package io.election.jdbc;
 
 import io.election.api.Fence;
 import io.election.api.LeaderCall;
+import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceStore;
 import java.sql.SQLException;
 import java.util.Objects;
