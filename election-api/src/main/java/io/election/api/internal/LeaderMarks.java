@@ -1,6 +1,7 @@
 package io.election.api.internal;
 
 import io.election.api.lease.LeaseException;
+import io.election.api.lease.Owner;
 import java.time.Duration;
 import java.util.Optional;
 
