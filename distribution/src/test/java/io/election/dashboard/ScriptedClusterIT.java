@@ -202,11 +202,11 @@ class ScriptedClusterIT extends ScriptedDashboard {
         "the notice",
         page::notices,
         text -> text.startsWith("Node 1, which served this page, does not answer."));
-    assertThat(page.notices()).contains("now uses node 3").contains("Open it from node 3");
+    // The page takes a follower if the leader's answer is late at that moment, and stays with it.
     page.await(
-        "the history",
-        () -> page.text("#history-source"),
-        text -> text.startsWith("As seen by node 3"));
+        "one surviving node in the notice, its link and the history",
+        () -> page.notices() + "\n" + page.text("#history-source"),
+        text -> text.matches("(?s).*uses node ([2-5]).*it from node \\1\nAs seen by node \\1.*"));
     assertThat(page.run("return window.shifts.filter((value) => value > 0.001)"))
         .isEqualTo(List.of());
 
