@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,17 +128,35 @@ class DashboardIT {
   }
 
   private void releasesAName() throws IOException, InterruptedException {
-    String address = url(1) + "/elections/shards%2F17/candidates/builder-2";
-    HttpResponse<String> candidature =
-        HttpCalls.send("PUT", address, "{\"instance\":\"one\",\"seq\":1,\"ttlMs\":15000}");
-    assertThat(candidature.body()).contains("\"isLeader\":true");
+    assertThat(campaign(1).body()).contains("\"isLeader\":true");
 
-    page.release("shards/17");
-    page.answer("yes");
-    page.await(
-        "outcome",
-        page::elections,
-        text -> text.contains("builder-2 was told to release shards/17."));
+    // On a busy machine the browser needs longer than the lease lasts.
+    FutureTask<Void> renewals =
+        new FutureTask<>(
+            () -> {
+              for (int seq = 2; ; seq++) {
+                Thread.sleep(1_000);
+                campaign(seq);
+              }
+            });
+    new Thread(renewals, "builder-2").start();
+    try {
+      page.release("shards/17");
+      page.answer("yes");
+      page.await(
+          "outcome",
+          page::elections,
+          text -> text.contains("builder-2 was told to release shards/17."));
+    } finally {
+      renewals.cancel(true);
+    }
+  }
+
+  private HttpResponse<String> campaign(int seq) throws IOException, InterruptedException {
+    return HttpCalls.send(
+        "PUT",
+        url(1) + "/elections/shards%2F17/candidates/builder-2",
+        "{\"instance\":\"one\",\"seq\":%d,\"ttlMs\":15000}".formatted(seq));
   }
 
   private void tellsTheFailOverOfTheServingNode() {
