@@ -212,14 +212,10 @@
     <Class name="io.election.fixtures.release.Internals"/>
     <Bug code="REFLF"/>
   </Match>
-  <!-- DrivenJob.ask holds the job's lock around each lambda. Other threads read only the volatile end of a lease. -->
+  <!-- ScheduledJob.ask holds the job's lock around each lambda. Other threads read only the volatile end of a lease. -->
   <Match>
     <Class name="io.election.tasks.schedule.RunLease"/>
     <Bug code="AT"/>
-  </Match>
-  <Match>
-    <Class name="io.election.tasks.internal.DrivenJob"/>
-    <Bug pattern="IS2_INCONSISTENT_SYNC"/>
   </Match>
   <!-- These paths come from the operator's configuration, and are only tested for existence. -->
   <Match>

@@ -28,8 +28,8 @@ public @interface JobOptions {
   String catchUp() default "10m";
 
   /**
-   * How often a firing is repeated, from 0 to 100, if its replica crashes or freezes during the
-   * run. A run that throws is not repeated.
+   * How often a firing is repeated, from 0 to 100, if its run is abandoned: its replica crashes or
+   * freezes, or it stops because it has lost its lease. A run that throws is not repeated.
    */
   int retries() default 0;
 

@@ -1,5 +1,6 @@
 package io.election.api;
 
+import io.election.api.thread.CallScope;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,13 +30,14 @@ public interface LeaderCall {
 
   /** Returns the innermost call of this thread, if it is in one. */
   static Optional<LeaderCall> find() {
-    return Optional.ofNullable(CurrentCall.OF_THREAD.get());
+    return CallScope.all(LeaderCall.class).stream().findFirst();
   }
 
   /**
    * Returns whether a lease covers this call at this instant. It stays true during a drain, and a
    * later leadership does not count. A job with a record has a lease of its own, which outlasts a
-   * change of leader, and which it can resume until the run is abandoned.
+   * change of leader, and which it can resume until the run is abandoned. A run whose last answer
+   * was false counts as abandoned, even if it returns.
    */
   boolean mayWork();
 
@@ -74,16 +76,8 @@ public interface LeaderCall {
 
   /** Runs work on the calling thread as a part of this call, so that {@link #current} finds it. */
   default <T extends @Nullable Object> T include(Callable<T> work) throws Exception {
-    LeaderCall outer = CurrentCall.OF_THREAD.get();
-    CurrentCall.OF_THREAD.set(this);
-    try {
+    try (CallScope scope = CallScope.enter(this)) {
       return work.call();
-    } finally {
-      if (outer == null) {
-        CurrentCall.OF_THREAD.remove();
-      } else {
-        CurrentCall.OF_THREAD.set(outer);
-      }
     }
   }
 

@@ -22,6 +22,7 @@ import io.election.client.lease.LeaseSession;
 import io.election.engine.loop.Container;
 import io.election.tasks.SuspensionAwareClock;
 import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.JobThreads;
 import io.election.tasks.internal.SingleFiring;
 import io.election.tasks.schedule.JobRunner;
 import java.lang.System.Logger;
@@ -81,7 +82,7 @@ public final class LeasedElections implements BackendElections, WatchableElectio
     LeaderMarks marks = backend instanceof LeaderMarks marking ? marking : LeaderMarks.NONE;
     JobRunner runner =
         new JobRunner(client.name(), ttl, maxClockDrift, () -> UUID.randomUUID().toString());
-    this.jobs = jobStore.map(store -> new JobDriver(store, marks, runner, clock));
+    this.jobs = jobStore.map(store -> new JobDriver(store, marks, runner, new JobThreads(clock)));
     String mark = jobs.isPresent() ? LeaderMarks.INSTANCE_PREFIX : "";
     Owner owner = new Owner(client.name(), client.address(), mark + UUID.randomUUID());
     this.keeper =

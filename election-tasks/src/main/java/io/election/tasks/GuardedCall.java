@@ -1,35 +1,49 @@
 package io.election.tasks;
 
 import io.election.api.Election;
+import io.election.api.Fence;
 import io.election.api.LeaderCall;
 import io.election.api.Leadership;
+import io.election.api.NotLeaderException;
+import io.election.api.Registration;
+import io.election.api.internal.FenceStore;
+import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.log.QueuedLogger;
-import io.election.tasks.internal.ClaimedRun;
+import io.election.api.thread.CallScope;
 import java.lang.System.Logger.Level;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One call of a {@code @LeaderOnly} method, from the check of the lease to the end of its work. It
- * knows its election, its token and its thread. A drain waits for it (rule R2), and a stop
- * interrupts it if it outlasts the drain (rule R3). Safe for use by any thread.
+ * carries its election, its run, its fence and its thread. A drain waits for it (rule R2), and a
+ * stop interrupts it if it outlasts the drain (rule R3). Safe for use by any thread.
  */
-public final class GuardedCall extends DrainHold implements LeaderCall {
+public final class GuardedCall extends DrainHold implements LeaderCall, FenceStore.Call {
   private static final System.Logger LOG = QueuedLogger.create();
 
-  /** The innermost call of each thread that is in {@link #proceed}. */
-  private static final Map<Thread, GuardedCall> INNERMOST = new ConcurrentHashMap<>();
+  /** Causes may form a circle. */
+  private static final int MOST_CAUSES = 32;
 
-  private final Election election;
+  /** The calls that have a thread, for interrupts. */
+  private static final Set<GuardedCall> ENTERED = ConcurrentHashMap.newKeySet();
+
+  /** Null in {@code runOnce}. */
+  private final @Nullable Election election;
+
   private final @Nullable LeaderCalls awaitedBy;
   private final @Nullable Leadership leadership;
   private final boolean leads;
@@ -44,14 +58,19 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   private final boolean isInner;
   private volatile @Nullable Throwable failure;
   private volatile boolean wantsInterrupt;
+  private volatile @Nullable BooleanSupplier fence;
+  private volatile boolean hadTransaction;
+  private volatile @Nullable Outcome outcome;
 
   private volatile @Nullable GuardedCall outer;
 
   /** Guarded by this, so that no interrupt reaches a thread that has left the call. */
   private @Nullable Thread thread;
 
+  private boolean isInterruptedByOperator;
+
   private GuardedCall(
-      Election election,
+      @Nullable Election election,
       String description,
       @Nullable ClaimedRun run,
       @Nullable Instant due,
@@ -67,7 +86,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   }
 
   private GuardedCall(
-      Election election,
+      @Nullable Election election,
       String description,
       @Nullable ClaimedRun run,
       @Nullable Instant due,
@@ -80,8 +99,11 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
     this.run = run;
     this.due = due;
     this.election = election;
-    this.awaitedBy = LeaderCalls.of(election);
-    if (awaitedBy != null) {
+    this.awaitedBy = election == null ? null : LeaderCalls.of(election);
+    if (election == null) {
+      this.leadership = null;
+      this.leads = true;
+    } else if (awaitedBy != null) {
       // Before the lease is read, so that no hand-over slips in between.
       awaitedBy.add(this);
       this.leadership = isInner || isOfDelivery ? inherited : election.leadership().orElse(null);
@@ -103,7 +125,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   public static GuardedCall begin(Election election, String description) {
     if (LeaderCall.find().orElse(null) instanceof GuardedCall innermost) {
       for (GuardedCall around : withOuter(innermost)) {
-        if (around.election.equals(election)) {
+        if (election.equals(around.election)) {
           return new GuardedCall(election, description, around.run, around.due, around);
         }
       }
@@ -129,16 +151,20 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   }
 
   /** Begins the call that carries out a run. The run ends with it. */
-  public static GuardedCall ofRun(Election election, String description, ClaimedRun run) {
-    GuardedCall call = new GuardedCall(election, description, run, run.due().orElseThrow(), null);
-    run.onAbandonment(call::interrupt);
-    call.onEnd(() -> run.end(call.failure));
-    return call;
+  public static GuardedCall ofRun(@Nullable Election election, String description, ClaimedRun run) {
+    return new GuardedCall(election, description, run, run.claim.due(), null);
   }
 
   /** Returns the calls that the calling thread is in, the innermost first. */
   public static List<GuardedCall> ofThisThread() {
-    return withOuter(INNERMOST.get(Thread.currentThread()));
+    return CallScope.all(GuardedCall.class).stream()
+        .filter(call -> call.isOn(Thread.currentThread()))
+        .distinct()
+        .toList();
+  }
+
+  private synchronized boolean isOn(Thread other) {
+    return other.equals(thread);
   }
 
   private static List<GuardedCall> withOuter(@Nullable GuardedCall innermost) {
@@ -154,17 +180,25 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
    * last drain; otherwise a framework would wait for the calls again, while the next leader works.
    */
   public static void interruptAll(Set<Election> elections) {
-    for (GuardedCall innermost : INNERMOST.values()) {
-      withOuter(innermost).stream()
-          // No drain has waited for the calls of an election that the application implements.
-          .filter(call -> call.awaitedBy != null && elections.contains(call.election))
-          .reduce((inner, outer) -> outer)
-          .ifPresent(GuardedCall::interruptForStop);
-    }
+    // No drain has waited for the calls of an election that the application implements.
+    Predicate<GuardedCall> isDrained =
+        call -> call.awaitedBy != null && elections.contains(call.election);
+    ENTERED.stream()
+        .filter(call -> isDrained.test(call) && withOuter(call.outer).stream().noneMatch(isDrained))
+        .forEach(GuardedCall::interruptForStop);
+  }
+
+  /** Interrupts a run that an operator has abandoned. The interrupt does not outlast the call. */
+  public synchronized void interruptForOperator() {
+    isInterruptedByOperator = thread != null;
+    interrupt();
   }
 
   private synchronized void interrupt() {
     if (thread != null) {
+      if (run != null) {
+        run.refuse();
+      }
       thread.interrupt();
     }
   }
@@ -174,13 +208,16 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
       LOG.log(
           Level.INFO,
           "the application is stopping and no longer leads, so it interrupts " + description);
+      if (run != null) {
+        run.abandon();
+      }
       thread.interrupt();
     }
   }
 
   /** Returns the election that guards this call. */
   public Election election() {
-    return election;
+    return Objects.requireNonNull(election);
   }
 
   /** Returns whether this replica led when the call began, so that the method may run. */
@@ -204,7 +241,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   @Override
   public void interruptOnLoss() {
     wantsInterrupt = true;
-    if (!mayWork()) {
+    if (election != null && !hasLease()) {
       interrupt();
     }
   }
@@ -214,7 +251,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
    */
   boolean checkLease() {
     // In this order, since a drain releases the lease as soon as the call has ended.
-    boolean isLost = leads && !mayWork() && !end.isDone();
+    boolean isLost = leads && !hasLease() && !end.isDone();
     if (isLost && !isInner) {
       LOG.log(
           Level.WARNING,
@@ -232,8 +269,10 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   /** An inner call may have begun during the drain, when nothing began to watch it. */
   private synchronized void interruptIfWanted() {
     boolean isWanted = false;
-    for (GuardedCall call : withOuter(thread == null ? null : INNERMOST.get(thread))) {
-      if (call.wantsInterrupt && call.election.equals(election)) {
+    for (GuardedCall call : ENTERED) {
+      if (call.wantsInterrupt
+          && election().equals(call.election)
+          && withOuter(call).contains(this)) {
         call.wantsInterrupt = false;
         isWanted = true;
       }
@@ -245,13 +284,18 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
 
   @Override
   public boolean mayWork() {
-    if (run != null) {
-      return run.mayWork();
-    }
-    return leadership != null ? lasts(leadership) : leads && election.isLeader();
+    return run != null ? run.mayWork() : hasLease();
   }
 
-  private static boolean lasts(Leadership leadership) {
+  private boolean hasLease() {
+    if (run != null) {
+      return run.hasLease();
+    }
+    return leadership != null ? lasts(leadership) : leads && election().isLeader();
+  }
+
+  /** Returns whether the lease of a leadership is valid, even if a drain hides it. */
+  public static boolean lasts(Leadership leadership) {
     return leadership instanceof LeadershipView.LeasedLeadership leased
         ? leased.view().covers(leased.term())
         : !leadership.remaining().isZero();
@@ -260,13 +304,13 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
   @Override
   public long token() {
     return run != null
-        ? run.token()
-        : leadership().or(election::leadership).map(Leadership::term).orElse(0L);
+        ? run.claim.token()
+        : leadership().or(election()::leadership).map(Leadership::term).orElse(0L);
   }
 
   @Override
   public Optional<String> job() {
-    return run != null ? run.job() : Optional.empty();
+    return run != null ? Optional.of(run.job) : Optional.empty();
   }
 
   @Override
@@ -276,35 +320,82 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
 
   @Override
   public Optional<Instant> previousDue() {
-    return run != null ? run.previousDue() : Optional.empty();
+    return run != null ? Optional.ofNullable(run.claim.previousDue()) : Optional.empty();
   }
 
   @Override
   public int attempt() {
-    return run != null ? run.attempt() : 1;
+    return run != null ? run.claim.attempt() : 1;
   }
 
   /** Runs the part of the call that belongs to the calling thread. The call may go on elsewhere. */
   public <T extends @Nullable Object> T proceed(Callable<T> part) throws Exception {
-    Thread current = Thread.currentThread();
-    GuardedCall around = INNERMOST.get(current);
-    outer = around;
-    setThread(current);
-    INNERMOST.put(current, this);
-    try {
-      return include(part);
-    } finally {
-      setThread(null);
-      if (around == null) {
-        INNERMOST.remove(current);
-      } else {
-        INNERMOST.put(current, around);
-      }
+    try (Registration entered = enter()) {
+      return part.call();
     }
+  }
+
+  /** The same until the result is closed, which adds no frame to the method's stack. */
+  public Registration enter() {
+    outer = ofThisThread().stream().findFirst().orElse(null);
+    setThread(Thread.currentThread());
+    ENTERED.add(this);
+    CallScope scope = CallScope.enter(this);
+    return () -> {
+      scope.close();
+      ENTERED.remove(this);
+      setThread(null);
+    };
   }
 
   private synchronized void setThread(@Nullable Thread running) {
     thread = running;
+    if (running == null && isInterruptedByOperator) {
+      Thread.interrupted();
+    }
+  }
+
+  @Override
+  public Fence raise(FenceStore store, @Nullable String row) throws SQLException {
+    return run != null
+        ? run.raise(store, row)
+        : store.raise(Objects.requireNonNull(row), token(), this::hasLease);
+  }
+
+  /**
+   * Fences the transactions of this call's thread, also those of inner calls (rule X3).
+   *
+   * @param enlist has the thread's transaction check the fence, and returns false if there is none
+   */
+  public void fence(BooleanSupplier enlist) {
+    fence = enlist;
+    enlistTransaction();
+  }
+
+  /** Puts the thread's transaction behind the fence of each call that the thread is in. */
+  public static void enlistTransaction() {
+    for (GuardedCall call : ofThisThread()) {
+      BooleanSupplier enlist = call.fence;
+      if (enlist != null && enlist.getAsBoolean()) {
+        call.hadTransaction = true;
+      }
+    }
+  }
+
+  /** Returns whether its fence has covered a transaction. */
+  public boolean hadTransaction() {
+    return hadTransaction;
+  }
+
+  /** Returns the refusal among the causes of a failure, since each transaction manager wraps it. */
+  public static @Nullable NotLeaderException refusalIn(@Nullable Throwable failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++, cause = cause.getCause()) {
+      if (cause instanceof NotLeaderException refusal) {
+        return refusal;
+      }
+    }
+    return null;
   }
 
   /** While its thread waits for the node's hand-over, that does not wait for this call. */
@@ -333,7 +424,36 @@ public final class GuardedCall extends DrainHold implements LeaderCall {
 
   /** Ends the call. It may be repeated. */
   public void end() {
+    outcome();
     end.complete(null);
+  }
+
+  /** Returns whether it has ended. */
+  public boolean hasEnded() {
+    return end.isDone();
+  }
+
+  /** Returns the outcome of a call that ends. The first answer stays. */
+  public Outcome outcome() {
+    Outcome known = outcome;
+    if (known == null) {
+      boolean isAbandoned = run != null && !isInner ? run.end(failure) : !leads;
+      known =
+          isAbandoned ? Outcome.ABANDONED : failure != null ? Outcome.FAILED : Outcome.SUCCEEDED;
+      outcome = known;
+    }
+    return known;
+  }
+
+  /** Describes the failure of a call that has ended; empty for any other outcome. */
+  public String error() {
+    Throwable thrown = failure;
+    return outcome() != Outcome.FAILED
+        ? ""
+        : String.valueOf(
+            thrown instanceof CompletionException && thrown.getCause() != null
+                ? thrown.getCause()
+                : thrown);
   }
 
   /** Ends the call after a delay, for work that goes on and will not report its end. */

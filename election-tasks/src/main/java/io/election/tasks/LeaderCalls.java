@@ -96,7 +96,7 @@ public final class LeaderCalls {
   }
 
   /** Completes when those calls have ended that are under way now. */
-  CompletableFuture<Void> ended() {
+  public CompletableFuture<Void> ended() {
     return CompletableFuture.allOf(
         underWay.stream().map(DrainHold::released).toArray(CompletableFuture[]::new));
   }

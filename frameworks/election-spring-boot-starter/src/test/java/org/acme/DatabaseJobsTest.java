@@ -16,14 +16,15 @@ import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.internal.ApplicationBeans;
-import io.election.framework.jobs.Firing;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
-import io.election.framework.jobs.JobTimer;
-import io.election.framework.jobs.ScheduledJob;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
+import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.JobTimer;
+import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSpec;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -100,10 +101,10 @@ class DatabaseJobsTest {
       ElectionRuntime runtime = application.runtime();
       election = name.isEmpty() ? runtime.election() : runtime.elections().election(name);
       guards = application.jobs(Settings.of(keys), () -> (method, count) -> {});
-      JobDeclaration declared =
+      JobSpec declared =
           JobDeclaration.of(
               "job", name, "", new JobSchedule.Stated("test"), null, key -> Optional.empty());
-      job = guards.job(declared, () -> election, this);
+      job = guards.job(declared.withTimer(false, false), () -> election, this);
       guards.start();
       replicas.add(this);
     }
@@ -116,11 +117,6 @@ class DatabaseJobsTest {
     @Override
     public void demandFiring() {}
 
-    @Override
-    public boolean firesOnDemand() {
-      return false;
-    }
-
     boolean runs(Instant due) throws Exception {
       await("it leads", election::isLeader);
       var method =
@@ -130,8 +126,8 @@ class DatabaseJobsTest {
               "",
               election,
               new LeaderOnlyRules());
-      Optional<Firing> firing = job.fire(due, null);
-      return firing.isPresent() && firing.get().call(method, () -> "ran") != null;
+      Optional<GuardedCall> call = job.fire(due, null).flatMap(firing -> firing.awaitClaim("job"));
+      return call.isPresent() && method.call(call.get(), () -> "ran") != null;
     }
 
     void stop() {

@@ -315,6 +315,70 @@ class RecordedJobsTest {
     after.awaitExactly("Hanging#run", "Hanging#run/2", "Hanging#run/3");
   }
 
+  @Test
+  void schedulesOfOneMethodRunInTurn() {
+    ConfigurableApplicationContext context =
+        replica(List.of(SchedulingTest.ThreadForEachRun.class, Hanging.class));
+    Calls calls = context.getBean(Calls.class);
+    try {
+      await(
+          "all are planned, and one runs",
+          () -> !calls.jobs.isEmpty() && column("next_due").size() == 3);
+      awaitTicks(context);
+      assertThat(calls.jobs).hasSize(1);
+    } finally {
+      calls.end.complete(null);
+    }
+    calls.awaitExactly("Hanging#run", "Hanging#run/2", "Hanging#run/3");
+  }
+
+  static class TwoDailyBeans {
+    @Bean
+    Daily eu() {
+      return new Daily();
+    }
+
+    @Bean
+    Daily us() {
+      return new Daily();
+    }
+  }
+
+  @Test
+  void secondBeanCostsNeitherThePauseNorTheLastRun() {
+    try (ConfigurableApplicationContext old = replica(List.of(Daily.class))) {
+      old.getBean(Calls.class).awaitExactly("Daily#run");
+    }
+    database.update("update election_job set paused = true, version = version + 1");
+    String due = column("due").get(0);
+
+    replica(List.of(TwoDailyBeans.class));
+    await("both beans have records", () -> column("name").size() == 3);
+    assertThat(column("paused")).containsOnly("TRUE");
+    assertThat(column("due")).containsExactly(due, due, due);
+  }
+
+  static class Stack extends Work {
+    @Scheduled(fixedRate = DAY)
+    @LeaderOnly
+    void run() {
+      Stream.of(Thread.currentThread().getStackTrace())
+          .filter(frame -> frame.getClassName().startsWith("io.election."))
+          .forEach(frame -> calls.notes.add(frame.toString()));
+      calls.add();
+    }
+  }
+
+  @Test
+  void runPassesItsGuardOnce() {
+    Calls calls = replica(List.of(Stack.class)).getBean(Calls.class);
+    calls.awaitExactly("Stack#run");
+    assertThat(calls.notes)
+        .hasSizeLessThanOrEqualTo(12)
+        .filteredOn(frame -> frame.contains("LeaderOnlyMethod.call"))
+        .hasSize(1);
+  }
+
   static class Blocker extends Work implements SchedulingConfigurer {
     @Autowired TaskScheduler scheduler;
 

@@ -83,9 +83,37 @@ final class FenceTable implements FenceStore {
       }
       return fence;
     } catch (LeaseException failure) {
-      throw new SQLException(
-          "the fence of " + name + " cannot be raised: " + failure.getMessage(), failure);
+      throw notRaised(name, failure);
     }
+  }
+
+  @Override
+  public void exclude(String name, long token) throws SQLException {
+    try {
+      RowFence fence = new RowFence(this, setup.table(), fitted(name), token);
+      Table table = fence.table();
+      // A lock without a write leaves the snapshots of this token's own transactions valid.
+      boolean isExcluded =
+          tryRaise(fence, false)
+              ? call(table, call -> read(call, table, fence.name(), " FOR UPDATE")).isPresent()
+              : stored(table, fence.name()).orElse(token) > token;
+      if (isExcluded) {
+        return;
+      }
+    } catch (LeaseException failure) {
+      if (!SqlFailures.isOverdueStatement(failure)) {
+        throw notRaised(name, failure);
+      }
+    }
+    throw new SQLException(
+        "a transaction of an abandoned run has locked the fence of "
+            + name
+            + "; if its replica is frozen, end its process or its database session");
+  }
+
+  private static SQLException notRaised(String name, LeaseException failure) {
+    return new SQLException(
+        "the fence of " + name + " cannot be raised: " + failure.getMessage(), failure);
   }
 
   private static String fitted(String name) {

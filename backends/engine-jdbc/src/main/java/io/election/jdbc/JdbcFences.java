@@ -60,18 +60,22 @@ public final class JdbcFences implements AutoCloseable {
   }
 
   /**
-   * The same for the run of a job, such as {@link LeaderCall#current} inside {@code runOnce}.
+   * The same for the run of a job, such as {@link LeaderCall#current} inside {@code runOnce}. This
+   * fence also refuses while the run has no lease.
    *
    * @throws IllegalArgumentException if the call has no {@linkplain LeaderCall#job job record}
    */
   public Fence raise(LeaderCall run) throws SQLException {
     String row =
-        FenceStore.rowOfJob(run)
+        run.job()
+            .map(FenceStore::rowOfJob)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
                         "this call has no job record; pass the name of its election and its token"));
-    return table.raise(row, run.token(), run::mayWork);
+    return run instanceof FenceStore.Call call
+        ? call.raise(table, null)
+        : table.raise(row, run.token(), run::mayWork);
   }
 
   /** Ends its threads. The data source stays open. */

@@ -167,4 +167,10 @@ final class JobTable implements JobStore {
         ? version.equals(NO_VERSION)
         : stored instanceof JobStore.Found found && found.version().equals(version);
   }
+
+  /** One connection stays free for the leases. */
+  @Override
+  public int concurrency() {
+    return DatabaseThreads.MOST_CALLS - 1;
+  }
 }

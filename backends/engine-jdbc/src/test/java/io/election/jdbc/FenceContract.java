@@ -155,4 +155,22 @@ abstract class FenceContract extends DatabaseTestBase {
     assertThat(FenceTable.KIND.definition(fence.table().dialect(), "election_fence"))
         .isEqualTo(script);
   }
+
+  @Test
+  void exclusionWaitsForACheckedTransactionOfTheSameToken() throws Exception {
+    FenceTable table = new FenceTable(pool(Pool.HIKARI, url, 3, true), JdbcOptions.defaults());
+    closedLater(table::close);
+    Fence fence = ada.raise("job:billing", 1);
+    Connection checked = uncommitted(url, "INSERT INTO entry VALUES (1)");
+    fence.check(checked);
+    assertThatThrownBy(() -> table.exclude("job:billing", 1))
+        .hasMessageContaining("has locked the fence");
+    checked.commit();
+    table.exclude("job:billing", 1);
+    fence.commit(uncommitted(url));
+
+    table.exclude("job:billing", 3);
+    table.exclude("job:billing", 2);
+    assertThatThrownBy(() -> fence.commit(uncommitted(url))).hasMessageContaining("begun with 3");
+  }
 }

@@ -1,12 +1,12 @@
 package io.election.api.internal;
 
 import io.election.api.Fence;
-import io.election.api.LeaderCall;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** The table of fences, for the frameworks, which do not depend on {@code engine-jdbc}. */
 public interface FenceStore {
@@ -18,9 +18,19 @@ public interface FenceStore {
     FenceStore openFences(DataSource database, Function<String, Optional<String>> keys);
   }
 
+  /** A call whose fence also asks the lease of its run (rule X4). */
+  interface Call {
+    /**
+     * Raises the rows of this call.
+     *
+     * @param election the row of its election; null if it has a job record and only that counts
+     */
+    Fence raise(FenceStore store, @Nullable String election) throws SQLException;
+  }
+
   /** Returns the row of a job. A job and an election of one name count their tokens separately. */
-  static Optional<String> rowOfJob(LeaderCall call) {
-    return call.job().map(id -> "job:" + id);
+  static String rowOfJob(String id) {
+    return "job:" + id;
   }
 
   /** Finds or creates the table, and returns the reason if the database definitely refuses. */
@@ -33,6 +43,14 @@ public interface FenceStore {
    * @param mayWait whether to go on waiting for a predecessor's transaction
    */
   Fence raise(String name, long token, BooleanSupplier mayWait) throws SQLException;
+
+  /**
+   * Raises a row to at least a token, and waits briefly for each transaction that has passed its
+   * check, also under this token.
+   *
+   * @throws SQLException also if such a transaction has not ended
+   */
+  void exclude(String name, long token) throws SQLException;
 
   /** Ends the threads. A later call still works. */
   void close();

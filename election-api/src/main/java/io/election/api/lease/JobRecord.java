@@ -58,7 +58,8 @@ public record JobRecord(
   /**
    * The end of a run.
    *
-   * @param error describes the failure; empty for any other outcome
+   * @param error describes the failure; for an abandoned run, it says whether the firing is given
+   *     up; otherwise empty
    */
   public record Result(Outcome outcome, Duration duration, String error) {}
 
@@ -68,7 +69,9 @@ public record JobRecord(
     SUCCEEDED,
     /** It threw. */
     FAILED,
-    /** Its replica stopped renewing it. */
+    /**
+     * Its replica stopped renewing it, it stopped for want of its lease, or an operator ended it.
+     */
     ABANDONED
   }
 

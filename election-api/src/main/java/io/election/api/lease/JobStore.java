@@ -60,4 +60,9 @@ public interface JobStore {
   default Set<String> ids() throws LeaseException {
     return Set.of();
   }
+
+  /** Returns how many calls one replica makes at once, for different jobs. At most 16 count. */
+  default int concurrency() {
+    return 8;
+  }
 }

@@ -1,83 +1,107 @@
 package io.election.tasks.internal;
 
+import io.election.api.internal.FenceStore;
 import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
-import io.election.api.log.QueuedLogger;
-import io.election.api.thread.DaemonThreads;
+import io.election.tasks.schedule.JobCall;
+import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.JobRunner;
-import io.election.tasks.schedule.JobSpec;
-import io.election.tasks.schedule.JobTime;
-import io.election.tasks.schedule.RecordedJob;
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the records of all jobs of one replica, on one thread that exists only while
- * there is a job. One request reads all records that are wanted. Safe for use by any thread.
+ * Makes the calls that the jobs of one replica ask for, and returns their answers. Its loop never
+ * blocks, so jobs wait for each other only when the store's limit of calls is reached. Safe for use
+ * by any thread.
  */
 public final class JobDriver {
 
-  private static final Logger LOG = QueuedLogger.create();
+  static final int MOST_CALLS = 16;
 
-  /** All records are read at every fifth poll, so that an operator's change is seen. */
+  private static final int TICKS_PER_POLL = 4;
   private static final int POLLS_PER_FULL_READ = 5;
-
-  private static final long LOOK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** The longest wait for the write that ends a run. */
   private static final long RECORDING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /**
+   * Only writes are under way more than once. A fence is in another table, so it is not counted.
+   */
+  private enum Kind {
+    READ,
+    READ_AFTER_FAILURE,
+    WRITE,
+    FENCE
+  }
+
+  private record Sent(
+      Kind kind, Map<ScheduledJob, ? extends JobCall> calls, Future<Runnable> answer) {}
+
   final JobRunner runner;
-  final LongSupplier clock;
+  final JobPlatform platform;
 
   private final JobStore store;
   private final LeaderMarks marks;
-  private final List<DrivenJob> jobs = new CopyOnWriteArrayList<>();
-  private final Semaphore wakeUps = new Semaphore(0);
-  private final CompletableFuture<Long> stopNanos = new CompletableFuture<>();
-  private volatile @Nullable String refusal;
-  private volatile long lookAgainNanos;
+  private final int limit;
+  private final long tickNanos;
+  private final Runnable wake;
+  private final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
+
+  private volatile @Nullable Long stopNanos;
   private volatile long outageCountsUntilNanos;
 
   // Guarded by this.
-  private @Nullable Thread thread;
+  private Set<ScheduledJob> changed = new LinkedHashSet<>();
 
-  // Used by the driver's thread alone.
-  private boolean hasSeenRecord;
-  private long polls;
-  private long pollNanos;
+  // Used by the loop alone.
+  private final JobReads reads;
+  private final List<Sent> underWay = new ArrayList<>(MOST_CALLS + 1);
+  private final Set<ScheduledJob> running = new LinkedHashSet<>();
+  private final Set<ScheduledJob> others = new LinkedHashSet<>();
+  private Instant nextDue = Instant.MAX;
+  private long nextTickNanos;
+  private long ticks;
   private long quietUntilNanos;
-  private int turn;
+  private boolean hasSeenRecord;
+  private boolean wasRefused;
 
-  /**
-   * Makes a driver that sends nothing before it has a job.
-   *
-   * @param clock the monotonic clock by which leases are counted
-   */
-  public JobDriver(JobStore store, LeaderMarks marks, JobRunner runner, LongSupplier clock) {
+  /** Makes a driver that sends nothing before it has a job. */
+  public JobDriver(JobStore store, LeaderMarks marks, JobRunner runner, JobPlatform platform) {
     this.store = store;
     this.marks = marks;
     this.runner = runner;
-    this.clock = clock;
-    this.pollNanos = clock.getAsLong();
-    this.quietUntilNanos = pollNanos;
-    this.outageCountsUntilNanos = pollNanos;
+    this.platform = platform;
+    this.limit = Math.max(1, Math.min(store.concurrency(), MOST_CALLS));
+    this.tickNanos = runner.pollInterval().toNanos() / TICKS_PER_POLL;
+    this.reads = new JobReads(store, marks, platform);
+    this.nextTickNanos = platform.nanos();
+    this.quietUntilNanos = nextTickNanos;
+    this.outageCountsUntilNanos = nextTickNanos;
+    this.wake = platform.loop("election-job-records", this::step);
   }
 
   /** Returns the store, for an operator's reads and changes. */
@@ -85,279 +109,377 @@ public final class JobDriver {
     return store;
   }
 
-  JobTime now() {
-    return new JobTime(clock.getAsLong(), Instant.now());
+  /** Tells the jobs of this id that an operator has abandoned a run. */
+  public void abandoned(String id, String run) {
+    withId(id).forEach(job -> job.change(machine -> machine.abandoned(run)));
   }
 
-  /**
-   * Drives a job until it is retired.
-   *
-   * @param election the name whose leaders' marks count; empty if the job has no election
-   */
-  public DrivenJob add(JobSpec spec, String election, DrivenJob.Host host) {
-    DrivenJob job = new DrivenJob(this, spec, election, host);
-    if (clock.getAsLong() - outageCountsUntilNanos < 0) {
-      job.tell((rules, now) -> rules.inheritOutage());
-    }
-    // While writes fail, each call of runOnce would leave another one that tries for ever.
-    jobs.removeAll(
-        jobs.stream()
-            .filter(earlier -> earlier.id().equals(job.id()) && earlier.hasEnded())
-            .toList());
-    enter(job);
-    return job;
+  Stream<ScheduledJob> withId(String id) {
+    return jobs.stream().filter(job -> job.id().equals(id));
   }
 
-  private synchronized void enter(DrivenJob job) {
-    if (stopNanos.isDone()) {
-      job.retire();
-      return;
+  /** Drives a job until it is closed and recorded. Returns false if the stop has begun. */
+  synchronized boolean add(ScheduledJob job) {
+    if (isStopping()) {
+      return false;
     }
     jobs.add(job);
-    if (thread == null) {
-      thread = DaemonThreads.withoutInheritedValues("election-job-records", this::drive);
-      thread.start();
+    wake(job, List.of());
+    return true;
+  }
+
+  private void remove(ScheduledJob job) {
+    job.disconnect(this);
+    jobs.remove(job);
+  }
+
+  /** Lets the loop look at these jobs now. */
+  synchronized void wake(ScheduledJob job, List<ScheduledJob> siblings) {
+    if (!jobs.isEmpty()) {
+      changed.addAll(siblings);
+      changed.add(job);
+      wake.run();
     }
-    wake();
   }
 
-  /** Returns why the store may not be created. It is empty once a record was seen. */
-  public Optional<String> refusal() {
-    return Optional.ofNullable(refusal);
-  }
-
-  /** Lets the driver look at its jobs now, and for a store that was refused. */
-  public void look() {
-    lookAgainNanos = clock.getAsLong();
-    wake();
-  }
-
-  void wake() {
-    wakeUps.release();
-  }
-
-  /** See {@link LeaderMarks#reserve}. */
-  public boolean reserve(String election, Duration time) {
+  boolean reserve(String election, Duration time) {
     return marks.reserve(election, time);
   }
 
-  boolean isStopping() {
-    return stopNanos.isDone();
+  boolean hadOutage() {
+    return platform.nanos() - outageCountsUntilNanos < 0;
   }
 
-  /** Runs an action when the stop begins, or at once if it has begun. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The actions only complete futures.
-  public void onStop(Runnable action) {
-    stopNanos.thenRun(action);
+  boolean isStopping() {
+    return stopNanos != null;
   }
 
   /** Claims no further firing. Runs that have begun are renewed until {@link #close}. */
   public void beginStop() {
-    stopNanos.complete(clock.getAsLong());
     synchronized (this) {
-      jobs.forEach(DrivenJob::retire);
+      if (isStopping()) {
+        return;
+      }
+      stopNanos = platform.nanos();
     }
+    jobs.forEach(job -> job.change(JobMachine::stop));
+  }
+
+  /** Returns whether no firing is being claimed, runs or is being recorded. */
+  public boolean isIdle() {
+    return none(JobMachine::isBusy);
+  }
+
+  private boolean none(Function<JobMachine, Boolean> condition) {
+    return jobs.stream().noneMatch(job -> job.ask(condition));
   }
 
   /** Waits until all runs have ended and are recorded, at most until the drain's deadline. */
   public void close(Duration drainTimeout) {
     beginStop();
-    long drained = clock.getAsLong() - stopNanos.join();
-    await(
-        () -> jobs.stream().noneMatch(job -> job.ask((rules, now) -> rules.isRunning())),
-        TimeUnit.NANOSECONDS.convert(drainTimeout) - drained);
-    await(
-        () ->
-            jobs.stream()
-                .allMatch(job -> job.ask((rules, now) -> rules.isRunning() || !rules.isBusy())),
-        RECORDING_NANOS);
-    jobs.forEach(job -> job.tell((rules, now) -> rules.refuse()));
-    jobs.clear();
-    wake();
+    long drained = platform.nanos() - Objects.requireNonNull(stopNanos);
+    await(() -> none(JobMachine::isRunning), TimeUnit.NANOSECONDS.convert(drainTimeout) - drained);
+    await(() -> none(job -> job.isBusy() && !job.isRunning()), RECORDING_NANOS);
+    if (!jobs.isEmpty()) {
+      jobs.forEach(this::remove);
+      wake.run();
+    }
   }
 
-  /** Waits until a retired job's last run is recorded, since its process may exit next. */
-  void awaitRecorded(DrivenJob job) {
-    await(job::isOver, RECORDING_NANOS);
+  /** Waits until a closed job's last run is recorded, since its process may exit next. */
+  void awaitRecorded(ScheduledJob job) {
+    await(() -> !job.ask(JobMachine::isBusy), RECORDING_NANOS);
   }
 
   private void await(BooleanSupplier condition, long nanos) {
-    long began = clock.getAsLong();
+    long began = platform.nanos();
     while (!condition.getAsBoolean()
-        && clock.getAsLong() - began < nanos
+        && platform.nanos() - began < nanos
         && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
     }
   }
 
-  private void drive() {
-    while (hasJobs()) {
-      Instant began = now().wall();
-      if ((refusal != null && clock.getAsLong() - lookAgainNanos < 0) || !round()) {
-        sleep(began);
+  /** Each tick looks at all jobs anew, so a step that fails halfway loses nothing. */
+  private long step() {
+    for (Sent sent : List.copyOf(underWay)) {
+      if (sent.answer().isDone()) {
+        deliver(sent);
+        underWay.remove(sent);
       }
     }
-  }
-
-  private boolean hasJobs() {
-    jobs.removeAll(jobs.stream().filter(DrivenJob::isOver).toList());
-    synchronized (this) {
-      if (jobs.isEmpty()) {
-        thread = null;
+    JobMachine.Poll poll = JobMachine.Poll.NONE;
+    boolean isTick = platform.nanos() - nextTickNanos >= 0;
+    if (isTick) {
+      nextTickNanos = platform.nanos() + tickNanos;
+      if (ticks % TICKS_PER_POLL == 0) {
+        poll =
+            ticks % (TICKS_PER_POLL * POLLS_PER_FULL_READ) == 0
+                ? JobMachine.Poll.ALL
+                : JobMachine.Poll.ACTIVE;
       }
-      return thread != null;
+      ticks++;
     }
-  }
-
-  /** Returns whether it has written, so that the next round may have work at once. */
-  private boolean round() {
-    List<DrivenJob> all = List.copyOf(jobs);
-    read(wanted(all));
-    boolean hasWritten = false;
-    for (DrivenJob job : all) {
-      if (job.ask((rules, now) -> rules.isRunning()) && write(job)) {
-        hasWritten = true;
+    Collection<ScheduledJob> due = takeChanged();
+    if (isTick || !nextDue.isAfter(platform.wall())) {
+      nextDue = Instant.MAX;
+      due = jobs;
+    }
+    for (ScheduledJob job : due) {
+      if (isOver(job)) {
+        remove(job);
+        reads.forget(job);
+      } else if (job.isDrivenBy(this)) {
+        look(job, poll);
       }
     }
-    // The next renewals must not wait for a long row of other writes.
-    long untilNanos = clock.getAsLong() + runner.pollInterval().toNanos() / 4;
-    for (int left = all.size(); left > 0 && clock.getAsLong() - untilNanos < 0; left--) {
-      turn = (turn + 1) % all.size();
-      hasWritten |= write(all.get(turn));
+    // Renewals come first, and claims leave one call free for them.
+    sendCalls(running, limit);
+    sendRead(Kind.READ);
+    sendRead(Kind.READ_AFTER_FAILURE);
+    sendCalls(others, Math.max(1, limit - 1));
+    if (jobs.isEmpty()) {
+      return JobPlatform.UNTIL_WOKEN;
     }
-    if (refusal == null) {
-      all.forEach(job -> attempt(List.of(), job::check));
-    }
-    return hasWritten;
+    Instant wall = platform.wall();
+    long nanos = nextTickNanos - platform.nanos();
+    return Math.max(
+        0,
+        nextDue.isBefore(wall.plusNanos(nanos))
+            ? Duration.between(wall, nextDue).toNanos()
+            : nanos);
   }
 
-  private List<DrivenJob> wanted(List<DrivenJob> all) {
-    boolean isPoll = clock.getAsLong() - pollNanos >= 0;
-    boolean isFull = isPoll && polls++ % POLLS_PER_FULL_READ == 0;
-    if (isPoll) {
-      pollNanos = clock.getAsLong() + runner.pollInterval().toNanos();
-    }
-    // A runner learns of a change from its renewal, and a read that lags must not mislead it.
-    return all.stream()
-        .filter(
-            job ->
-                job.ask(
-                    (rules, now) ->
-                        rules.needsRead(now)
-                            || (isPoll && rules.isActive(now))
-                            || (isFull && !rules.isBusy())))
-        .toList();
+  private synchronized Collection<ScheduledJob> takeChanged() {
+    Set<ScheduledJob> taken = changed;
+    changed = new LinkedHashSet<>();
+    return taken;
   }
 
-  private void read(List<DrivenJob> wanted) {
-    if (wanted.isEmpty()) {
-      return;
-    }
-    attempt(
-        wanted,
-        () -> {
-          long sent = clock.getAsLong();
-          Map<String, JobStore.Entry> found =
-              store.read(wanted.stream().map(DrivenJob::id).distinct().toList());
-          if (!found.isEmpty()) {
-            sawRecord();
-          }
-          Map<String, Long> unmarked = new HashMap<>();
-          for (String name :
-              wanted.stream()
-                  .map(job -> job.election)
-                  .filter(name -> !name.isEmpty())
-                  .distinct()
-                  .toList()) {
-            marks
-                .sinceUnmarkedLeader(name)
-                .ifPresent(since -> unmarked.put(name, clock.getAsLong() - since.toNanos()));
-          }
-          for (DrivenJob job : wanted) {
-            job.tell(
-                (rules, now) -> {
-                  Optional.ofNullable(unmarked.get(job.election))
-                      .ifPresent(rules::sawUnmarkedLeader);
-                  rules.read(found.get(job.id()), sent, now);
-                });
-          }
-        });
+  /**
+   * While writes fail, each call of {@code runOnce} would leave another job that tries for ever.
+   */
+  private boolean isOver(ScheduledJob job) {
+    return job.isClosed()
+        && job.ask(
+            machine ->
+                !machine.isBusy()
+                    || (machine.holdNanos() == 0
+                        && withId(job.id()).filter(ScheduledJob::isClosed).count() > 1));
   }
 
-  private boolean write(DrivenJob job) {
-    AtomicBoolean isSent = new AtomicBoolean();
-    attempt(
-        List.of(job),
-        () -> {
-          RecordedJob.Write write = job.ask(RecordedJob::nextWrite).orElse(null);
-          if (write != null) {
-            isSent.set(true);
-            Optional<String> version = store.write(write.record(), write.version());
-            sawRecord();
-            job.tell((rules, now) -> rules.written(write, version, now));
-          }
-        });
-    return isSent.get();
-  }
-
-  private void sawRecord() {
-    if (refusal != null) {
-      LOG.log(Level.INFO, "the job store exists now, and scheduled jobs use it");
-    }
-    hasSeenRecord = true;
-    refusal = null;
-  }
-
-  private interface Step {
-    void run() throws LeaseException;
-  }
-
-  /** No failure may end the thread, since it renews all runs. */
-  private void attempt(List<DrivenJob> concerned, Step step) {
+  private void look(ScheduledJob job, JobMachine.Poll poll) {
     try {
-      step.run();
-    } catch (LeaseException | RuntimeException | Error failure) {
-      if (!hasSeenRecord && failure instanceof LeaseException refused && refused.isPermanent()) {
-        lookAgainNanos = clock.getAsLong() + LOOK_AGAIN_NANOS;
-        refusal = String.valueOf(refused.getMessage());
-        jobs.forEach(job -> job.tell(RecordedJob::foundNoStore));
-      } else {
-        outageCountsUntilNanos = clock.getAsLong() + JobRunner.LONGEST_TTL.toNanos();
-        concerned.forEach(job -> job.tell(RecordedJob::failed));
+
+      if (job.ask(machine -> enqueue(job, machine, poll))) {
+        job.demand();
+      }
+    } catch (RuntimeException failure) {
+      warn(failure);
+    }
+  }
+
+  /** Returns whether the job's replica leads. */
+  private boolean enqueue(ScheduledJob job, JobMachine machine, JobMachine.Poll poll) {
+    machine.report();
+    if (machine.wantsRead(poll) && !isUnderWay(job, false)) {
+      reads.want(job);
+    }
+    if (machine.leads() || machine.isBusy()) {
+      (machine.isRunning() ? running : others).add(job);
+    }
+    nextDue = machine.nextDue().isBefore(nextDue) ? machine.nextDue() : nextDue;
+    return machine.leads();
+  }
+
+  private boolean isUnderWay(ScheduledJob job, boolean besideReads) {
+    for (Sent sent : underWay) {
+      JobCall call = sent.calls().get(job);
+      if (call != null && !(besideReads && call instanceof JobCall.Read)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int count(Kind kind) {
+    int count = 0;
+    for (Sent sent : underWay) {
+      count += sent.kind() == kind ? 1 : 0;
+    }
+    return count;
+  }
+
+  private boolean hasRoom(int most) {
+    return underWay.size() - count(Kind.FENCE) < most;
+  }
+
+  private void sendCalls(Set<ScheduledJob> queue, int most) {
+    while (!queue.isEmpty() && hasRoom(most)) {
+      ScheduledJob job = queue.iterator().next();
+      queue.remove(job);
+      try {
+        JobCall call =
+            isUnderWay(job, true) || !job.isDrivenBy(this)
+                ? null
+                : job.ask(JobMachine::nextCall).orElse(null);
+        if (call instanceof JobCall.Write write) {
+          sendWrite(job, write);
+        } else if (call instanceof JobCall.RaiseFence raise) {
+          raiseFence(job, raise);
+        }
+      } catch (RuntimeException failure) {
         warn(failure);
       }
     }
   }
 
-  private void warn(Throwable failure) {
-    if (clock.getAsLong() - quietUntilNanos >= 0 && !jobs.isEmpty()) {
-      quietUntilNanos = clock.getAsLong() + LOOK_AGAIN_NANOS;
-      if (failure instanceof LeaseException) {
-        LOG.log(
-            Level.WARNING, "the job store fails, and firings wait for it: " + failure.getMessage());
-      } else {
-        LOG.log(Level.ERROR, "a scheduled job could not be checked against its record", failure);
+  private void sendWrite(ScheduledJob job, JobCall.Write write) {
+    reads.cancel(job);
+    send(
+        Kind.WRITE,
+        Map.of(job, write),
+        () -> {
+          Optional<String> version = store.write(write.record(), write.version());
+          return () -> {
+            sawRecord();
+            answer(job, machine -> machine.written(write, version));
+            job.lookWhenHoldEnds();
+          };
+        });
+  }
+
+  private void raiseFence(ScheduledJob job, JobCall.RaiseFence raise) {
+    List<FenceStore> tables = job.fences();
+    Runnable raised = () -> answer(job, machine -> machine.raised(raise));
+    if (tables.isEmpty()) {
+      raised.run();
+    } else if (count(Kind.FENCE) == 0) {
+      send(
+          Kind.FENCE,
+          Map.of(job, raise),
+          () -> {
+            for (FenceStore table : tables) {
+              table.exclude(FenceStore.rowOfJob(job.id()), raise.token());
+            }
+            return raised;
+          });
+    }
+  }
+
+  private void sendRead(Kind kind) {
+    List<ScheduledJob> wanted =
+        count(kind) == 0 && hasRoom(limit)
+            ? reads.take(kind == Kind.READ_AFTER_FAILURE)
+            : List.of();
+    if (wanted.isEmpty()) {
+      return;
+    }
+    Map<ScheduledJob, JobCall.Read> calls = new LinkedHashMap<>();
+    wanted.forEach(job -> calls.put(job, job.ask(JobMachine::nextRead)));
+    send(
+        kind,
+        calls,
+        () -> {
+          Map<ScheduledJob, JobReads.Answer> answers = reads.read(calls);
+          return () ->
+              calls.forEach(
+                  (job, call) -> read(job, call, Objects.requireNonNull(answers.get(job))));
+        });
+  }
+
+  private void read(ScheduledJob job, JobCall.Read call, JobReads.Answer found) {
+    if (found.entry() != null) {
+      sawRecord();
+    }
+    reads.answered(job);
+    Optional<Duration> sinceUnmarked =
+        found.unmarkedUntilNanos().map(until -> Duration.ofNanos(platform.nanos() - until));
+    answer(job, machine -> machine.read(call, found.entry(), found.former(), sinceUnmarked));
+  }
+
+  /** The work runs on another thread, and returns the action that gives its answer to the jobs. */
+  private void send(
+      Kind kind, Map<ScheduledJob, ? extends JobCall> calls, Callable<Runnable> work) {
+    underWay.add(new Sent(kind, calls, platform.call(work, wake)));
+  }
+
+  private void answer(ScheduledJob job, Consumer<JobMachine> input) {
+    if (job.isDrivenBy(this)) {
+      job.change(input);
+    } else {
+      reads.forget(job);
+    }
+  }
+
+  private void deliver(Sent sent) {
+    try {
+      sent.answer().get().run();
+    } catch (ExecutionException failure) {
+      sent.calls()
+          .forEach(
+              (job, call) ->
+                  answer(
+                      job,
+                      machine ->
+                          fail(
+                              job,
+                              machine,
+                              call,
+                              sent.calls().size(),
+                              Objects.requireNonNull(failure.getCause()))));
+    } catch (InterruptedException | RuntimeException failure) {
+      warn(failure);
+    }
+  }
+
+  private void fail(
+      ScheduledJob job, JobMachine machine, JobCall call, int size, Throwable failure) {
+    String cause = String.valueOf(failure.getMessage());
+    boolean isRefused = failure instanceof LeaseException refusal && refusal.isPermanent();
+    if (isRefused && !hasSeenRecord && machine.foundNoStore(call, cause, size == 1)) {
+      wasRefused = true;
+      reads.answered(job);
+    } else if (isRefused && size > 1) {
+      // The refusal may concern another job's record.
+      reads.failed(job, size, 0);
+      reads.want(job);
+    } else {
+      if (call instanceof JobCall.Read) {
+        reads.failed(job, size, tickNanos);
+      }
+      if (!isRefused && !(call instanceof JobCall.RaiseFence)) {
+        outageCountsUntilNanos = platform.nanos() + JobRunner.LONGEST_TTL.toNanos();
+      }
+      machine.failed(call, cause);
+      warn(failure);
+    }
+  }
+
+  private void sawRecord() {
+    if (!hasSeenRecord) {
+      jobs.forEach(job -> job.change(JobMachine::foundStore));
+      hasSeenRecord = true;
+      if (wasRefused) {
+        platform.log(Level.INFO, "the job store exists now, and scheduled jobs use it", null);
       }
     }
   }
 
-  /** Sleeps until the next due time that the last round has not seen, or for a part of a poll. */
-  private void sleep(Instant seen) {
-    Instant wall = Instant.now();
-    Instant until = wall.plus(runner.pollInterval().dividedBy(4));
-    for (DrivenJob job : jobs) {
-      until =
-          job.ask((rules, now) -> rules.nextDue())
-              .filter(seen::isBefore)
-              .filter(until::isAfter)
-              .orElse(until);
-    }
-    try {
-      if (wakeUps.tryAcquire(Duration.between(wall, until).toNanos(), TimeUnit.NANOSECONDS)) {
-        wakeUps.drainPermits();
+  private void warn(Throwable failure) {
+    if (platform.nanos() - quietUntilNanos >= 0) {
+      quietUntilNanos = platform.nanos() + QUIET_NANOS;
+      if (failure instanceof LeaseException) {
+        platform.log(
+            Level.WARNING,
+            "the job store fails, and firings wait for it: " + failure.getMessage(),
+            null);
+      } else if (failure instanceof SQLException) {
+        platform.log(Level.WARNING, "a job waits for its fence: " + failure.getMessage(), null);
+      } else {
+        platform.log(
+            Level.ERROR, "a scheduled job could not be checked against its record", failure);
       }
-    } catch (InterruptedException ignored) {
-      // Only the end of its jobs ends this thread.
     }
   }
 }

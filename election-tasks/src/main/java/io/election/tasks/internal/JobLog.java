@@ -1,48 +1,101 @@
 package io.election.tasks.internal;
 
-import io.election.api.log.QueuedLogger;
 import io.election.tasks.schedule.JobEvent;
-import java.lang.System.Logger;
+import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Puts the events of one job into words. */
-record JobLog(String id) {
+final class JobLog {
 
-  private static final Logger LOG = QueuedLogger.create();
+  /** A job that always outlasts its interval would fill the log. */
+  private static final long BETWEEN_SKIPS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  void write(JobEvent event) {
+  private final JobPlatform platform;
+  private long quietUntilNanos;
+
+  JobLog(JobPlatform platform) {
+    this.platform = platform;
+    this.quietUntilNanos = platform.nanos();
+  }
+
+  void write(String id, JobSpec spec, JobEvent event) {
+    Consumer<String> info = text -> platform.log(Level.INFO, "job " + id + " " + text, null);
+    Consumer<String> warn = text -> platform.log(Level.WARNING, "job " + id + " " + text, null);
     if (event instanceof JobEvent.CaughtUp late) {
-      info("catches up on " + firings(late.first(), late.due()) + " with one run");
+      info.accept("catches up on " + firings(late.first(), late.due()) + " with one run");
     } else if (event instanceof JobEvent.Missed missed) {
-      warn(
-          "missed "
-              + firings(missed.first(), missed.last())
-              + ": no replica could run it then, and it is too late to catch up");
+      warn.accept("missed " + firings(missed.first(), missed.last()) + ": " + missed.cause());
+    } else if (event instanceof JobEvent.MissedUnrecorded missed && missed.warns()) {
+      platform.log(
+          Level.WARNING,
+          spec.method()
+              + " missed its firing of "
+              + missed.due()
+              + ": this replica did not lead then, and knows no other that did ("
+              + missed.total()
+              + " missed since the start)",
+          null);
+    } else if (event instanceof JobEvent.Skipped skipped
+        && platform.nanos() - quietUntilNanos >= 0) {
+      quietUntilNanos = platform.nanos() + BETWEEN_SKIPS_NANOS;
+      warn.accept(
+          "skips "
+              + firings(skipped.first(), skipped.last())
+              + ", since its previous run had not ended; further skips within ten minutes are not logged");
+    } else if (event instanceof JobEvent.Inherited state) {
+      warn.accept(
+          "takes over the last due time "
+              + (state.isPaused() ? "and the pause " : "")
+              + "of "
+              + state.from().stream()
+                  .map(
+                      record ->
+                          record.id() + (record.run() == null ? "" : " (whose run has not ended)"))
+                  .collect(Collectors.joining(" and "))
+              + ", since the beans or schedules of its method have changed");
+    } else if (event instanceof JobEvent.Stopped run) {
+      warn.accept(
+          "abandons its run of "
+              + run.claim().due()
+              + ", which stopped because it had no lease; the firing is "
+              + (run.isRepeated() ? "repeated" : "not repeated"));
+    } else if (event instanceof JobEvent.LacksLeader) {
+      warn.accept(
+          "does not run until a replica that has it leads "
+              + spec.election()
+              + "; if another service or role uses that election, give each its own name");
+    } else if (event instanceof JobEvent.Problem problem) {
+      problem.text().ifPresentOrElse(warn, () -> info.accept("is on schedule again"));
     } else if (event instanceof JobEvent.LeftToUnmarked left) {
-      info(
+      info.accept(
           "does not catch up on "
               + firings(left.first(), left.last())
               + ", since a replica without job records led then");
     } else if (event instanceof JobEvent.Rescheduled changed) {
-      info("changes its schedule from '" + changed.before() + "' to '" + changed.after() + "'");
+      info.accept(
+          "changes its schedule from '" + changed.before() + "' to '" + changed.after() + "'");
     } else if (event instanceof JobEvent.Abandoned run) {
-      warn(
+      warn.accept(
           "abandons its run of "
               + run.claim().due()
               + ", since replica "
               + run.claim().replica()
               + " stopped renewing it; the firing is "
-              + (run.isRepeated() ? "repeated" : "not repeated"));
+              + (run.isRepeated() ? "repeated" : "not repeated")
+              + (run.mayOverlap() ? ", and earlier runs may be unfinished" : ""));
     } else if (event instanceof JobEvent.Lost run) {
-      warn(
+      warn.accept(
           "has lost the lease of its run of "
               + run.claim().due()
               + (run.isByOperator()
                   ? " to an operator, and interrupts the run"
                   : ", which goes on; another replica may run the job meanwhile"));
     } else if (event instanceof JobEvent.Refused refused && refused.isStoreFailing()) {
-      warn("could not claim a firing, since the job store fails");
+      warn.accept("could not claim a firing, since the job store fails");
     }
   }
 
@@ -52,11 +105,24 @@ record JobLog(String id) {
         : "its firing of " + last;
   }
 
-  void info(String text) {
-    LOG.log(Level.INFO, "job " + id + " " + text);
+  void ignoresOptions(JobSpec job, boolean timerOverlaps) {
+    if (job.retries() > 0
+        || !job.catchUp().equals(JobSpec.USUAL_CATCH_UP)
+        || !job.name().equals(job.method())
+        || (job.mayOverlap() && !timerOverlaps)) {
+      platform.log(
+          Level.WARNING,
+          "@JobOptions on "
+              + job.method()
+              + " has no effect without a job store; see election.schedule.store",
+          null);
+    }
   }
 
-  void warn(String text) {
-    LOG.log(Level.WARNING, "job " + id + " " + text);
+  static String drainReason(JobSpec job) {
+    return (job.schedule().countsFromStart()
+            ? "the run of "
+            : "the run, or election.schedule.max-clock-skew after the start of ")
+        + job.method();
   }
 }

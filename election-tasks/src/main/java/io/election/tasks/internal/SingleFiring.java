@@ -1,19 +1,49 @@
 package io.election.tasks.internal;
 
-import io.election.tasks.schedule.JobRequest;
+import io.election.api.Registration;
+import io.election.tasks.GuardedCall;
+import io.election.tasks.schedule.JobEvent;
+import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSettings;
 import io.election.tasks.schedule.JobSpec;
-import io.election.tasks.schedule.RecordedJob;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link io.election.api.Elections#runOnce}. */
-public final class SingleFiring {
+public final class SingleFiring implements JobTimer {
 
   private static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
 
   private SingleFiring() {}
+
+  @Override
+  public @Nullable Instant nextFiring() {
+    return null;
+  }
+
+  @Override
+  public void demandFiring() {}
+
+  /** Returns a job without an election, for one firing. It has to be closed. */
+  public static ScheduledJob open(JobDriver driver, String id, Consumer<JobEvent> listener) {
+    JobSet alone =
+        new JobSet(
+            driver.platform,
+            new JobSettings(Duration.ZERO, Duration.ZERO, true),
+            election -> Optional.empty(),
+            Optional::empty);
+    JobSpec spec =
+        new JobSpec(id, "", id, "", JobSchedule.Stated.RUN_ONCE, JobSpec.ALWAYS, 0, false, false);
+    ScheduledJob job = new ScheduledJob(alone, spec, null, new SingleFiring(), listener, null);
+    job.connect(driver, "");
+    return job;
+  }
 
   /** Claims the firing, runs it on the calling thread, and returns whether it ran. */
   public static boolean run(JobDriver driver, String id, Instant due, Runnable task) {
@@ -22,41 +52,42 @@ public final class SingleFiring {
       throw new IllegalArgumentException(
           "runOnce needs an id that is not blank, and a due time from 1970 to 9999");
     }
-    JobSpec spec = new JobSpec(id, JobSchedule.Stated.RUN_ONCE, JobSpec.ALWAYS, 0, false, false);
-    DrivenJob job = driver.add(spec, "", () -> RecordedJob.NO_ELECTION);
-    try {
-      Optional<ClaimedRun> run = job.await(job.claim(new JobRequest(due, null)));
-      if (run.isEmpty()) {
-        driver
-            .refusal()
-            .ifPresent(
-                cause -> {
-                  throw new IllegalStateException("runOnce needs a job store: " + cause);
-                });
-        job.check();
-        if (driver.isStopping() || Thread.currentThread().isInterrupted()) {
-          new JobLog(id)
-              .warn(
-                  "leaves its firing of "
-                      + due
-                      + " to other replicas, because of a stop or an interrupt");
-        }
+    ScheduledJob job = open(driver, id, event -> {});
+    try (job) {
+      GuardedCall call = job.fire(due, null).flatMap(firing -> firing.awaitClaim(id)).orElse(null);
+      if (call != null) {
+        run(call, task);
+        return true;
       }
-      run.ifPresent(claimed -> run(claimed, task));
-      return run.isPresent();
+      Optional<String> refusal = job.ask(JobMachine::refusal);
+      if (refusal.isPresent()) {
+        throw new IllegalStateException("runOnce needs a job store: " + refusal.get());
+      }
+      job.tell(JobMachine::report);
+      if (driver.isStopping() || Thread.currentThread().isInterrupted()) {
+        driver.platform.log(
+            Level.WARNING,
+            "job "
+                + id
+                + " leaves its firing of "
+                + due
+                + " to other replicas, because of a stop or an interrupt",
+            null);
+      }
+      return false;
     } finally {
-      job.retire();
       driver.awaitRecorded(job);
     }
   }
 
-  private static void run(ClaimedRun run, Runnable task) {
-    try {
-      run.run(task);
-      run.end(null);
-    } catch (RuntimeException | Error failure) {
-      run.end(failure);
+  private static void run(GuardedCall call, Runnable task) {
+    try (Registration entered = call.enter()) {
+      task.run();
+    } catch (Throwable failure) {
+      call.fail(failure);
       throw failure;
+    } finally {
+      call.end();
     }
   }
 }

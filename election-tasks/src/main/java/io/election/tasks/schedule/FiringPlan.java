@@ -1,7 +1,6 @@
 package io.election.tasks.schedule;
 
 import io.election.api.lease.JobRecord;
-import io.election.api.lease.JobRecord.Outcome;
 import io.election.tasks.schedule.JobSchedule.Cron;
 import io.election.tasks.schedule.JobSchedule.Interval;
 import io.election.tasks.schedule.JobSchedule.Stated;
@@ -11,31 +10,24 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Computes which firing a leader owes (rules J6 to J8, J14). A part of {@link RecordedJob}. */
+/** Computes which firing a leader owes (rules J6 to J8, J14). A part of {@link RecordedPolicy}. */
 final class FiringPlan {
 
   /** A firing that is less late counts as on time. */
   static final Duration ON_TIME = Duration.ofSeconds(1);
 
-  /**
-   * A longer initial delay delays only the job's very first run, or deployments would starve it.
-   */
-  private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(10);
-
   /** A record that is further ahead comes from a wrong clock. */
   static final Duration MOST_SKEW = Duration.ofMinutes(1);
 
   private static final int MOST_COUNTED = 1000;
+  static final String TOO_LATE = "no replica could run it then, and it is too late to catch up";
 
   private final JobSpec spec;
   private final JobSchedule schedule;
   private final String text;
   private final long startNanos;
 
-  long leadsSinceNanos;
-
-  /** When a call of the store last failed. */
-  long failedNanos;
+  private final Readiness readiness;
 
   // A cron expression is too costly to be asked at each look.
   private Instant checkedNext = Instant.MIN;
@@ -44,15 +36,15 @@ final class FiringPlan {
   /** Nothing up to this time is owed, even if a restore has turned the record back. */
   private Instant settled = Instant.MIN;
 
+  private Instant unrecorded = Instant.MIN;
   private @Nullable Long unmarkedUntilNanos;
 
-  FiringPlan(JobSpec spec, JobTime start) {
+  FiringPlan(JobSpec spec, Readiness readiness, JobTime start) {
     this.spec = spec;
     this.schedule = spec.schedule();
-    this.text = JobSpec.storableKey(schedule.text());
+    this.text = spec.scheduleText();
     this.startNanos = start.nanos();
-    this.leadsSinceNanos = start.nanos();
-    this.failedNanos = start.nanos();
+    this.readiness = readiness;
   }
 
   /** Notes a firing that has run, or was skipped on purpose. */
@@ -62,13 +54,19 @@ final class FiringPlan {
     }
   }
 
+  /** Notes a firing that this replica has run while the store was missing. */
+  void ranUnrecorded(Instant due, JobTime now) {
+    unrecorded = due;
+    settle(due, now);
+  }
+
   /** A time from before the clock was turned back must not undo an operator's reset. */
   private Instant settled(JobTime now) {
     return isPast(settled, now) ? settled : Instant.MIN;
   }
 
-  private static boolean isPast(Instant time, JobTime now) {
-    return time.isBefore(now.wall().plus(ON_TIME));
+  private boolean isPast(Instant time, JobTime now) {
+    return time.isBefore(now.wall().plus(schedule.isShared() ? MOST_SKEW : ON_TIME));
   }
 
   void sawUnmarkedLeader(long untilNanos) {
@@ -79,14 +77,18 @@ final class FiringPlan {
     return unmarkedUntilNanos == null ? Instant.MIN : now.wallAt(unmarkedUntilNanos);
   }
 
-  boolean hasLedSince(Instant due, JobTime now) {
-    return !now.wallAt(leadsSinceNanos).isAfter(due);
+  boolean isScheduleOf(JobRecord record) {
+    return record.schedule().equals(text);
+  }
+
+  boolean isWarm(JobTime now) {
+    return now.hasPassed(schedule.warmUp(), startNanos);
   }
 
   /** J7: nothing is owed for the time before the record. */
   JobRecord create(JobTime now) {
     JobRecord record = JobRecord.of(spec.id(), text);
-    Instant from = now.wallAt(leadsSinceNanos);
+    Instant from = now.wallAt(readiness.leadsSinceNanos());
     if (schedule instanceof Cron cron && cron.owedFrom().isBefore(from)) {
       from = cron.owedFrom();
     }
@@ -94,14 +96,12 @@ final class FiringPlan {
   }
 
   private @Nullable Instant first(JobRecord record, Instant from, JobTime now) {
-    if (schedule instanceof Cron cron) {
-      return cron.after(later(from.minusMillis(1), lastDue(record)));
-    } else if (schedule instanceof Interval interval) {
+    if (schedule instanceof Interval interval) {
       return record.claim() == null
           ? now.wallAt(startNanos).plusMillis(interval.initialDelay().toMillis())
           : interval.after(lastDue(record));
     }
-    return null;
+    return schedule.after(later(from.minusMillis(1), lastDue(record)));
   }
 
   /**
@@ -111,25 +111,51 @@ final class FiringPlan {
     Instant next = record.nextDue();
     if (record.paused()) {
       return record.withPlan(text, null);
-    } else if (!record.schedule().equals(text)) {
+    } else if (!isScheduleOf(record)) {
       events.accept(new JobEvent.Rescheduled(record.schedule(), text));
       next = first(record, next != null && next.isBefore(now.wall()) ? next : now.wall(), now);
+      reportReplaced(record, next, now, events);
     } else if (next == null || isTooLate(record, next, now)) {
       next = first(record, now.wall(), now);
     }
     Instant done = later(settled(now), lastDue(record));
     if (next != null && !next.isAfter(done)) {
-      next = after(done);
+      if (schedule.isShared() && !next.isAfter(unrecorded)) {
+        events.accept(new JobEvent.LeftToUnmarked(next, unrecorded));
+      }
+      next = schedule.after(done);
     }
-    if (next != null && !(schedule instanceof Interval)) {
+    if (next != null && schedule.isShared()) {
       next = dropUnwanted(next, now, events);
     }
     return record.withPlan(text, next);
   }
 
+  /**
+   * A new schedule loses a firing of the old one if that was owed, or if it has moved into the
+   * past: the nearest new due time is an earlier one that never ran.
+   */
+  private void reportReplaced(
+      JobRecord record, @Nullable Instant next, JobTime now, Consumer<JobEvent> events) {
+    Instant replaced = record.nextDue();
+    if (!schedule.isShared()
+        || replaced == null
+        || next == null
+        || !next.isAfter(later(replaced, now.wall()))) {
+      return;
+    }
+    Instant moved =
+        schedule.after(later(lastDue(record), replaced.minus(Duration.between(replaced, next))));
+    if (replaced.isBefore(now.wall()) || (moved != null && moved.isBefore(next))) {
+      events.accept(
+          new JobEvent.Missed(
+              replaced, replaced, 1, "its new schedule does not fire before " + next));
+    }
+  }
+
   /** Finds a plan that a wrong clock has made, or a longer initial delay than the present one. */
   private boolean isTooLate(JobRecord record, Instant next, JobTime now) {
-    if (!(schedule instanceof Cron) && record.claim() != null) {
+    if (!schedule.isShared() && record.claim() != null) {
       return false;
     } else if (next.equals(checkedNext) && !now.wall().isBefore(checkedAt)) {
       return false;
@@ -146,34 +172,35 @@ final class FiringPlan {
   private @Nullable Instant dropUnwanted(Instant first, JobTime now, Consumer<JobEvent> events) {
     Instant next = first;
     if (!first.isAfter(unmarkedUntil(now))) {
-      Instant last = latest(first, unmarkedUntil(now));
+      Instant last = schedule.latest(first, unmarkedUntil(now));
       events.accept(new JobEvent.LeftToUnmarked(first, last));
-      next = after(last);
+      next = schedule.after(last);
     }
     // A framework that cannot fire on demand may be about to fire by itself.
     Instant limit = spec.firesOnDemand() ? now.wall() : now.wall().minus(ON_TIME);
     if (next == null || next.isAfter(limit)) {
       return next;
     }
-    Instant last = latest(next, limit);
-    if (spec.firesOnDemand() ? isInWindow(last, now) : hasLedSince(last, now)) {
+    Instant last = schedule.latest(next, limit);
+    if (spec.firesOnDemand() ? isInWindow(last, now) : readiness.hasLedSince(last, now)) {
       return next;
     }
-    events.accept(new JobEvent.Missed(next, last, count(next, last)));
-    return after(last);
+    events.accept(new JobEvent.Missed(next, last, count(next, last), TOO_LATE));
+    return schedule.after(last);
   }
 
-  /** A firing that only waited for a thread of the leader was not missed, and runs at any age. */
+  /** A firing does not age while it only waits for a thread of the leader. */
   private boolean isInWindow(Instant due, JobTime now) {
-    return (hasLedSince(due, now) && now.wallAt(failedNanos).isBefore(due.plus(ON_TIME)))
-        || Duration.between(due, now.wall()).compareTo(spec.catchUp()) <= 0;
+    Duration age = readiness.downtimeSince(due, now);
+    return age.compareTo(spec.catchUp()) <= 0
+        || (readiness.hasLedSince(due, now) && age.compareTo(ON_TIME) < 0);
   }
 
   private int count(Instant first, Instant last) {
     int count = 0;
     for (Instant due = first;
         due != null && !due.isAfter(last) && count < MOST_COUNTED;
-        due = after(due)) {
+        due = schedule.after(due)) {
       count++;
     }
     return count;
@@ -186,11 +213,7 @@ final class FiringPlan {
    * @param unchanged for how long this replica has seen the same version
    */
   @Nullable Instant due(JobRecord record, JobRequest request, Duration unchanged, JobTime now) {
-    if (record.paused()) {
-      return null;
-    } else if (owesRetry(record)) {
-      return lastDue(record);
-    }
+
     Instant next = record.nextDue();
     Instant fired = request.due;
     Instant unplanned = later(now.wall(), lastDue(record).plusMillis(1));
@@ -202,11 +225,7 @@ final class FiringPlan {
       }
     } else if (schedule instanceof Interval interval) {
       if (interval.isFrequent() ? fired != null : isDue(interval, record, unchanged, now)) {
-        boolean isOnTime =
-            next != null
-                && !next.isAfter(now.wall())
-                && now.wall().isBefore(next.plus(ON_TIME).plus(interval.maxDelay()));
-        return isOnTime && !interval.isFrequent() ? next : now.wall();
+        return next == null || interval.isFrequent() ? now.wall() : dueOf(interval, next, now);
       }
     } else if (schedule instanceof Stated) {
       Instant done = later(lastDue(record), later(settled(now), unmarkedUntil(now)));
@@ -217,67 +236,61 @@ final class FiringPlan {
     return record.runRequested() ? unplanned : null;
   }
 
+  /** J8: downtime moves a fixed rate, and waiting for a thread does not. */
+  private Instant dueOf(Interval interval, Instant next, JobTime now) {
+    Duration lateness =
+        interval.countsFromEnd()
+            ? Duration.between(next, now.wall())
+            : readiness.downtimeSince(next, now);
+    return !next.isAfter(now.wall()) && lateness.compareTo(ON_TIME.plus(interval.maxDelay())) < 0
+        ? interval.latest(next, now.wall())
+        : now.wall();
+  }
+
   /** An interval also passes on the monotonic clock, so a wrong wall clock cannot stop the job. */
   private boolean isDue(Interval interval, JobRecord record, Duration unchanged, JobTime now) {
     Instant next = record.nextDue();
     boolean hasWaited = record.claim() != null && unchanged.compareTo(interval.period()) >= 0;
-    return now.hasPassed(warmUp(), startNanos)
-        && (hasWaited || (next != null && !next.isAfter(now.wall())));
-  }
-
-  /** Returns for how long after its start a replica does not run the job. */
-  Duration warmUp() {
-    return schedule instanceof Interval interval
-            && interval.initialDelay().compareTo(LONGEST_WARM_UP) <= 0
-        ? interval.initialDelay()
-        : Duration.ZERO;
-  }
-
-  /** J10: an abandoned firing is repeated a bounded number of times. */
-  boolean owesRetry(JobRecord record) {
-    return record.run() == null
-        && record.result() != null
-        && record.result().outcome() == Outcome.ABANDONED
-        && record.claim() != null
-        && record.claim().attempt() <= spec.retries();
+    return isWarm(now) && (hasWaited || (next != null && !next.isAfter(now.wall())));
   }
 
   /** Returns the record with the firing that follows a claim. A stored schedule of others stays. */
   JobRecord planAfter(JobRecord record, Instant due, @Nullable Instant stated) {
-    return record.schedule().equals(text)
-        ? record.withPlan(text, schedule instanceof Stated ? stated : after(due))
+    return isScheduleOf(record)
+        ? record.withPlan(text, schedule instanceof Stated ? stated : schedule.after(due))
         : record;
   }
 
   /**
    * J7: the firings that a punctual run would have covered are not owed. So a catch-up that ends
-   * just after the next due time does not cost that firing.
+   * just after the next due time does not cost that firing, and neither does a run that an operator
+   * has requested.
    */
-  JobRecord planAfterRun(JobRecord record, Duration duration, Instant ended) {
+  JobRecord planAfterRun(
+      JobRecord record, Duration duration, Instant ended, Consumer<JobEvent> events) {
     if (schedule instanceof Interval interval) {
       return interval.countsFromEnd() ? planAfter(record, ended, null) : record;
     }
     Instant covered = lastDue(record).plus(duration);
-    boolean coversNext = record.nextDue() != null && !record.nextDue().isAfter(covered);
-    return coversNext && !spec.mayOverlap() ? planAfter(record, covered, null) : record;
-  }
-
-  private @Nullable Instant after(Instant time) {
-    if (schedule instanceof Cron cron) {
-      return cron.after(time);
+    Instant next = record.nextDue();
+    if (next == null || next.isAfter(covered) || spec.mayOverlap() || !isScheduled(record)) {
+      return record;
     }
-    return schedule instanceof Interval interval ? interval.after(time) : null;
+    events.accept(new JobEvent.Skipped(next, schedule.latest(next, covered)));
+    return planAfter(record, covered, null);
   }
 
-  private Instant latest(Instant first, Instant limit) {
-    return schedule instanceof Cron cron ? cron.latest(first, limit) : first;
+  /** Returns whether the claimed firing is one of this schedule. */
+  private boolean isScheduled(JobRecord record) {
+    Instant firing = schedule.after(lastDue(record).minusMillis(1));
+    return isScheduleOf(record) && (firing == null || firing.equals(lastDue(record)));
   }
 
   static Instant lastDue(JobRecord record) {
     return record.claim() == null ? Instant.MIN : record.claim().due();
   }
 
-  private static Instant later(Instant one, Instant other) {
+  static Instant later(Instant one, Instant other) {
     return one.isAfter(other) ? one : other;
   }
 }

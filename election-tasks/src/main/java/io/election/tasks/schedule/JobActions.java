@@ -2,7 +2,6 @@ package io.election.tasks.schedule;
 
 import io.election.api.admin.AdminException;
 import io.election.api.lease.JobRecord;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobActions {
 
+  private static final String REPLACED = "has another id since a deployment; use that one";
+
   private JobActions() {}
 
   /** A requested run waits for the end of the pause. */
   public static JobRecord pause(JobRecord record) {
+    if (FormerRecords.isReplaced(record)) {
+      throw refusal(record, REPLACED);
+    }
     return record.withFlags(true, record.runRequested());
   }
 
@@ -26,9 +30,9 @@ public final class JobActions {
     return record.paused()
             && record.nextDue() == null
             && spec != null
-            && spec.schedule() instanceof JobSchedule.Cron cron
-            && JobSpec.storableKey(cron.text()).equals(record.schedule())
-        ? resumed.withPlan(record.schedule(), cron.after(now))
+            && spec.schedule().isShared()
+            && spec.scheduleText().equals(record.schedule())
+        ? resumed.withPlan(record.schedule(), spec.schedule().after(now))
         : resumed;
   }
 
@@ -38,7 +42,9 @@ public final class JobActions {
         spec == null
             ? record.schedule().equals(JobSchedule.Stated.RUN_ONCE.text())
             : !spec.firesOnDemand() || spec.schedule() instanceof JobSchedule.Stated;
-    if (followsItsTimer) {
+    if (FormerRecords.isReplaced(record)) {
+      return Optional.of(REPLACED);
+    } else if (followsItsTimer) {
       return Optional.of("has a timer that cannot fire on demand");
     }
     return record.paused() ? Optional.of("is paused; resume it first") : Optional.empty();
@@ -63,16 +69,10 @@ public final class JobActions {
 
   /** Ends the lease of the run with this id. */
   public static JobRecord abandon(JobRecord record, String run, Instant now) {
-    if (record.run() == null || !record.run().id().equals(run)) {
+    if (record.run() == null || !Retries.leaseId(record.run().id()).equals(Retries.leaseId(run))) {
       throw refusal(record, "has no run " + JobSpec.storable(run) + "; it may have ended");
     }
-    return abandoned(record, now);
-  }
-
-  static JobRecord abandoned(JobRecord record, Instant now) {
-    return record
-        .withRun(record.claim(), null)
-        .withResult(new JobRecord.Result(JobRecord.Outcome.ABANDONED, Duration.ZERO, ""), now);
+    return Retries.abandon(record, now);
   }
 
   private static AdminException refusal(JobRecord record, String reason) {

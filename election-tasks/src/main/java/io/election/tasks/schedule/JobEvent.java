@@ -1,17 +1,30 @@
 package io.election.tasks.schedule;
 
+import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
-/** An output of a {@link RecordedJob}. */
+/** An output of a {@link JobMachine}. */
 public sealed interface JobEvent {
 
-  /** The request runs now. {@link RecordedJob#end} has to follow. */
+  /** The request runs under a claim. {@link JobMachine#end} has to follow. */
   record Started(JobRequest request, Claim claim, RunLease lease, long atNanos)
       implements JobEvent {}
 
+  /** The request runs under the election's lease. {@link JobMachine#end} has to follow. */
+  record StartedUnrecorded(JobRequest request, Instant due) implements JobEvent {}
+
   /** The request does not run. */
   record Refused(JobRequest request, boolean isStoreFailing) implements JobEvent {}
+
+  /** A successor without records has to wait for this time (rule J14). */
+  record Reserve(Duration time) implements JobEvent {}
+
+  /** A run has thrown. */
+  record Failed() implements JobEvent {}
 
   /** A run begins late, or stands for all firings from the first one. */
   record CaughtUp(Instant first, Instant due) implements JobEvent {}
@@ -20,8 +33,15 @@ public sealed interface JobEvent {
    * These firings will never run.
    *
    * @param count at most 1,000
+   * @param cause completes a sentence
    */
-  record Missed(Instant first, Instant last, int count) implements JobEvent {}
+  record Missed(Instant first, Instant last, int count, String cause) implements JobEvent {}
+
+  /** This replica skips a firing without a record, and knows no other leader (rule J3). */
+  record MissedUnrecorded(Instant due, long total, boolean warns) implements JobEvent {}
+
+  /** These firings fell into a run of the job (rule J7). */
+  record Skipped(Instant first, Instant last) implements JobEvent {}
 
   /** A leader without records may have run these firings, so they are not caught up. */
   record LeftToUnmarked(Instant first, Instant last) implements JobEvent {}
@@ -29,13 +49,29 @@ public sealed interface JobEvent {
   /** This replica replaces the stored schedule. */
   record Rescheduled(String before, String after) implements JobEvent {}
 
-  /** This replica abandons a run of another one. */
-  record Abandoned(Claim claim, boolean isRepeated) implements JobEvent {}
+  /** The job takes over the state of records that had its place (rule J18). */
+  record Inherited(List<JobRecord> from, boolean isPaused) implements JobEvent {}
 
   /**
-   * A run of this replica was abandoned.
+   * This replica abandons a run that is no longer renewed.
+   *
+   * @param mayOverlap whether earlier runs may have shared its lease
+   */
+  record Abandoned(Claim claim, boolean isRepeated, boolean mayOverlap) implements JobEvent {}
+
+  /** A run of this replica has stopped for want of its lease, and so is abandoned (rule J16). */
+  record Stopped(Claim claim, boolean isRepeated) implements JobEvent {}
+
+  /**
+   * A run of this replica was abandoned, and its code still runs.
    *
    * @param isByOperator whether its lease was still valid. The job then goes on without it
    */
   record Lost(Claim claim, RunLease lease, boolean isByOperator) implements JobEvent {}
+
+  /** No leader has created the record, although there was time for that. */
+  record LacksLeader() implements JobEvent {}
+
+  /** The reason why the job does not run has changed; empty if it is on schedule (rule J12). */
+  record Problem(Optional<String> text) implements JobEvent {}
 }

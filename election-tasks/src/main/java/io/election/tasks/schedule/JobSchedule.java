@@ -20,6 +20,43 @@ public sealed interface JobSchedule {
   }
 
   /**
+   * Returns the first firing after an instant; null if there is none, or only the timer knows it.
+   */
+  default @Nullable Instant after(Instant time) {
+    return null;
+  }
+
+  /** Returns the latest of the firings from the first one up to a limit. */
+  default Instant latest(Instant first, Instant limit) {
+    return first;
+  }
+
+  /** Returns whether the timers of all replicas fire at the same due times. */
+  default boolean isShared() {
+    return false;
+  }
+
+  /** Returns whether the timer counts from the start of its replica (rule J1). */
+  default boolean countsFromStart() {
+    return false;
+  }
+
+  /** Returns whether the timer decides the firings even if the job has a record. */
+  default boolean isLocal() {
+    return false;
+  }
+
+  /** Returns whether the job follows its timer, and holds one claim across its firings. */
+  default boolean isFrequent() {
+    return false;
+  }
+
+  /** Returns for how long after its start a replica does not run the job. */
+  default Duration warmUp() {
+    return Duration.ZERO;
+  }
+
+  /**
    * Times of day, computed by the framework's own classes.
    *
    * @param next returns the first firing after an instant; it must not block
@@ -40,11 +77,18 @@ public sealed interface JobSchedule {
       this(text, next, Instant.MAX);
     }
 
-    @Nullable Instant after(Instant time) {
+    @Override
+    public boolean isShared() {
+      return true;
+    }
+
+    @Override
+    public @Nullable Instant after(Instant time) {
       return next.apply(time).map(due -> due.truncatedTo(ChronoUnit.MILLIS)).orElse(null);
     }
 
-    /** Returns the latest firing up to a limit, by bisection: a year may have millions. */
+    /** It bisects, since a year may have millions of firings. */
+    @Override
     public Instant latest(Instant first, Instant limit) {
       Instant latest = first;
       Instant upper = limit;
@@ -79,13 +123,41 @@ public sealed interface JobSchedule {
       return (countsFromEnd ? "fixed delay " : "fixed rate ") + period;
     }
 
-    /** Such a job follows the framework's timer, and holds one claim across its firings. */
+    @Override
+    public boolean countsFromStart() {
+      return true;
+    }
+
+    /**
+     * Deployments would starve a job with a delay of hours, so that delays only its very first run.
+     * A delay beyond both the interval and a day is a way to switch the job off.
+     */
+    @Override
+    public Duration warmUp() {
+      boolean switchesOff =
+          initialDelay.compareTo(period) > 0 && initialDelay.compareTo(Duration.ofDays(1)) > 0;
+      return switchesOff || initialDelay.compareTo(Duration.ofMinutes(10)) <= 0
+          ? initialDelay
+          : Duration.ZERO;
+    }
+
+    @Override
     public boolean isFrequent() {
       return period.compareTo(Duration.ofSeconds(1)) < 0;
     }
 
-    Instant after(Instant time) {
-      return time.plusMillis(TimeUnit.NANOSECONDS.toMillis(TimeUnit.NANOSECONDS.convert(period)));
+    @Override
+    public Instant after(Instant time) {
+      return time.plusMillis(millis());
+    }
+
+    @Override
+    public Instant latest(Instant first, Instant limit) {
+      return limit.minusMillis(Duration.between(first, limit).toMillis() % Math.max(1, millis()));
+    }
+
+    private long millis() {
+      return TimeUnit.NANOSECONDS.toMillis(TimeUnit.NANOSECONDS.convert(period));
     }
   }
 
@@ -93,6 +165,11 @@ public sealed interface JobSchedule {
   record Stated(String text) implements JobSchedule {
     /** The schedule of each job of {@code Elections.runOnce}. */
     public static final Stated RUN_ONCE = new Stated("runOnce");
+
+    @Override
+    public boolean isShared() {
+      return true;
+    }
   }
 
   /**
@@ -105,6 +182,16 @@ public sealed interface JobSchedule {
     @Override
     public String text() {
       return firesOnce ? "once after a start" : "custom trigger";
+    }
+
+    @Override
+    public boolean isLocal() {
+      return true;
+    }
+
+    @Override
+    public boolean countsFromStart() {
+      return firesOnce;
     }
   }
 }

@@ -6,35 +6,87 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
- * A job as one replica declares it.
+ * One schedule of a guarded method with its options, as one replica declares it.
  *
+ * @param method {@code class#method}, for the log and the metrics
+ * @param election the expanded name; empty for the default election until the runtime names it, and
+ *     for {@code runOnce}
+ * @param name names the method within its election
+ * @param qualifier tells several schedules or beans of the method apart; it may be empty
  * @param catchUp the greatest age at which a missed firing still runs
  * @param retries how often an abandoned firing is repeated
  * @param mayOverlap whether runs may overlap within one replica
  * @param firesOnDemand whether the framework can begin a run at any time
  */
 public record JobSpec(
-    String id,
+    String method,
+    String election,
+    String name,
+    String qualifier,
     JobSchedule schedule,
     Duration catchUp,
     int retries,
     boolean mayOverlap,
     boolean firesOnDemand) {
 
+  /** The window of a job without options. */
+  public static final Duration USUAL_CATCH_UP = Duration.ofMinutes(10);
+
   /** The window of a job whose missed firing runs at any age. */
   public static final Duration ALWAYS = ChronoUnit.FOREVER.getDuration();
 
   private static final int HASH_BYTES = 8;
+  private static final Pattern UNSTORABLE = Pattern.compile("[\\p{Cc}\\p{Cs}]");
 
-  /** Makes the id fit into a record. */
-  public JobSpec {
-    id = storableKey(id);
+  /** Returns the id of the record. */
+  public String id() {
+    return storableKey(election.isEmpty() ? qualifiedName() : election + "/" + qualifiedName());
   }
 
-  boolean isFrequent() {
-    return schedule instanceof JobSchedule.Interval interval && interval.isFrequent();
+  /** Returns the id within the election. */
+  public String qualifiedName() {
+    return qualifier.isEmpty() ? name : name + "/" + qualifier;
+  }
+
+  String baseId() {
+    return election.isEmpty() ? name : election + "/" + name;
+  }
+
+  String scheduleText() {
+    return storableKey(schedule.text());
+  }
+
+  /** Returns this job with the name of the default election, if it has no other. */
+  public JobSpec in(String defaultElection) {
+    return election.isEmpty()
+        ? new JobSpec(
+            method,
+            defaultElection,
+            name,
+            qualifier,
+            schedule,
+            catchUp,
+            retries,
+            mayOverlap,
+            firesOnDemand)
+        : this;
+  }
+
+  /** Returns this job for a timer that overlaps, or that cannot fire on demand. */
+  public JobSpec withTimer(boolean overlaps, boolean onDemand) {
+    return new JobSpec(
+        method,
+        election,
+        name,
+        qualifier,
+        schedule,
+        catchUp,
+        retries,
+        mayOverlap || overlaps,
+        onDemand);
   }
 
   /** Appends a hash to a text that had to change, so that different texts stay different. */
@@ -55,8 +107,9 @@ public record JobSpec(
   }
 
   private static String shorten(String text, int length) {
-    return text.substring(0, Math.min(text.length(), length))
-        .replaceAll("[\\p{Cc}\\p{Cs}]", " ")
+    return UNSTORABLE
+        .matcher(text.substring(0, Math.min(text.length(), length)))
+        .replaceAll(" ")
         .strip();
   }
 }

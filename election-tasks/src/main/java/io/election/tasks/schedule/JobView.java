@@ -6,22 +6,21 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The record of one job as a replica has last seen it. A part of {@link RecordedJob}. */
+/** The record of one job as a replica has last seen it. A part of {@link RecordedPolicy}. */
 final class JobView {
 
   /** After so many lost races in a row, the store's reads probably lag behind its writes. */
   private static final int QUICK_TRIES = 3;
 
-  /** Null if it is missing or damaged. */
-  @Nullable JobRecord record;
+  /** A store that keeps failing must not protect a dead run for ever (as in rule G11). */
+  private static final int MOST_OUTAGES = 3;
 
-  String version = JobStore.NO_VERSION;
-  @Nullable String damage;
-
-  /** When this version was first seen. */
-  long seenNanos;
-
-  boolean isFailing;
+  private @Nullable JobRecord record;
+  private String version = JobStore.NO_VERSION;
+  private @Nullable String damage;
+  private long seenNanos;
+  private boolean isFailing;
+  private int outages;
 
   private final JobRunner runner;
   private boolean isConfirmed;
@@ -35,6 +34,43 @@ final class JobView {
     this.seenNanos = now.nanos();
     this.askedNanos = now.nanos();
     this.retryNanos = now.nanos();
+  }
+
+  /** Returns null if the record is missing or damaged. */
+  @Nullable JobRecord record() {
+    return record;
+  }
+
+  String version() {
+    return version;
+  }
+
+  @Nullable String damage() {
+    return damage;
+  }
+
+  /** Returns when this version was first seen. */
+  long seenNanos() {
+    return seenNanos;
+  }
+
+  boolean isFailing() {
+    return isFailing;
+  }
+
+  boolean isPaused() {
+    return record != null && record.paused();
+  }
+
+  /** Makes the job read the record before it acts again. */
+  void doubt() {
+    isConfirmed = false;
+  }
+
+  /** A refusal is an answer, and so no outage. */
+  void refusal() {
+    isConfirmed = false;
+    isFailing = false;
   }
 
   /** Returns whether the latest call succeeded, and was sent at that time or later. */
@@ -56,10 +92,14 @@ final class JobView {
       conflicts = 0;
       if (found == null || found.run() == null || isRunnersWrite(found)) {
         outageEndNanos = null;
+        outages = 0;
       }
     }
     // A runner survives one quick failure, so that is no outage.
-    if (isFailing && now.hasPassed(runner.renewalInterval(), askedNanos)) {
+    if (isFailing
+        && now.hasPassed(runner.renewalInterval(), askedNanos)
+        && outages < MOST_OUTAGES) {
+      outages++;
       outageEndNanos = now.nanos();
     }
     record = found;
@@ -98,7 +138,7 @@ final class JobView {
   /**
    * J9: returns for how long a run stays valid after the latest read; zero or less if it expired.
    */
-  Duration remaining(JobRecord.Run run) {
+  private Duration remaining(JobRecord.Run run) {
     Duration ofRun = run.ttl().minusNanos(askedNanos - seenNanos);
     if (outageEndNanos == null) {
       return ofRun;

@@ -4,9 +4,10 @@ import io.election.api.lease.JobRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the reason why a job does not run (rule J12). A part of {@link RecordedJob}. */
+/** Finds the reason why a job does not run (rule J12). A part of {@link RecordedPolicy}. */
 final class OverdueCheck {
 
   /** A fail-over takes a little more than one ttl. */
@@ -23,22 +24,27 @@ final class OverdueCheck {
 
   private @Nullable Instant awaited;
   private long awaitedSinceNanos;
+  private Duration allowance = Duration.ZERO;
 
   OverdueCheck(JobSpec spec, JobRunner runner, JobView view, FiringPlan plan, JobTime now) {
     this.spec = spec;
     this.view = view;
     this.plan = plan;
     this.failOver = runner.ttl().multipliedBy(PATIENCE_IN_TTLS);
-    this.patience = failOver.plus(plan.warmUp()).plus(spec.schedule().maxDelay());
+    this.patience = failOver.plus(spec.schedule().warmUp()).plus(spec.schedule().maxDelay());
     this.firstDue = plan.create(now).nextDue();
   }
 
-  /** Returns the problem as the end of a sentence about the job, or null. */
-  @Nullable String problem(JobTime now) {
-    JobRecord record = view.record;
-    if (view.damage != null) {
+  /**
+   * Returns the problem as the end of a sentence about the job, or null.
+   *
+   * @param obstacle returns a cause that the record does not show, or null
+   */
+  @Nullable String problem(Supplier<@Nullable String> obstacle, JobTime now) {
+    JobRecord record = view.record();
+    if (view.damage() != null) {
       return "does not run, since its record is damaged: "
-          + view.damage
+          + view.damage()
           + "; correct or delete the record";
     } else if (record != null && isClaimedAhead(record, now)) {
       return "does not run before "
@@ -49,42 +55,51 @@ final class OverdueCheck {
     boolean isOwed =
         due != null
             && due.isBefore(now.wall())
-            && (record == null || !record.paused())
+            && (record == null || !(record.paused() || FormerRecords.isReplaced(record)))
             && plan.unmarkedUntil(now).isBefore(now.wall().minus(patience));
     if (!isOwed || !Objects.equals(due, awaited)) {
       // On the monotonic clock, so that a start or a jump of the wall clock raises no alarm.
       awaited = isOwed ? due : null;
       awaitedSinceNanos = now.nanos();
+      allowance = Duration.ZERO;
     }
-    return now.hasPassed(patience.plus(usualLength(record)), awaitedSinceNanos)
-        ? "is overdue since " + due + ": " + cause(record)
+    if (record != null && record.run() != null) {
+      // It stays after the run, or the job would be overdue for the moment until its next claim.
+      allowance = usualLength(record);
+    }
+    return now.hasPassed(patience.plus(allowance), awaitedSinceNanos)
+        ? "is overdue since "
+            + due
+            + ": "
+            + Objects.requireNonNullElse(obstacle.get(), cause(record))
         : null;
   }
 
   /** A leader that has the job creates its record at once, long before the first firing. */
   boolean lacksLeader(JobTime now) {
-    return view.record == null
-        && view.damage == null
-        && view.isConfirmedSince(view.seenNanos + failOver.toNanos())
+    return view.record() == null
+        && view.damage() == null
+        && view.isConfirmedSince(view.seenNanos() + failOver.toNanos())
         && plan.unmarkedUntil(now).isBefore(now.wall().minus(failOver));
   }
 
   private boolean isClaimedAhead(JobRecord record, JobTime now) {
-    return (spec.schedule() instanceof JobSchedule.Cron
-            || spec.schedule() instanceof JobSchedule.Stated)
+    return spec.schedule().isShared()
         && FiringPlan.lastDue(record).isAfter(now.wall().plus(FiringPlan.MOST_SKEW));
   }
 
   /** A job that always outlasts its interval is reported only if it takes twice as long. */
-  private static Duration usualLength(@Nullable JobRecord record) {
-    return record == null || record.run() == null || record.result() == null
+  private static Duration usualLength(JobRecord record) {
+    return record.result() == null
         ? Duration.ZERO
-        : record.result().duration().multipliedBy(2);
+        : record.result().duration().plus(record.result().duration());
   }
 
   private String cause(@Nullable JobRecord record) {
-    if (view.isFailing) {
+    if (view.isFailing()) {
       return "the job store fails";
+    } else if (record != null && Retries.hasOnlyEarlierRuns(record)) {
+      return "an earlier run has not ended; abandon it if it hangs";
     } else if (record != null && record.run() != null && record.claim() != null) {
       return "its run on "
           + record.claim().replica()

@@ -6,26 +6,23 @@ import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.lease.JobRecord.Result;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The hold of one replica on a job (rule J9). Runs that overlap or are frequent share one. */
 public final class RunLease {
 
-  final String id;
-
-  /** The latest firing under this lease. */
-  Claim claim;
-
-  int running;
-  boolean isLost;
-
-  /** The latest run that has ended, and when. */
-  @Nullable Result result;
-
-  JobTime ended;
-
+  private final String id;
   private final JobRunner runner;
   private final Claim first;
+  private final Map<JobRequest, JobEvent.Started> runs = new HashMap<>();
+
+  private Claim latest;
+  private boolean hasLatestEnded;
+  private @Nullable Result result;
+  private JobTime ended;
+  private boolean hasEndedInTime;
   private long busySinceNanos;
   private long renewedNanos;
 
@@ -33,44 +30,92 @@ public final class RunLease {
   private long ttlMillis;
 
   private volatile long untilNanos;
+  private volatile boolean isAbandoned;
 
-  RunLease(JobRunner runner, Claim claim, JobTime now) {
+  RunLease(JobRunner runner, Claim claim, boolean isShared, JobTime now) {
     this.runner = runner;
-    this.id = runner.runIds().get();
-    this.claim = claim;
+    this.id = (isShared ? Retries.SHARED : "") + runner.runIds().get();
+    this.latest = claim;
     this.first = claim;
     this.ended = now;
     this.ttlMillis = runner.ttl().toMillis();
     this.untilNanos = now.nanos();
   }
 
-  /** Returns whether the lease covers this instant. Any thread may ask. */
+  /** Returns whether the latest renewal covers this instant. Any thread may ask. */
   public boolean isValid(long nowNanos) {
     return nowNanos - untilNanos < 0;
   }
 
-  boolean isIn(JobRecord record) {
-    return record.run() != null && record.run().id().equals(id);
+  /** Returns whether its runs may never work again. Any thread may ask. */
+  public boolean isAbandoned() {
+    return isAbandoned;
   }
 
-  /** Returns whether a record is from before this lease. */
+  /** Returns the token for the job's fence. Runs that share a lease must not exclude each other. */
+  public long token() {
+    return first.token();
+  }
+
+  boolean isRunning() {
+    return !runs.isEmpty();
+  }
+
+  /** Returns the latest firing under this lease. */
+  Claim latest() {
+    return latest;
+  }
+
+  boolean hasLatestEnded() {
+    return hasLatestEnded;
+  }
+
+  /** Returns the result of the latest run that has ended. */
+  @Nullable Result result() {
+    return result;
+  }
+
+  JobTime ended() {
+    return ended;
+  }
+
+  boolean hasEndedInTime() {
+    return hasEndedInTime;
+  }
+
+  boolean awaitsRetry() {
+    return hasLatestEnded && Retries.isUndecided(result);
+  }
+
+  boolean hasId(String stored) {
+    return Retries.leaseId(stored).equals(id);
+  }
+
+  boolean isIn(@Nullable JobRecord record) {
+    return record != null && record.run() != null && hasId(record.run().id());
+  }
+
+  /** Returns whether a record is from before this lease, as after a restore. */
   boolean isUnknownTo(JobRecord record) {
-    Claim stored = record.claim();
-    return stored == null
-        || (stored.token() <= first.token() && stored.due().isBefore(first.due()));
+    return record.claim() == null || Retries.precedes(record.claim(), first);
   }
 
   boolean needsRenewal(JobTime now) {
     return !isValid(now.nanos()) || now.hasPassed(runner.renewalInterval(), renewedNanos);
   }
 
-  /** Returns the lease for the next write. Its ttl is the time that the run has lasted. */
-  JobRecord.Run toStore(JobTime now) {
-    if (running > 0) {
+  /**
+   * Returns the lease for the next write. Its ttl is the time that the run has lasted.
+   *
+   * @param isOfEarlierRuns whether the firing that the record claims has ended
+   */
+  JobRecord.Run toStore(boolean isOfEarlierRuns, JobTime now) {
+    if (isRunning() && !isAbandoned) {
       long lasted = now.since(busySinceNanos).toMillis();
       ttlMillis = Math.max(ttlMillis, Math.min(lasted, JobRunner.LONGEST_TTL.toMillis()));
     }
-    return new JobRecord.Run(id, Duration.ofMillis(ttlMillis));
+    return new JobRecord.Run(
+        isOfEarlierRuns ? id + Retries.EARLIER_RUNS : id, Duration.ofMillis(ttlMillis));
   }
 
   /** G1: the lease counts from when the write was sent. */
@@ -79,25 +124,45 @@ public final class RunLease {
     untilNanos = sentNanos + (long) (ttl.toNanos() * (1 - runner.maxClockDrift()));
   }
 
-  void begin(Claim begun, JobTime now) {
-    claim = begun;
-    if (running++ == 0) {
-      busySinceNanos = now.nanos();
+  void begin(JobEvent.Started run) {
+    if (runs.isEmpty()) {
+      busySinceNanos = run.atNanos();
     }
+    latest = run.claim();
+    hasLatestEnded = false;
+    runs.put(run.request(), run);
   }
 
-  void end(long beganNanos, @Nullable String error, JobTime now) {
-    Duration duration = now.since(beganNanos).truncatedTo(ChronoUnit.MILLIS);
-    running--;
+  /** Returns the claim of the run; null if it is none of this lease. */
+  @Nullable Claim end(JobRequest request, Outcome outcome, String error, JobTime now) {
+    JobEvent.Started run = runs.get(request);
+    if (run == null) {
+      return null;
+    }
+    boolean isLatest = run.claim().equals(latest);
+    // The record can owe a retry only to its claim, and an earlier run must not erase that.
+    if (!awaitsRetry()) {
+      result =
+          new Result(
+              outcome,
+              now.since(run.atNanos()).truncatedTo(ChronoUnit.MILLIS),
+              outcome == Outcome.ABANDONED && !isLatest
+                  ? Retries.NOT_REPEATED
+                  : JobSpec.storable(error));
+    }
+    hasLatestEnded |= isLatest;
+    hasEndedInTime = isValid(now.nanos());
     ended = now;
-    result =
-        error == null
-            ? new Result(Outcome.SUCCEEDED, duration, "")
-            : new Result(Outcome.FAILED, duration, JobSpec.storable(error));
+    runs.remove(request);
+    return run.claim();
   }
 
   /** Ends the lease until it is renewed. */
   void expire(JobTime now) {
     untilNanos = now.nanos();
+  }
+
+  void abandon() {
+    isAbandoned = true;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Decides when a replica runs a scheduled job that only the leader may run (rules J1 to J3). These
- * classes know no framework, read no clock and start no thread. Each is safe for use by any thread.
- * They serve the framework integrations and are no public API.
+ * Decides when a replica runs a scheduled job (rules J1 to J19); {@link
+ * io.election.tasks.schedule.JobMachine} is the entry. These classes know no framework, read no
+ * clock and start no thread. They are no API.
  */
 @NullMarked
 package io.election.tasks.schedule;

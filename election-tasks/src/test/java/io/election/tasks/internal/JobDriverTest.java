@@ -9,9 +9,8 @@ import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobRunner;
-import io.election.tasks.schedule.JobSchedule;
-import io.election.tasks.schedule.JobSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,16 +19,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The driver with its real thread, on a store in memory. */
+@Timeout(120)
 class JobDriverTest {
 
   private static final Instant DUE = Instant.parse("2026-03-01T00:00:00Z");
@@ -64,9 +68,12 @@ class JobDriverTest {
   }
 
   private JobDriver driver() {
-    JobRunner runner =
-        new JobRunner("web", Duration.ofSeconds(1), 0.05, () -> UUID.randomUUID().toString());
-    return new JobDriver(new WatchedStore(), LeaderMarks.NONE, runner, System::nanoTime);
+    return driver(Duration.ofSeconds(1), System::nanoTime);
+  }
+
+  private JobDriver driver(Duration ttl, LongSupplier clock) {
+    JobRunner runner = new JobRunner("web", ttl, 0.05, () -> UUID.randomUUID().toString());
+    return new JobDriver(new WatchedStore(), LeaderMarks.NONE, runner, new JobThreads(clock));
   }
 
   @AfterEach
@@ -131,22 +138,20 @@ class JobDriverTest {
     assertThat(runs(one, "job", DUE)).isTrue();
     failure = refused;
     assertThat(runs(one, "job", DUE.plusSeconds(1))).isFalse();
-    assertThat(one.refusal()).isEmpty();
   }
 
   @Test
   void unreachableStoreIsNoMissingStore() {
     failure = new LeaseException("connection refused", null);
     assertThat(runs(one, "job", DUE)).isFalse();
-    assertThat(one.refusal()).isEmpty();
   }
 
   @Test
   void readsIdleJobsTogetherAndWritesNone() throws InterruptedException {
-    JobSchedule never = new JobSchedule.Cron("never", time -> Optional.empty());
+
     for (int index = 0; index < 500; index++) {
-      records.write(JobRecord.of("job" + index, "never"), JobStore.NO_VERSION);
-      one.add(new JobSpec("job" + index, never, Duration.ZERO, 0, false, true), "orders", () -> 1);
+      records.write(JobRecord.of("job" + index, "runOnce"), JobStore.NO_VERSION);
+      SingleFiring.open(one, "job" + index, event -> {});
     }
     int size = 0;
     while (size < 500) {
@@ -181,5 +186,59 @@ class JobDriverTest {
     one.beginStop();
     assertThat(later.join()).isFalse();
     assertThat(writes).hasValue(0);
+  }
+
+  @Test
+  void operatorInterruptsARunAndTheInterruptEndsWithIt() {
+    SingleFiring.run(
+        driver(Duration.ofSeconds(5), System::nanoTime),
+        "job",
+        DUE,
+        () -> {
+          JobStore.Found found;
+          do {
+            found = stored();
+          } while (records
+              .write(
+                  JobActions.abandon(found.record(), found.record().run().id(), DUE),
+                  found.version())
+              .isEmpty());
+          long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+          while (!Thread.currentThread().isInterrupted() && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(1_000_000);
+          }
+          assertThat(Thread.currentThread().isInterrupted()).isTrue();
+          assertThat(LeaderCall.current().mayWork()).isFalse();
+        });
+    assertThat(Thread.interrupted()).isFalse();
+    assertThat(stored().record().lastSuccess()).isNull();
+  }
+
+  private JobStore.Found stored() {
+    return (JobStore.Found) records.read(List.of("job")).get("job");
+  }
+
+  @Test
+  void loopOutlivesErrorsAtAnyStep() {
+    Thread test = Thread.currentThread();
+    Random random = new Random(1);
+    AtomicInteger errors = new AtomicInteger();
+    JobDriver driver =
+        driver(
+            Duration.ofMinutes(1),
+            () -> {
+              if (!test.equals(Thread.currentThread()) && random.nextInt(60) == 0) {
+                errors.incrementAndGet();
+                throw new OutOfMemoryError("of the test");
+              }
+              return System.nanoTime();
+            });
+    try {
+      for (int index = 0; errors.get() < 10; index++) {
+        assertThat(runs(driver, "job" + index, DUE)).isTrue();
+      }
+    } finally {
+      driver.close(Duration.ZERO);
+    }
   }
 }

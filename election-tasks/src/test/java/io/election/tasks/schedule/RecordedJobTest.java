@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.lease.JobStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The cases that {@code JobsTrial} lacks: options, operators, restores and long times. */
+/** Single cases of the recorded policy, with exact times. */
 class RecordedJobTest {
 
   private static final Instant MIDNIGHT = Instant.parse("2026-03-01T00:00:00Z");
@@ -59,7 +60,7 @@ class RecordedJobTest {
     SteppedJob late = leader(NIGHTLY, last.plus(ofMinutes(11)));
     assertThat(late.run()).isEmpty();
     assertThat(late.events(JobEvent.Missed.class))
-        .containsExactly(new JobEvent.Missed(MIDNIGHT, last, 3));
+        .containsExactly(new JobEvent.Missed(MIDNIGHT, last, 3, FiringPlan.TOO_LATE));
     assertThat(leader(NIGHTLY, last.plus(ofMinutes(12))).events).isEmpty();
   }
 
@@ -89,7 +90,7 @@ class RecordedJobTest {
   @Test
   void skippedFiringIsNotOwedByTheSuccessor() {
     SteppedJob leader = leaderAtMidnight();
-    leader.job.skip(MIDNIGHT, leader.now());
+    leader.job.skip(MIDNIGHT);
     leader.exchange();
     assertThat(leader(NIGHTLY, MIDNIGHT.plusSeconds(5)).run()).isEmpty();
   }
@@ -111,7 +112,7 @@ class RecordedJobTest {
     leader.edit(JobActions::pause);
     leader.pass(ofMinutes(30).plusSeconds(3));
     assertThat(leader.record().nextDue()).isNull();
-    JobSpec spec = new JobSpec("job", NIGHTLY, ofMinutes(10), 0, false, true);
+    JobSpec spec = SteppedJob.spec(NIGHTLY, ofMinutes(10), 0, false);
     leader.edit(record -> JobActions.resume(record, spec, MIDNIGHT.minusSeconds(1)));
     assertThat(leader.run()).contains(MIDNIGHT);
   }
@@ -134,7 +135,7 @@ class RecordedJobTest {
   void runsOnceOnRequestAndKeepsTheSchedule() {
     SteppedJob leader = leader(NIGHTLY, EVENING);
     leader.edit(record -> record.withFlags(false, true));
-    assertThat(leader.job.wantsFiring(Instant.MIN, leader.now())).isTrue();
+    assertThat(leader.job.demands()).isTrue();
     assertThat(leader.run()).contains(EVENING);
     assertThat(leader.run()).isEmpty();
     assertThat(leader.record().nextDue()).isEqualTo(MIDNIGHT);
@@ -194,12 +195,11 @@ class RecordedJobTest {
     leader.jump(ofDays(365).plusMinutes(30));
     leader.run();
     leader.jump(ofDays(-365).minusMinutes(30));
-    assertThat(leader.job.problem(leader.now()).orElseThrow())
-        .contains("2027-03-01", "delete the record");
+    assertThat(leader.job.problem().orElseThrow()).contains("2027-03-01", "delete the record");
     leader.edit(record -> JobRecord.of(record.id(), record.schedule()));
     leader.pass(ofMinutes(30));
     assertThat(leader.run()).contains(MIDNIGHT);
-    assertThat(leader.job.problem(leader.now())).isEmpty();
+    assertThat(leader.job.problem()).isEmpty();
   }
 
   @Test
@@ -229,7 +229,8 @@ class RecordedJobTest {
   @Test
   void recordsAFailureAsOneLineAndDoesNotRepeatIt() {
     SteppedJob leader = leaderAtMidnight();
-    leader.job.end(leader.begin().orElseThrow(), "no\nstock" + "!".repeat(300), leader.now());
+    leader.job.end(
+        leader.begin().orElseThrow().request(), Outcome.FAILED, "no\nstock" + "!".repeat(300));
     leader.exchange();
     assertThat(leader.record().result().error()).startsWith("no stock").hasSize(255);
     assertThat(leader.record().lastSuccess()).isNull();
@@ -239,10 +240,10 @@ class RecordedJobTest {
   @Test
   void takesBackAClaimWhoseCallHasGivenUp() {
     SteppedJob leader = leaderAtMidnight();
-    leader.job.request(new JobRequest(MIDNIGHT, null), leader.now());
-    RecordedJob.Write claim = leader.job.nextWrite(leader.now()).orElseThrow();
+    leader.job.request(SteppedJob.fired(MIDNIGHT, null));
+    JobCall.Write claim = (JobCall.Write) leader.job.nextCall().orElseThrow();
     store.write(claim.record(), claim.version());
-    leader.job.failed(leader.now());
+    leader.job.failed(claim, "no answer");
     leader.job.refuse();
     leader.exchange();
     assertThat(leader.events(JobEvent.Started.class)).isEmpty();
@@ -253,9 +254,9 @@ class RecordedJobTest {
   void reportsTheMissOfATimerThatCannotFireOnDemand() {
     JobSchedule stated = new JobSchedule.Stated("timer");
     SteppedJob leader = leader(stated, EVENING);
-    leader.end(leader.begin(new JobRequest(EVENING, MIDNIGHT)).orElseThrow());
+    leader.end(leader.begin(SteppedJob.fired(EVENING, MIDNIGHT)).orElseThrow());
     assertThat(leader(stated, MIDNIGHT.plusSeconds(3)).events)
-        .containsExactly(new JobEvent.Missed(MIDNIGHT, MIDNIGHT, 1));
+        .containsExactly(new JobEvent.Missed(MIDNIGHT, MIDNIGHT, 1, FiringPlan.TOO_LATE));
   }
 
   @Test
@@ -286,8 +287,7 @@ class RecordedJobTest {
   @Test
   void windowCountsAfterAnOutageThatTheLeadershipSurvived() {
     SteppedJob leader = leaderAtMidnight();
-    leader.pass(ofHours(7));
-    leader.job.failed(leader.now());
+    leader.outage(ofHours(7), false);
     leader.exchange();
     assertThat(leader.run()).isEmpty();
     assertThat(leader.events(JobEvent.Missed.class)).hasSize(1);
@@ -297,10 +297,10 @@ class RecordedJobTest {
   void keepsReadingARecordThatWasDamagedDuringARun() {
     SteppedJob leader = leaderAtMidnight();
     JobEvent.Started run = leader.begin().orElseThrow();
-    leader.job.read(new JobStore.Damaged("no outcome"), leader.now().nanos(), leader.now());
-    leader.job.end(run, null, leader.now());
-    assertThat(leader.job.isActive(leader.now())).isTrue();
-    assertThat(leader.job.holdsDrains()).isFalse();
+    leader.read(new JobStore.Damaged("no outcome"));
+    leader.job.end(run.request(), Outcome.SUCCEEDED, "");
+    assertThat(leader.job.wantsRead(JobMachine.Poll.ACTIVE)).isTrue();
+    assertThat(leader.job.holdNanos()).isZero();
     leader.exchange();
     assertThat(leader.record().run()).isNull();
   }
@@ -308,9 +308,9 @@ class RecordedJobTest {
   @Test
   void drainWaitsForTheLastWriteUnlessTheStoreFails() {
     SteppedJob leader = leaderAtMidnight();
-    leader.job.end(leader.begin().orElseThrow(), null, leader.now());
-    assertThat(leader.job.holdsDrains()).isTrue();
-    leader.job.failed(leader.now());
-    assertThat(leader.job.holdsDrains()).isFalse();
+    leader.job.end(leader.begin().orElseThrow().request(), Outcome.SUCCEEDED, "");
+    assertThat(leader.job.holdNanos()).isPositive();
+    leader.outage(Duration.ZERO, false);
+    assertThat(leader.job.holdNanos()).isZero();
   }
 }

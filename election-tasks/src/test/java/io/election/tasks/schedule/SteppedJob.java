@@ -2,6 +2,7 @@ package io.election.tasks.schedule;
 
 import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.lease.JobStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,26 +12,60 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/** A {@link RecordedJob} on a store that answers at once, with a clock that the test moves. */
+/** A {@link JobMachine} on a store that answers at once, with a clock that the test moves. */
 final class SteppedJob {
 
-  final RecordedJob job;
+  final JobMachine job;
   final List<JobEvent> events = new ArrayList<>();
 
   private final MemoryJobStore store;
+  private long token = 1;
   private long nanos;
   private Instant wall;
 
   SteppedJob(MemoryJobStore store, JobSchedule schedule, Duration catchUp, Instant start) {
+    this(store, spec(schedule, catchUp, 0, false), start);
+  }
+
+  SteppedJob(MemoryJobStore store, JobSpec spec, Instant start) {
     this.store = store;
     this.wall = start;
-    JobRunner runner =
-        new JobRunner("web-1", Duration.ofSeconds(5), 0.05, () -> UUID.randomUUID().toString());
-    JobSpec spec =
-        new JobSpec("job", schedule, catchUp, 0, false, !(schedule instanceof JobSchedule.Stated));
-    this.job = new RecordedJob(spec, runner, now());
-    job.observe(1, now());
+    this.job =
+        new JobMachine(
+            spec.schedule(),
+            false,
+            new JobSettings(Duration.ZERO, Duration.ZERO, false),
+            new MethodLock(),
+            this::hear,
+            now());
+    job.connect(
+        spec,
+        new JobRunner("web-1", Duration.ofSeconds(5), 0.05, () -> UUID.randomUUID().toString()),
+        false);
     exchange();
+  }
+
+  static JobSpec spec(JobSchedule schedule, Duration catchUp, int retries, boolean overlap) {
+    return new JobSpec(
+        "job",
+        "",
+        "job",
+        "",
+        schedule,
+        catchUp,
+        retries,
+        overlap,
+        !(schedule instanceof JobSchedule.Stated));
+  }
+
+  static JobRequest fired(Instant due, Instant next) {
+    return new JobRequest(JobRequest.Origin.RECORD, due, next);
+  }
+
+  private void hear(JobEvent event) {
+    if (!(event instanceof JobEvent.Reserve)) {
+      events.add(event);
+    }
   }
 
   JobTime now() {
@@ -47,17 +82,40 @@ final class SteppedJob {
     exchange();
   }
 
-  /** Reads the record, and makes the writes that follow. */
+  /** The store fails for a time. The next exchange ends that. */
+  void outage(Duration time, boolean losesLeadership) {
+    job.failed(job.nextRead(), "the store is away");
+    nanos += time.toNanos();
+    wall = wall.plus(time);
+    token += losesLeadership ? 1 : 0;
+    observe();
+  }
+
+  private void observe() {
+    job.observe(token, token, false, now());
+  }
+
+  void read(JobStore.Entry entry) {
+    observe();
+    job.read(job.nextRead(), entry, FormerRecords.NONE, Optional.empty());
+    observe();
+  }
+
+  /** Reads the record, and makes the calls that follow. */
   void exchange() {
-    job.read(store.read(List.of("job")).get("job"), nanos, now());
-    for (var write = job.nextWrite(now()); write.isPresent(); write = job.nextWrite(now())) {
-      job.written(write.get(), store.write(write.get().record(), write.get().version()), now());
+    read(store.read(List.of("job")).get("job"));
+    for (var call = job.nextCall(); call.isPresent(); call = job.nextCall()) {
+      if (call.get() instanceof JobCall.Write write) {
+        job.written(write, store.write(write.record(), write.version()));
+      } else {
+        job.raised((JobCall.RaiseFence) call.get());
+      }
     }
-    events.addAll(job.events());
+    job.report();
   }
 
   Optional<JobEvent.Started> begin(JobRequest request) {
-    job.request(request, now());
+    job.request(request);
     exchange();
     return events(JobEvent.Started.class).stream()
         .filter(run -> run.request().equals(request))
@@ -65,11 +123,11 @@ final class SteppedJob {
   }
 
   Optional<JobEvent.Started> begin() {
-    return begin(new JobRequest(null, null));
+    return begin(JobRequest.onDemand());
   }
 
   void end(JobEvent.Started run) {
-    job.end(run, null, now());
+    job.end(run.request(), Outcome.SUCCEEDED, "");
     exchange();
   }
 

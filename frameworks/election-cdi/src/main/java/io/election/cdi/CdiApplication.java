@@ -24,6 +24,7 @@ import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
 import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSpec;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.Bean;
@@ -256,7 +257,7 @@ final class CdiApplication {
                         each.isScheduled()
                             && each.method().getName().equals(name)
                             && !use.matches(each.method()));
-    JobDeclaration job =
+    JobSpec job =
         JobDeclaration.of(
             use.bean().getName() + "#" + name,
             expanded(use.annotation().value()),
@@ -268,6 +269,7 @@ final class CdiApplication {
     return new ServerJob(
         jobs(),
         job,
+        List.of(use.bean(), use.method()),
         election,
         container,
         schedule instanceof JobSchedule.Cron

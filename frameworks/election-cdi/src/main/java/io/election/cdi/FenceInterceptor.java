@@ -1,6 +1,6 @@
 package io.election.cdi;
 
-import io.election.framework.fence.FencedCall;
+import io.election.tasks.GuardedCall;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
@@ -24,7 +24,7 @@ abstract class FenceInterceptor implements Serializable {
 
   @AroundInvoke
   @Nullable Object enlist(InvocationContext context) throws Exception {
-    FencedCall.enlistTransaction();
+    GuardedCall.enlistTransaction();
     return context.proceed();
   }
 

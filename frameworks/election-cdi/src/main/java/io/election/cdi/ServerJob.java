@@ -3,13 +3,13 @@ package io.election.cdi;
 import io.election.api.Election;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.jobs.Firing;
-import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
-import io.election.framework.jobs.JobTimer;
-import io.election.framework.jobs.ScheduledJob;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.Firing;
+import io.election.tasks.internal.JobTimer;
+import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +30,7 @@ final class ServerJob implements JobTimer {
   private static final Duration LONGEST_LOOK_BACK = Duration.ofDays(16 * 366);
 
   private final String method;
+  private final Object owner;
   private final boolean hasRecord;
   private final ServerContainer container;
   private final @Nullable Callable<?> businessCall;
@@ -41,25 +42,33 @@ final class ServerJob implements JobTimer {
   private volatile Future<?> demand = CompletableFuture.completedFuture(null);
   private volatile boolean hasWarned;
 
+  /**
+   * The latest demand has reached the interceptor, so a run that hangs does not stop later ones.
+   */
+  private volatile boolean hasArrived;
+
   /** The due time of a timeout that ran here and has not committed, so the server may retry it. */
   volatile @Nullable Instant uncommitted;
 
   /**
    * Declares the job.
    *
+   * @param owner see {@link JobTimer#method}
    * @param businessCall null if the method cannot be fired on demand
    */
   ServerJob(
       JobGuards guards,
-      JobDeclaration declaration,
+      JobSpec declaration,
+      Object owner,
       Election election,
       ServerContainer container,
       @Nullable Callable<?> businessCall) {
     this.method = declaration.method();
-    this.hasRecord = !(declaration.schedule() instanceof JobSchedule.Local);
+    this.hasRecord = !declaration.schedule().isLocal();
+    this.owner = owner;
     this.container = container;
     this.businessCall = businessCall;
-    this.job = guards.job(declaration, () -> election, this);
+    this.job = guards.job(declaration.withTimer(false, businessCall != null), () -> election, this);
   }
 
   /**
@@ -84,7 +93,7 @@ final class ServerJob implements JobTimer {
   /** Several timers may share this job, which takes one claim at a time. */
   synchronized Optional<GuardedCall> claim(
       Instant due, @Nullable Instant next, LeaderOnlyMethod guard) {
-    return job.fire(due, next).flatMap(firing -> firing.awaitClaim(guard));
+    return job.fire(due, next).flatMap(firing -> firing.awaitClaim(guard.description()));
   }
 
   boolean isDemandedByThisThread() {
@@ -94,11 +103,12 @@ final class ServerJob implements JobTimer {
   Optional<GuardedCall> claimOnDemand(boolean isTimerActive, LeaderOnlyMethod guard) {
     demanding = null;
     hasWarned = false;
+    hasArrived = true;
     if (!isTimerActive) {
       job.fireOnDemand().ifPresent(Firing::skip);
       return Optional.empty();
     }
-    return job.fireOnDemand().flatMap(firing -> firing.awaitClaim(guard));
+    return job.fireOnDemand().flatMap(firing -> firing.awaitClaim(guard.description()));
   }
 
   /** Not every timer tells its next firing, so it may come at any time. */
@@ -113,13 +123,14 @@ final class ServerJob implements JobTimer {
   }
 
   @Override
-  public boolean firesOnDemand() {
-    return businessCall != null;
+  public Object method() {
+    return owner;
   }
 
   @Override
   public void demandFiring() {
-    if (demand.isDone()) {
+    if (hasArrived || demand.isDone()) {
+      hasArrived = false;
       demand = container.submit(this::callBean);
     }
   }
@@ -144,7 +155,9 @@ final class ServerJob implements JobTimer {
         QueuedLogger.create().log(Level.WARNING, "a catch-up of " + method + " failed", failure);
       }
     } finally {
-      demanding = null;
+      if (isDemandedByThisThread()) {
+        demanding = null;
+      }
     }
   }
 }

@@ -11,11 +11,11 @@ import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.JobGuards;
-import io.election.framework.jobs.JobRecords;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
+import io.election.tasks.internal.JobRecords;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -137,7 +137,7 @@ public final class ApplicationElections {
    * @param metrics is asked when a job is declared
    */
   public JobGuards jobs(Settings settings, Supplier<JobMetrics> metrics) {
-    JobGuards guards = new JobGuards(settings, metrics, this::jobRecords);
+    JobGuards guards = new JobGuards(settings, metrics, this::jobRecords, fences::store);
     jobs.add(guards);
     return guards;
   }

@@ -7,6 +7,7 @@ import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.SuspensionAwareClock;
 import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.JobThreads;
 import io.election.tasks.schedule.JobRunner;
 import io.election.tasks.schedule.JobSpec;
 import java.time.Duration;
@@ -54,7 +55,8 @@ final class DatabaseJobs implements LeaderMarks {
       close();
       throw refused;
     }
-    JobDriver driver = new JobDriver(opened.store(), this, runner, new SuspensionAwareClock());
+    JobDriver driver =
+        new JobDriver(opened.store(), this, runner, new JobThreads(new SuspensionAwareClock()));
     Runnable stop =
         () -> {
           driver.beginStop();

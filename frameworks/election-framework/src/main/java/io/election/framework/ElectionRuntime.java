@@ -13,13 +13,13 @@ import io.election.engine.loop.Container;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.NodeHost;
-import io.election.framework.jobs.JobRecords;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.EngineMonitor;
+import io.election.tasks.internal.JobRecords;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,7 +123,7 @@ public final class ElectionRuntime {
 
   /** Returns where the latest start keeps the records of jobs. */
   JobRecords jobRecords() {
-    return new JobRecords(defaultName, elections.jobs);
+    return new JobRecords(defaultName, elections.jobs, false);
   }
 
   /** Returns whether the default election is that of embedded members. */

@@ -105,7 +105,8 @@ final class RuntimeAdmin implements ElectionAdmin {
     return new JobAdmin(
         present.participant().jobs(),
         present.names(),
-        guards.stream().flatMap(each -> each.describe(application).stream()).toList());
+        application,
+        guards.stream().flatMap(JobGuards::started).toList());
   }
 
   @Override

@@ -35,10 +35,10 @@ final class StoredMark {
   private Seen latest = new Seen(0, false, 0);
   private Ended ended = new Ended(0, 0);
 
-  // Used by the driver's thread alone.
+  // Used by the driver's reads.
   private volatile long markedToken;
   private volatile long unmarkedToken = -1;
-  private @Nullable Long unmarkedUntilNanos;
+  private volatile @Nullable Long unmarkedUntilNanos;
 
   StoredMark(String id, JobStore store, JobRunner runner, LongSupplier clock) {
     this.id = id;

@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.spring.GuardedMethods.Use;
 import io.election.tasks.GuardedCall;
@@ -21,7 +22,7 @@ import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 /**
  * Makes a scheduler's call of one bean the run of a job (rule J5). It stands outside all other
  * advice, so that the attempts of a retry aspect are one run. The {@link LeaderOnlyAdvisor} further
- * inside finds that run on its thread.
+ * inside lets that run pass.
  */
 final class FiringAdvice implements MethodInterceptor {
 
@@ -29,16 +30,30 @@ final class FiringAdvice implements MethodInterceptor {
    * A guarded method of one bean.
    *
    * @param bean its name; empty if it has none that all replicas share
+   * @param instance tells the objects of a prototype apart
    */
-  record JobMethod(Use use, String bean, boolean isAsync) {}
+  record JobMethod(Use use, String bean, Object instance, boolean isAsync) {}
 
   /** Claims a firing on the thread that runs it. The caller has to end the result. */
   interface Claimer {
     Optional<GuardedCall> claim(LeaderOnlyMethod guard);
   }
 
-  private static final ThreadLocal<Function<JobMethod, @Nullable Claimer>> OFFER =
-      new ThreadLocal<>();
+  /** Stands in the {@link CallScope} of a scheduler's task, until one of its calls takes it. */
+  static final class Offer {
+    private final Function<JobMethod, @Nullable Claimer> firing;
+    private boolean isTaken;
+
+    Offer(Function<JobMethod, @Nullable Claimer> firing) {
+      this.firing = firing;
+    }
+
+    boolean isTaken() {
+      return isTaken;
+    }
+  }
+
+  private static final String RUN = GuardedCall.class.getName();
   private static final String ATTRIBUTE = Claimer.class.getName();
 
   private final LeaderOnlyAdvisor advisor;
@@ -92,33 +107,32 @@ final class FiringAdvice implements MethodInterceptor {
         return advice.describe(use);
       }
     }
-    return new JobMethod(use, "", false);
+    return new JobMethod(use, "", new Object(), false);
   }
 
   private JobMethod describe(Use use) {
     return new JobMethod(
         use,
         bean,
+        this,
         async != null && async.getPointcut().getMethodMatcher().matches(use.method(), use.bean()));
   }
 
-  /** Runs a task, and returns whether one of its guarded calls got a claimer from the function. */
-  static boolean offer(Runnable task, Function<JobMethod, @Nullable Claimer> firing) {
-    OFFER.set(firing);
-    try {
-      task.run();
-      return OFFER.get() == null;
-    } finally {
-      OFFER.remove();
+  private @Nullable Claimer take(Use use) {
+    Offer offer = CallScope.all(Offer.class).stream().findFirst().orElse(null);
+    if (offer == null || offer.isTaken) {
+      return null;
     }
+    Claimer claimer = offer.firing.apply(describe(use));
+    offer.isTaken = claimer != null;
+    return claimer;
   }
 
-  private @Nullable Claimer take(Use use) {
-    Claimer claimer = OFFER.get() == null ? null : OFFER.get().apply(describe(use));
-    if (claimer != null) {
-      OFFER.remove();
-    }
-    return claimer;
+  /** Returns whether this advice has guarded the call already, on this thread, and it may go on. */
+  static boolean isGuarded(MethodInvocation call) {
+    return ((ProxyMethodInvocation) call).getUserAttribute(RUN) instanceof GuardedCall run
+        && GuardedCall.ofThisThread().contains(run)
+        && run.mayWork();
   }
 
   @Override
@@ -146,6 +160,7 @@ final class FiringAdvice implements MethodInterceptor {
     }
     LeaderOnlyMethod guard = advisor.guard(advisor.use(call));
     Optional<GuardedCall> run = claimer.claim(guard);
+    ((ProxyMethodInvocation) call).setUserAttribute(RUN, run.orElse(null));
     return run.isPresent()
         ? guard.call(run.get(), () -> LeaderOnlyAdvisor.proceed(call))
         : guard.skipped();

@@ -12,6 +12,7 @@ import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSpec;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
@@ -116,7 +117,7 @@ final class GuardedMethods {
     return use == null ? uses.get(method) : use;
   }
 
-  JobDeclaration declaration(Use use, String qualifier, JobSchedule schedule) {
+  JobSpec declaration(Use use, String qualifier, JobSchedule schedule) {
     JobOptions options = AnnotatedElementUtils.findMergedAnnotation(use.method(), JobOptions.class);
     return JobDeclaration.of(
         use.jobName(), use.election(), qualifier, schedule, options, this::key);

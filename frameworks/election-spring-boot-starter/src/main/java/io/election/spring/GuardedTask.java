@@ -1,11 +1,12 @@
 package io.election.spring;
 
 import io.election.api.log.QueuedLogger;
-import io.election.framework.jobs.Firing;
-import io.election.framework.jobs.JobTimer;
-import io.election.framework.jobs.ScheduledJob;
+import io.election.api.thread.CallScope;
 import io.election.spring.FiringAdvice.JobMethod;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.Firing;
+import io.election.tasks.internal.JobTimer;
+import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobSchedule;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
@@ -20,13 +21,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Runs in the place of one task, and lets its job decide each firing. A skipped firing never
@@ -115,7 +114,10 @@ final class GuardedTask implements SchedulingAwareRunnable {
     if (job != null) {
       job.fire(due, null).ifPresent(this::carryOut);
     } else {
-      FiringAdvice.offer(task, called -> adopt(called, due));
+      try (CallScope offered =
+          CallScope.enter(new FiringAdvice.Offer(called -> adopt(called, due)))) {
+        task.run();
+      }
     }
   }
 
@@ -139,37 +141,33 @@ final class GuardedTask implements SchedulingAwareRunnable {
       job = jobs.declare(this, called, planned.text(), planned, timer);
     }
     Optional<Firing> firing = job.fireFirst(due);
-    return guard -> firing.flatMap(first -> first.awaitClaim(guard));
+    return guard -> firing.flatMap(first -> first.awaitClaim(guard.description()));
   }
 
   private void carryOut(Firing firing) {
     JobMethod known = Objects.requireNonNull(method);
     if (known.isAsync()) {
       handToExecutor(known, firing);
-    } else {
-      // J5: this thread makes the guarded call.
-      firing.awaitClaim(jobs.guard(known)).ifPresent(call -> runClaimed(known, call));
+      return;
     }
-  }
+    // J5: this thread makes the guarded call.
+    GuardedCall call = firing.awaitClaim(jobs.guard(known).description()).orElse(null);
+    if (call == null) {
+      return;
+    }
 
-  private void runClaimed(JobMethod known, GuardedCall call) {
-    AtomicBoolean isTaken = new AtomicBoolean();
-    try {
-      call.include(
-          () ->
-              offer(
-                  known,
-                  guard -> {
-                    isTaken.set(true);
-                    return Optional.of(call);
-                  }));
-    } catch (Exception | Error failure) {
-      call.fail(failure);
-      ReflectionUtils.rethrowRuntimeException(failure);
-    } finally {
-      if (!isTaken.get()) {
+    try (CallScope current = CallScope.enter(call)) {
+      FiringAdvice.Offer offer = offer(known, guard -> Optional.of(call));
+      try (CallScope offered = CallScope.enter(offer)) {
+        task.run();
+      }
+      if (!offer.isTaken()) {
         call.end();
       }
+    } catch (RuntimeException | Error failure) {
+      call.fail(failure);
+      call.end();
+      throw failure;
     }
   }
 
@@ -178,10 +176,12 @@ final class GuardedTask implements SchedulingAwareRunnable {
     FiringAdvice.Claimer claimer =
         guard -> {
           waitsForExecutor = false;
-          return firing.awaitClaim(guard);
+          return firing.awaitClaim(guard.description());
         };
-    try {
-      if (!offer(known, claimer)) {
+    FiringAdvice.Offer offer = offer(known, claimer);
+    try (CallScope offered = CallScope.enter(offer)) {
+      task.run();
+      if (!offer.isTaken()) {
         waitsForExecutor = false;
         firing.skip();
       }
@@ -192,8 +192,8 @@ final class GuardedTask implements SchedulingAwareRunnable {
     }
   }
 
-  private boolean offer(JobMethod known, FiringAdvice.Claimer claimer) {
-    return FiringAdvice.offer(task, called -> called.use().equals(known.use()) ? claimer : null);
+  private static FiringAdvice.Offer offer(JobMethod known, FiringAdvice.Claimer claimer) {
+    return new FiringAdvice.Offer(called -> called.use().equals(known.use()) ? claimer : null);
   }
 
   @Override
@@ -210,6 +210,11 @@ final class GuardedTask implements SchedulingAwareRunnable {
   private final class Demands implements JobTimer, SchedulingAwareRunnable {
     private volatile @Nullable Future<?> latest;
     private volatile boolean hasBegun;
+
+    @Override
+    public Object method() {
+      return Objects.requireNonNull(method);
+    }
 
     @Override
     public @Nullable Instant nextFiring() {

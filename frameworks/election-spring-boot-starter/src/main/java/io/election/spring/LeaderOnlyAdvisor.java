@@ -100,7 +100,10 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return Objects.requireNonNull(methods.find(call.getMethod(), type), call::toString);
   }
 
-  private @Nullable Object intercept(MethodInvocation call) throws Exception {
+  private @Nullable Object intercept(MethodInvocation call) throws Throwable {
+    if (FiringAdvice.isGuarded(call)) {
+      return call.proceed();
+    }
     Use use = use(call);
     LeaderOnlyMethod guard = guard(use);
     // Each subscription passes the rest of the chain anew.

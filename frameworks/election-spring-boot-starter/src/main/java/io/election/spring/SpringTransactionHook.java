@@ -1,8 +1,8 @@
 package io.election.spring;
 
 import io.election.api.Fence;
-import io.election.framework.fence.FencedCall;
 import io.election.framework.fence.TransactionHook;
+import io.election.tasks.GuardedCall;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -79,7 +79,7 @@ final class SpringTransactionHook implements TransactionHook, TransactionExecuti
   @Override
   public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
     if (failure == null) {
-      FencedCall.enlistTransaction();
+      GuardedCall.enlistTransaction();
     }
   }
 

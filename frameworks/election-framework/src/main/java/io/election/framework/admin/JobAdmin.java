@@ -7,11 +7,10 @@ import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
-import io.election.framework.jobs.LocalJob;
-import io.election.tasks.internal.DrivenJob;
 import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.ScheduledJob;
+import io.election.tasks.schedule.FormerRecords;
 import io.election.tasks.schedule.JobActions;
-import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -40,8 +39,10 @@ public final class JobAdmin {
   private static final String NO_RECORD = "has no record until a replica that has the job leads";
 
   private final @Nullable JobStore store;
+  private final Optional<JobDriver> driver;
   private final List<String> elections;
-  private final Map<String, LocalJob> local = new HashMap<>();
+  private final String defaultElection;
+  private final Map<String, ScheduledJob> local = new HashMap<>();
 
   /**
    * Sends nothing yet.
@@ -49,10 +50,16 @@ public final class JobAdmin {
    * @param elections only their jobs are shown and changed, since other applications may share the
    *     store
    */
-  public JobAdmin(Optional<JobDriver> driver, List<String> elections, List<LocalJob> jobs) {
+  public JobAdmin(
+      Optional<JobDriver> driver,
+      List<String> elections,
+      String defaultElection,
+      List<ScheduledJob> jobs) {
+    this.driver = driver;
+    this.defaultElection = defaultElection;
     this.store = driver.map(JobDriver::store).orElse(null);
     this.elections = elections;
-    jobs.forEach(job -> local.put(job.spec().id(), job));
+    jobs.forEach(job -> local.put(job.declared().in(defaultElection).id(), job));
   }
 
   /** Returns all jobs, and reports a store that fails. */
@@ -81,17 +88,17 @@ public final class JobAdmin {
     return jobs;
   }
 
-  private Optional<LocalJob> local(String id) {
+  private Optional<ScheduledJob> local(String id) {
     return Optional.ofNullable(local.get(id));
   }
 
   private @Nullable JobSpec spec(String id) {
-    return local(id).map(LocalJob::spec).orElse(null);
+    return local(id).map(ScheduledJob::declared).orElse(null);
   }
 
   private Optional<String> election(String id) {
     return local(id)
-        .map(LocalJob::election)
+        .map(job -> job.declared().in(defaultElection).election())
         .or(
             () ->
                 elections.stream()
@@ -100,12 +107,12 @@ public final class JobAdmin {
   }
 
   private boolean usesStore(String id) {
-    return local(id).map(job -> job.driven().isPresent()).orElse(true);
+    return local(id).map(ScheduledJob::usesRecord).orElse(true);
   }
 
   private Overview.Job describe(JobRecord record) {
     String id = record.id();
-    DrivenJob driven = local(id).flatMap(LocalJob::driven).orElse(null);
+    ScheduledJob driven = local.get(id);
     String problem = driven == null ? lateness(record) : driven.problem().orElse(null);
     JobRecord.Run run = record.run();
     return new Overview.Job(
@@ -124,6 +131,7 @@ public final class JobAdmin {
     Instant due = record.nextDue();
     return due != null
             && !record.paused()
+            && !FormerRecords.isReplaced(record)
             && due.isBefore(Instant.now().minus(PATIENCE_WITH_OTHERS))
         ? "is overdue since " + due + "; if the job was removed, delete its record"
         : null;
@@ -131,8 +139,9 @@ public final class JobAdmin {
 
   private Overview.Job describeUnrecorded(
       String id, JobStore.@Nullable Entry entry, String ifMissing) {
-    boolean isOverdue = entry != null || local(id).filter(LocalJob::isOverdue).isPresent();
-    String schedule = local(id).map(job -> job.spec().schedule().text()).orElse("");
+    boolean isOverdue =
+        entry != null || local(id).filter(job -> job.problem().isPresent()).isPresent();
+    String schedule = local(id).map(job -> job.declared().schedule().text()).orElse("");
     return new Overview.Job(
         id,
         election(id).orElseThrow(),
@@ -157,7 +166,7 @@ public final class JobAdmin {
     Instant due = before.nextDue();
     // An overdue interval job runs when it is resumed.
     boolean isInterval =
-        local(id).filter(job -> job.spec().schedule() instanceof JobSchedule.Interval).isPresent();
+        local(id).filter(job -> job.declared().schedule().countsFromStart()).isPresent();
     if (!isInterval && !before.paused() && due != null && due.isBefore(Instant.now())) {
       QueuedLogger.create()
           .log(
@@ -184,6 +193,7 @@ public final class JobAdmin {
   /** See {@link JobActions#abandon}. */
   public void abandon(String id, String run) {
     change(id, (record, first) -> JobActions.abandon(record, run, Instant.now()));
+    driver.ifPresent(own -> own.abandoned(id, run));
   }
 
   /**

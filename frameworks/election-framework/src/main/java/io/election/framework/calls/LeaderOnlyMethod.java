@@ -2,10 +2,10 @@ package io.election.framework.calls;
 
 import io.election.api.Election;
 import io.election.api.Leader;
-import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
+import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
@@ -36,12 +36,12 @@ public final class LeaderOnlyMethod {
   private final boolean isSkipped;
   private final String name;
   private final Election election;
-  private volatile Around around = (call, body) -> body.call();
+  private volatile @Nullable Around around;
 
   /** Runs the body of a call that leads, as a fence does. */
   public interface Around {
     /** Returns the result of the body. */
-    @Nullable Object run(LeaderCall call, Callable<@Nullable Object> body) throws Exception;
+    @Nullable Object run(GuardedCall call, Callable<@Nullable Object> body) throws Exception;
   }
 
   /**
@@ -111,10 +111,13 @@ public final class LeaderOnlyMethod {
   public @Nullable Object call(GuardedCall call, Callable<@Nullable Object> body) throws Exception {
     Object result = null;
     try {
-      result =
-          call.leads()
-              ? call.proceed(() -> around.run(call, body))
-              : onFollower(isSkipped && !call.isOfRun());
+      if (!call.leads()) {
+        return onFollower(isSkipped && !call.isOfRun());
+      }
+      try (Registration entered = call.enter()) {
+        Around fence = around;
+        result = fence == null ? body.call() : fence.run(call, body);
+      }
       return result;
     } catch (Exception | Error failure) {
       call.fail(failure);

@@ -1,8 +1,6 @@
 package io.election.framework.fence;
 
 import io.election.api.Fence;
-import io.election.api.LeaderCall;
-import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceStore;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.log.QueuedLogger;
@@ -11,9 +9,11 @@ import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.internal.ApplicationBeans;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
+import io.election.tasks.GuardedCall;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -85,9 +85,15 @@ public final class ApplicationFences {
     AtomicBoolean hasWarned = new AtomicBoolean();
     return (call, body) -> {
       String row = row(election, fences.defaultElection());
-      FencedCall fenced = new FencedCall(raise(fences.store(), row, call), fences.hook());
-      Object result = fenced.run(body);
-      if (!fenced.hadTransaction() && !hasWarned.getAndSet(true)) {
+      Fence fence = raise(fences.store(), row, call);
+      Object result;
+      try {
+        call.fence(() -> fences.hook().enlist(fence));
+        result = body.call();
+      } catch (Exception failure) {
+        throw Objects.requireNonNullElse(GuardedCall.refusalIn(failure), failure);
+      }
+      if (!call.hadTransaction() && !hasWarned.getAndSet(true)) {
         QueuedLogger.create()
             .log(
                 Level.WARNING,
@@ -108,19 +114,9 @@ public final class ApplicationFences {
         : election;
   }
 
-  private static Fence raise(FenceStore store, String election, LeaderCall call) {
+  private static Fence raise(FenceStore store, String election, GuardedCall call) {
     try {
-      Optional<String> job = FenceStore.rowOfJob(call);
-      Fence fence = store.raise(job.orElse(election), call.token(), call::mayWork);
-      if (job.isPresent()) {
-        try {
-          // This also stops a predecessor's direct calls, and its firings without a record.
-          store.raise(election, call.token(), call::mayWork);
-        } catch (NotLeaderException superseded) {
-          // J9: a run holds its job whoever leads meanwhile.
-        }
-      }
-      return fence;
+      return call.raise(store, election);
     } catch (SQLException failure) {
       throw new IllegalStateException(failure.getMessage(), failure);
     }
@@ -204,6 +200,11 @@ public final class ApplicationFences {
   /** Returns the failure of a start that cannot fence a method. */
   public static StartRefusedException refusal(String method, String reason) {
     return new StartRefusedException("%s cannot be fenced: %s", method, reason);
+  }
+
+  /** Returns the table, if a method is fenced. */
+  public Optional<FenceStore> store() {
+    return Optional.ofNullable(opened).map(OpenFences::store);
   }
 
   /** Refuses the start if a method is fenced and there can be no table. An outage is no reason. */

@@ -4,7 +4,7 @@ import io.election.api.Fence;
 
 /**
  * Connects fences to the transactions of a framework. The framework's layer also calls {@link
- * FencedCall#enlistTransaction} when a transaction has begun.
+ * io.election.tasks.GuardedCall#enlistTransaction} when a transaction has begun.
  */
 public interface TransactionHook {
 

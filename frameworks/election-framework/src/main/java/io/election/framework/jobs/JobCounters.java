@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class JobCounters implements JobMetrics.Runs {
 
   final AtomicLong missed = new AtomicLong();
-  final AtomicLong failed = new AtomicLong();
+  private final AtomicLong failed = new AtomicLong();
   private final AtomicLong abandoned = new AtomicLong();
   private final Supplier<Stream<JobRecord>> records;
 
@@ -24,7 +24,12 @@ final class JobCounters implements JobMetrics.Runs {
   void count(JobEvent event) {
     if (event instanceof JobEvent.Missed firings) {
       missed.addAndGet(firings.count());
+    } else if (event instanceof JobEvent.MissedUnrecorded) {
+      missed.incrementAndGet();
+    } else if (event instanceof JobEvent.Failed) {
+      failed.incrementAndGet();
     } else if (event instanceof JobEvent.Abandoned
+        || event instanceof JobEvent.Stopped
         || (event instanceof JobEvent.Lost lost && lost.isByOperator())) {
       abandoned.incrementAndGet();
     }

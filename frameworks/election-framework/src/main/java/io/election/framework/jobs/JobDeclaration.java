@@ -12,43 +12,32 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One schedule of a guarded method, with its options.
- *
- * @param method {@code class#method}, for the log and the metrics
- * @param election the expanded name; empty for the default election
- * @param id names the job within its election
- */
-public record JobDeclaration(
-    String method,
-    String election,
-    String id,
-    JobSchedule schedule,
-    Duration catchUp,
-    int retries,
-    boolean mayOverlap) {
+/** Reads the {@link JobOptions} of a guarded method. */
+public final class JobDeclaration {
 
   private static final int MOST_RETRIES = 100;
 
+  private JobDeclaration() {}
+
   /**
-   * Reads the options of a method.
+   * Describes one schedule, for a timer that can fire on demand.
    *
    * @param qualifier tells several schedules or beans of one method apart. It is empty for the
    *     first, and the same on all replicas
    * @param keys the application's configuration, for expressions
    * @throws StartRefusedException if an option is wrong
    */
-  public static JobDeclaration of(
+  public static JobSpec of(
       String method,
       String election,
       String qualifier,
       JobSchedule schedule,
       @Nullable JobOptions options,
       Function<String, Optional<String>> keys) {
-    String suffix = qualifier.isEmpty() ? "" : "/" + qualifier;
+
     if (options == null) {
-      return new JobDeclaration(
-          method, election, method + suffix, schedule, Duration.ofMinutes(10), 0, false);
+      return new JobSpec(
+          method, election, method, qualifier, schedule, JobSpec.USUAL_CATCH_UP, 0, false, true);
     }
     try {
       String id = NameTemplate.expandText(options.id(), keys).strip();
@@ -57,14 +46,16 @@ public record JobDeclaration(
         throw new IllegalArgumentException(
             "retries = " + options.retries() + " is not from 0 to " + MOST_RETRIES);
       }
-      return new JobDeclaration(
+      return new JobSpec(
           method,
           election,
-          (id.isEmpty() ? method : id) + suffix,
+          id.isEmpty() ? method : id,
+          qualifier,
           schedule,
           catchUp,
           options.retries(),
-          options.overlap());
+          options.overlap(),
+          true);
     } catch (IllegalArgumentException wrong) {
       throw new StartRefusedException(
           wrong, "@JobOptions on %s cannot be used: %s", method, wrong.getMessage());
@@ -94,15 +85,5 @@ public record JobDeclaration(
               + "' is no window; write none, always, a duration up to 24h, or days like 7d",
           wrong);
     }
-  }
-
-  /** Returns this declaration for a job whose framework annotation asks for overlapping runs. */
-  public JobDeclaration overlapping() {
-    return new JobDeclaration(method, election, id, schedule, catchUp, retries, true);
-  }
-
-  JobSpec toSpec(String electionName, boolean firesOnDemand) {
-    return new JobSpec(
-        electionName + "/" + id, schedule, catchUp, retries, mayOverlap, firesOnDemand);
   }
 }

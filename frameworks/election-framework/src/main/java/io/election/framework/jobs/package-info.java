@@ -1,6 +1,6 @@
 /**
- * Decides which firings of a scheduled job run (rules J1 to J3). It serves the framework layers and
- * is no API for applications.
+ * Reads the options and keys of scheduled jobs, and counts their events. It serves the framework
+ * layers and is no API for applications.
  */
 @NullMarked
 package io.election.framework.jobs;

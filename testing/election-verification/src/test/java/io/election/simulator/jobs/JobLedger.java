@@ -1,176 +1,290 @@
 package io.election.simulator.jobs;
 
 import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobRecord.Claim;
+import io.election.api.lease.JobRecord.Outcome;
+import io.election.tasks.schedule.JobEvent;
+import io.election.tasks.schedule.JobSpec;
+import io.election.tasks.schedule.RunLease;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /**
- * The user's invariant: each firing runs once, is merged into a later run, or is reported; and no
- * two runs overlap, unless one was frozen or cut off beyond its ttl.
+ * Checks the invariants of one job by its calls, commits, reports and record. Each message begins
+ * with the invariant, and {@link Exemption} lists their limits.
  */
 final class JobLedger {
 
-  /** A renewal may be this old when an isolation begins, and come this late after it. */
-  private static final long RENEWAL_GAP = 4_000;
-
-  long lastBegan = -1;
+  final List<JobRun> runs = new ArrayList<>();
+  final List<JobRun> running = new ArrayList<>();
+  final List<JobEvent> reports = new ArrayList<>();
   int writes;
 
-  private final JobsTrial world;
-  private final List<Running> running = new ArrayList<>();
-  private final Set<Running> excused = new HashSet<>();
-  private final Map<Long, Integer> attempts = new HashMap<>();
-  private final Set<Long> accounted = new HashSet<>();
+  /** Whether all replicas allow the same retries, and nothing erases the record. */
+  boolean expectsRetries;
 
-  /** The firings up to this time fell into a run of the job. */
-  private long coveredUntil = Long.MIN_VALUE;
+  private final JobWorld world;
+  private final Map<Long, JobRun> byDue = new HashMap<>();
+  private final Set<Long> ran = new HashSet<>();
 
-  private long latestDue = Long.MIN_VALUE;
-  private Long killedDue;
+  /** The firings whose record has shown that they are over for good. */
+  private final Set<Long> finished = new HashSet<>();
 
-  private record Running(
-      JobReplica replica, long due, long began, long ends, BooleanSupplier mayWork, Runnable end) {}
+  /** The firings that were merged, skipped or reported, as first and last due time. */
+  private final List<long[]> explained = new ArrayList<>();
 
-  JobLedger(JobsTrial world) {
+  private final Set<Claim> freed = new HashSet<>();
+  private final Set<RunLease> freedLeases = new HashSet<>();
+  private final Set<Long> successes = new HashSet<>();
+  private long pausedAt = Long.MAX_VALUE;
+  private long restoredAt = Long.MIN_VALUE / 2;
+  private Long unplannedFrom = 0L;
+  private Long owedRetry;
+
+  JobLedger(JobWorld world) {
     this.world = world;
   }
 
-  void begin(JobReplica replica, long due, int attempt, BooleanSupplier mayWork, Runnable end) {
-    for (Running other : running) {
-      if (other.replica().equals(replica)) {
-        require(world.spec.mayOverlap(), "two runs overlap in one replica");
-      } else {
-        require(!other.mayWork().getAsBoolean(), "two runs have a lease");
-        require(excused.contains(other), "two runs overlap");
+  long lastBegan() {
+    return runs.isEmpty() ? -1 : runs.get(runs.size() - 1).began;
+  }
+
+  void begin(JobRun run) {
+    if (freed.contains(run.claim) || freedLeases.contains(run.lease)) {
+      run.exemptions.add(Exemption.FREED);
+      freedLeases.add(run.lease);
+    }
+    if (run.lease == null && run.replica.refusedUnder == run.call.token()) {
+      run.exemptions.add(Exemption.REFUSED);
+    }
+    if (run.askedAt <= restoredAt + (run.plan.spec().schedule().isFrequent() ? JobWorld.TTL : 0)) {
+      run.exemptions.add(Exemption.RESTORED);
+    }
+    if (!run.exemptions.contains(Exemption.REFUSED)) {
+      world
+          .ledgers
+          .values()
+          .forEach(ledger -> ledger.running.forEach(other -> checkAlone(run, other)));
+      checkOnce(run);
+      long grace = run.plan.spec().schedule().isFrequent() ? JobWorld.TTL : 0;
+      world.require(run.askedAt - grace <= pausedAt, "Paused: a run begins during a pause");
+    }
+    world.require(
+        run.call.token() != run.replica.election.drainedToken,
+        "Alone: a run begins after its leader has handed over");
+    if (run.lease != null && !run.plan.isRunOnce()) {
+      fencedWorkBegins(run);
+    }
+    owedRetry = null;
+    byDue.put(run.due, run);
+    ran.add(run.due);
+    runs.add(run);
+    running.add(run);
+  }
+
+  void fencedWorkBegins(JobRun run) {
+    running.stream()
+        .filter(other -> other.began < run.began && !run.lease.equals(other.lease))
+        .forEach(other -> other.isAbandoned = true);
+  }
+
+  private void checkAlone(JobRun run, JobRun other) {
+    if (!other.plan.spec().method().equals(run.plan.spec().method())
+        || !run.exemptions.isEmpty()
+        || !Collections.disjoint(
+            other.exemptions, Set.of(Exemption.FREED, Exemption.RESTORED, Exemption.REFUSED))) {
+      return;
+    } else if (other.replica.equals(run.replica) && !run.plan.isRunOnce()) {
+      world.require(run.plan.spec().mayOverlap(), "Alone: two runs overlap in one replica");
+    } else {
+      world.require(!other.hasLease(), "Alone: two runs have a lease");
+      world.require(other.exemptions.contains(Exemption.ISOLATED), "Alone: two runs overlap");
+    }
+  }
+
+  private void checkOnce(JobRun run) {
+    int attempt = run.call.attempt();
+    world.require(attempt <= run.plan.spec().retries() + 1, "Once: a firing has too many attempts");
+    JobRun before = byDue.get(run.due);
+    if (before != null && run.plan.spec().schedule().isShared()) {
+      boolean isForgotten =
+          before.exemptions.contains(Exemption.RESTORED)
+              || (before.exemptions.contains(Exemption.REFUSED)
+                  && !before.replica.equals(run.replica));
+      world.require(
+          isForgotten || (before.call.attempt() < attempt && !finished.contains(run.due)),
+          "Once: a firing is repeated");
+    }
+    world.require(
+        owedRetry == null || owedRetry == run.due, "Accounted: an unfinished run is not repeated");
+  }
+
+  void end(JobRun run, Outcome truth) {
+    running.remove(run);
+    if (truth == Outcome.SUCCEEDED) {
+      successes.add(run.replica.process.millis());
+    } else if (truth == Outcome.ABANDONED) {
+      unfinished(run);
+    }
+  }
+
+  void killed(JobRun run) {
+    running.remove(run);
+    unfinished(run);
+  }
+
+  /** Its firing counts again only when it is reported or repeated. */
+  private void unfinished(JobRun run) {
+    JobSpec spec = run.plan.spec();
+    if (run.lease != null && !run.isAbandoned && !run.exemptions.contains(Exemption.RESTORED)) {
+      ran.remove(run.due);
+      if (expectsRetries
+          && spec.schedule().isShared()
+          && !spec.mayOverlap()
+          && run.call.attempt() <= spec.retries()) {
+        owedRetry = run.due;
       }
     }
-    Integer before = attempts.put(due, attempt);
-    if (world.isCron()) {
-      require(before == null || before < attempt, "a firing is repeated");
-      require(attempt <= world.spec.retries() + 1, "a firing has too many attempts");
-      require(
-          replica instanceof ReleasedJobReplica || attempt > 1 || due > coveredUntil,
-          "a firing that fell into a run is caught up");
-      require(killedDue == null || killedDue == due, "a killed run is not repeated");
-    }
-    checkTiming(due);
-    killedDue = null;
-    latestDue = due;
-    lastBegan = world.now;
-    accounted.add(due);
-    running.add(
-        new Running(
-            replica,
-            due,
-            world.now,
-            world.now + world.random.nextLong(world.longestRun),
-            mayWork,
-            end));
-    excuseRunsOf(replica);
   }
 
-  private void checkTiming(long due) {
-    if (world.scenario == JobsTrial.Scenario.DEPLOYMENTS) {
-      require(world.now - due <= 1_000, "a firing is more than a second late");
-      require(lastBegan < 0 || due == latestDue + world.period, "a deployment loses a firing");
-      require(writes <= 2 * attempts.size(), "a short run costs more than two writes");
-    } else if (world.scenario == JobsTrial.Scenario.INTERVAL && lastBegan >= 0) {
-      require(
-          world.now - lastBegan >= world.period - 1_200,
-          "two runs are less than an interval apart");
-    } else if (world.scenario == JobsTrial.Scenario.FREQUENT) {
-      require(writes <= 20 + world.now / 500, "the writes grow with the firings");
+  void reported(JobReplica replica, JobPlan plan, JobEvent event) {
+    reports.add(event);
+    if (event instanceof JobEvent.CaughtUp merged) {
+      explain(merged.first(), merged.due().minusMillis(1));
+    } else if (event instanceof JobEvent.Missed missed) {
+      world.require(
+          !missed.cause().contains("too late")
+              || replica.process.wall().minus(plan.spec().catchUp()).isAfter(missed.last()),
+          "Accounted: a firing is dropped within its window");
+      explain(missed.first(), missed.last());
+    } else if (event instanceof JobEvent.MissedUnrecorded missed) {
+      explain(missed.due(), missed.due());
+    } else if (event instanceof JobEvent.Skipped skipped) {
+      explain(skipped.first(), skipped.last());
+    } else if (event instanceof JobEvent.LeftToUnmarked left) {
+      explain(left.first(), left.last());
+    } else if (event instanceof JobEvent.Stopped stopped) {
+      explain(stopped.claim().due(), stopped.claim().due());
+    } else if (event instanceof JobEvent.Abandoned run) {
+      explainAbandoned(run.claim(), run.mayOverlap());
+      // A retry that was claimed by a replica that then failed has used up its attempt.
+      owedRetry = run.claim().attempt() > plan.spec().retries() ? null : owedRetry;
+    } else if (event instanceof JobEvent.Lost lost && lost.isByOperator()) {
+      world.require(
+          running.stream()
+              .filter(run -> lost.lease().equals(run.lease))
+              .allMatch(
+                  run ->
+                      run.exemptions.contains(Exemption.FREED)
+                          || run.exemptions.contains(Exemption.RESTORED)),
+          "Alone: a run is abandoned while its lease is valid");
     }
   }
 
-  /**
-   * The ttl of a run is the time that it has lasted, at least the client's and at most a minute.
-   */
-  void excuseRunsOf(JobReplica replica) {
-    for (Running run : runsOf(replica)) {
-      long ttl =
-          Math.max(
-              JobsTrial.TTL,
-              Math.min(60_000, (replica.isolatedFrom - run.began()) * 9 / 10 - RENEWAL_GAP));
-      if (replica.isolatedUntil + RENEWAL_GAP >= Math.max(world.now, replica.isolatedFrom + ttl)) {
-        excused.add(run);
+  private void explain(Instant first, Instant last) {
+    explained.add(new long[] {first.toEpochMilli(), last.toEpochMilli()});
+  }
+
+  private void explainAbandoned(Claim claim, boolean withEarlierRuns) {
+    explain(
+        Objects.requireNonNullElse(claim.previousDue(), Instant.EPOCH).plusMillis(1), claim.due());
+    if (withEarlierRuns) {
+      runs.stream()
+          .filter(run -> run.replica.toString().equals(claim.replica()))
+          .forEach(run -> explained.add(new long[] {run.due, run.due}));
+    }
+  }
+
+  /** The writer is null for an operator. */
+  void stored(JobRecord before, JobRecord record, JobReplica writer) {
+    writes++;
+    if (record.schedule().startsWith("replaced")) {
+      return;
+    }
+    world.require(
+        record.lastSuccess() == null
+            || world.ledgers.values().stream()
+                .anyMatch(ledger -> ledger.successes.contains(record.lastSuccess().toEpochMilli())),
+        "Truthful: half a run counts as a success");
+    if (before != null && before.run() != null && record.run() == null) {
+      leaseEnded(before, record, writer);
+    }
+    if (writer == null) {
+      pausedAt = record.paused() ? Math.min(pausedAt, world.now) : Long.MAX_VALUE;
+    }
+    follow(before, record);
+  }
+
+  private void leaseEnded(JobRecord before, JobRecord record, JobReplica writer) {
+    if (writer == null) {
+      explainAbandoned(before.claim(), true);
+      running.forEach(run -> run.exemptions.add(Exemption.FREED));
+      // A claim may be on its way to its thread.
+      freed.add(before.claim());
+      runs.stream()
+          .filter(run -> before.claim().equals(run.claim))
+          .forEach(run -> freedLeases.add(run.lease));
+      owedRetry = null;
+    } else {
+      running.stream()
+          .filter(run -> !run.plan.isRunOnce() && !run.replica.equals(writer))
+          .forEach(run -> run.isAbandoned = true);
+      if (record.result() != null
+          && before.claim().equals(record.claim())
+          && (record.result().outcome() != Outcome.ABANDONED
+              || !record.result().error().isEmpty())) {
+        finished.add(record.claim().due().toEpochMilli());
       }
     }
   }
 
-  private List<Running> runsOf(JobReplica replica) {
-    return running.isEmpty()
-        ? List.of()
-        : running.stream().filter(run -> run.replica().equals(replica)).toList();
-  }
-
-  void endRunsOf(JobReplica replica) {
-    for (Running run : runsOf(replica)) {
-      if (world.now >= run.ends()) {
-        running.remove(run);
-        run.end().run();
-        long until = run.due() + replica.nanosAt(world.now - run.began()) / 1_000_000;
-        if (!world.spec.mayOverlap()) {
-          account(run.due(), until);
-        }
-        if (world.scenario == JobsTrial.Scenario.OUTAGES) {
-          coveredUntil = until;
-        }
+  /** Nothing is owed from a pause or a reset until the next plan. */
+  private void follow(JobRecord before, JobRecord record) {
+    if (record == null || record.paused() || record.nextDue() == null) {
+      if (unplannedFrom == null && before != null && before.nextDue() != null) {
+        // The pause may take back a claim whose run has not begun.
+        Instant owed =
+            before.run() == null
+                ? before.nextDue()
+                : Objects.requireNonNullElse(before.claim().previousDue(), Instant.EPOCH);
+        unplannedFrom = owed.toEpochMilli();
       }
+    } else if (unplannedFrom != null) {
+      explained.add(new long[] {unplannedFrom, record.nextDue().toEpochMilli() - 1});
+      unplannedFrom = null;
     }
   }
 
-  void killRunsOf(JobReplica replica) {
-    List<Running> killed = runsOf(replica);
-    running.removeAll(killed);
-    for (Running run : killed) {
-      if (replica instanceof RecordingJobReplica
-          && !world.spec.mayOverlap()
-          && run.mayWork().getAsBoolean()) {
-        // It counts again only when a leader reports it.
-        accounted.remove(run.due());
-        killedDue =
-            attempts.get(run.due()) <= world.spec.retries() ? Long.valueOf(run.due()) : null;
+  void restored(JobRecord before, JobRecord record) {
+    restoredAt = world.now;
+    long kept =
+        record == null || record.claim() == null
+            ? Long.MIN_VALUE
+            : record.claim().due().toEpochMilli();
+    runs.stream()
+        .filter(run -> run.due >= kept || running.contains(run))
+        .forEach(run -> run.exemptions.add(Exemption.RESTORED));
+    if (before.run() != null) {
+      explainAbandoned(before.claim(), true);
+    }
+    pausedAt = record != null && record.paused() ? world.now : Long.MAX_VALUE;
+    follow(before, record);
+  }
+
+  void requireAccounted(long period, long first, long last) {
+    for (long next = JobPlan.after(first, period); next <= last; next += period) {
+      long due = next;
+      if (!ran.contains(due)
+          && explained.stream().noneMatch(range -> range[0] <= due && due <= range[1])) {
+        world.require(false, "Accounted: a firing is lost in silence, that of " + due);
       }
-    }
-  }
-
-  /** A repetition that was claimed by a replica that then failed has used up its attempt. */
-  void reportAbandoned(JobRecord.Claim claim) {
-    if (claim.attempt() > world.spec.retries()) {
-      killedDue = null;
-    }
-    Instant previous = Objects.requireNonNullElse(claim.previousDue(), Instant.EPOCH);
-    reportMiss(previous.toEpochMilli() + 1, claim.due().toEpochMilli());
-  }
-
-  void reportMiss(long first, long last) {
-    require(world.scenario != JobsTrial.Scenario.DEPLOYMENTS, "a deployment loses a firing");
-    account(first, last);
-  }
-
-  void account(long first, long last) {
-    for (long due = world.firingAfter(first - 1); due <= last; due += world.period) {
-      accounted.add(due);
-    }
-  }
-
-  void requireAccounted(long first, long last) {
-    for (long due = world.firingAfter(first); world.isCron() && due <= last; due += world.period) {
-      require(accounted.contains(due), "a firing is lost in silence");
-    }
-  }
-
-  void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new AssertionError("after " + world.now + " ms, " + otherwise);
     }
   }
 }

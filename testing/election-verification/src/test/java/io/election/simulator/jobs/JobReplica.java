@@ -1,114 +1,176 @@
 package io.election.simulator.jobs;
 
-import io.election.tasks.schedule.CronJob;
+import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.JobRecords;
+import io.election.tasks.internal.JobSet;
+import io.election.tasks.schedule.JobRunner;
+import io.election.tasks.schedule.JobSettings;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
 
-/** One process with its clocks, its framework's timer and its faults. */
-abstract class JobReplica {
+/**
+ * One process with the product's {@link JobSet} and {@link JobDriver}, a scheduler, and its faults.
+ */
+final class JobReplica {
 
-  final JobsTrial world;
+  final JobWorld world;
+  final SimulatedProcess process;
+  final SimulatedElection election;
+  final JobDriver driver;
+  final JobSet jobs;
+  final List<SimulatedTimer> timers = new ArrayList<>();
 
+  /** Without records it follows rules J1 to J3 and has no mark, like a replica of 0.2.0. */
+  final boolean hasRecords;
+
+  int freeThreads = 1_000;
   boolean isStopping;
   long cutUntil;
-  long starvedUntil;
+  long refusedUntil;
 
-  /** Since then it has had neither a fault nor a new leadership. */
+  /** The token of the election when the store last refused this replica. */
+  long refusedUnder = -1;
+
+  /** Since then it has seen neither a fault nor a change of leader. */
   long steadySince;
 
   /** The beginning and the end of its latest freeze or lone outage. */
   long isolatedFrom;
 
-  long isolatedUntil;
+  long isolatedUntil = -JobWorld.TTL;
 
-  private final long nanosPerMilli;
-  private long skew;
-  private long frozenUntil;
-  private long timerDue;
-  private long timerAt;
+  private final String name;
+  private final Queue<Consumer<Runnable>> tasks = new ArrayDeque<>();
 
-  JobReplica(JobsTrial world) {
+  JobReplica(JobWorld world, boolean hasRecords, long skew, long nanosPerMilli) {
     this.world = world;
-    nanosPerMilli = world.hasAllFaults() ? world.random.nextLong(976_000, 1_024_000) : 1_000_000;
-    skew =
-        world.hasAllFaults() || world.scenario == JobsTrial.Scenario.MIXED
-            ? world.random.nextLong(JobsTrial.MAX_SKEW)
-            : 0;
-    steadySince = world.now;
-    timerDue = world.isCron() ? world.firingAfter(wall()) : wall();
-    timerAt = timerDue - skew;
+    this.hasRecords = hasRecords;
+    name = "replica-" + world.now + "-" + world.replicas.size();
+    process = new SimulatedProcess(world, name);
+    process.skew = skew;
+    process.nanosPerMilli = nanosPerMilli;
+    election = new SimulatedElection(world, this);
+    JobRunner runner =
+        new JobRunner(
+            name,
+            Duration.ofMillis(JobWorld.TTL),
+            0.05,
+            () -> Long.toHexString(world.random.nextLong()));
+    driver = new JobDriver(world.store.connect(this), election, runner, process);
+    Duration most = Duration.ofMillis(JobWorld.MAX_SKEW);
+    Optional<JobRecords> records =
+        Optional.of(
+            new JobRecords("shop", hasRecords ? Optional.of(driver) : Optional.empty(), false));
+    jobs =
+        new JobSet(
+            process,
+            new JobSettings(most, most, false),
+            any -> records,
+            () -> Optional.of(world.fences));
+    jobs.start();
+    world.replicas.add(this);
   }
 
-  final long wall() {
-    return world.now + skew;
+  JobReplica declare(JobPlan... plans) {
+    for (JobPlan plan : plans) {
+      timers.add(new SimulatedTimer(this, plan));
+    }
+    return this;
   }
 
-  final long nanosAt(long time) {
-    return time * nanosPerMilli;
+  /** Runs a task on a thread of the scheduler. The task gets the action that frees the thread. */
+  void execute(Consumer<Runnable> task) {
+    tasks.add(task);
+    process.later(0, this::dispatch);
   }
 
-  final long nanos() {
-    return nanosAt(world.now);
+  private void dispatch() {
+    if (freeThreads > 0 && !tasks.isEmpty() && !isStopping) {
+      freeThreads--;
+      tasks
+          .remove()
+          .accept(
+              () -> {
+                freeThreads++;
+                process.later(0, this::dispatch);
+              });
+    }
   }
 
-  final long token() {
-    return world.isLedBy(this) ? world.token : CronJob.NO_TOKEN;
+  void occupyThread(long length) {
+    long end = world.now + length;
+    execute(free -> process.later(end - world.now, free));
   }
 
-  final boolean isConnected() {
-    return world.now >= cutUntil && world.now >= frozenUntil;
+  boolean isConnected() {
+    return !process.isDead && world.now >= cutUntil && world.now >= process.frozenUntil;
   }
 
-  final void jump(long millis) {
-    skew += millis;
-    steadySince = world.now;
+  void jump(long millis) {
+    process.skew += millis;
+    steadySince = Math.max(steadySince, world.now);
   }
 
-  final void freeze(long length) {
-    frozenUntil = Math.max(frozenUntil, world.now + length);
+  void freeze(long length) {
+    process.frozenUntil = Math.max(process.frozenUntil, world.now + length);
     isolate(length);
   }
 
-  final void cutOff(long length, boolean isAlone) {
+  void cutOff(long length, boolean isAlone) {
     cutUntil = Math.max(cutUntil, world.now + length);
     if (isAlone) {
       isolate(length);
     }
   }
 
-  private void isolate(long length) {
-    if (world.now > isolatedUntil + JobsTrial.TTL) {
+  void isolate(long length) {
+    if (world.now > isolatedUntil + JobWorld.TTL) {
       isolatedFrom = world.now;
     }
     isolatedUntil = Math.max(isolatedUntil, world.now + length);
-    world.ledger.excuseRunsOf(this);
+    runs().forEach(JobRun::noteIsolation);
   }
 
-  final void tick() {
-    if (!isConnected()) {
-      steadySince = world.now;
-    }
-    if (world.now < frozenUntil) {
-      return;
-    }
-    step();
-    world.ledger.endRunsOf(this);
-    if (world.now >= timerAt && world.now >= starvedUntil) {
-      fire(world.isCron() ? timerDue : wall());
-      // Like Spring's, the timer counts on the monotonic clock from one firing to the next.
-      timerDue =
-          world.isCron() ? world.firingAfter(Math.max(wall(), timerDue)) : wall() + world.period;
-      timerAt = timerDue - skew;
-    }
-    if (isStopping && isDrained() && isConnected()) {
-      if (equals(world.holder)) {
-        world.holder = null;
-      }
-      world.replace(this);
+  private List<JobRun> runs() {
+    return world.ledgers.values().stream()
+        .flatMap(ledger -> ledger.running.stream())
+        .filter(run -> run.replica.equals(this))
+        .toList();
+  }
+
+  void stop() {
+    process.later(
+        0,
+        () -> {
+          isStopping = true;
+          driver.beginStop();
+          election.handOver();
+          awaitExit(world.now + SimulatedElection.DRAIN_TIMEOUT);
+        });
+  }
+
+  private void awaitExit(long deadline) {
+    if (!election.holds() && (driver.isIdle() || world.now >= deadline)) {
+      kill();
+    } else {
+      process.later(100, () -> awaitExit(deadline));
     }
   }
 
-  abstract void step();
+  void kill() {
+    process.isDead = true;
+    world.replicas.remove(this);
+    runs().forEach(JobRun::kill);
+    world.onExit.accept(this);
+  }
 
-  abstract void fire(long due);
-
-  abstract boolean isDrained();
+  @Override
+  public String toString() {
+    return name;
+  }
 }

@@ -1,211 +1,218 @@
 package io.election.simulator.jobs;
 
-import io.election.api.internal.MemoryJobStore;
+import io.election.api.lease.JobRecord;
 import io.election.tasks.schedule.JobSchedule;
-import io.election.tasks.schedule.JobSpec;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
- * Runs one job on three replicas in virtual milliseconds (rules J4 to J14). The election is ideal,
- * and carries the marks and the reservation. {@link JobLedger} judges as a user would.
+ * Runs jobs on three replicas, with the product's machine, driver, call and fence (rules J1 to J19,
+ * X4). The faults end after a while, and each job must then run again. {@link JobLedger} judges as
+ * a user would.
  */
 public final class JobsTrial {
-
-  static final long TICK = 50;
-  static final long TTL = 5_000;
-  static final long MAX_SKEW = 3_000;
 
   private static final long FAULTS_END = 400_000;
   private static final long END = FAULTS_END + 220_000;
 
-  /** The faults and the kind of job. Each scenario has deployments. */
-  enum Scenario {
-    /** Exact clocks, short runs and no fault. */
-    DEPLOYMENTS,
-    /** Crashes, freezes, outages, lost answers, and skewed and jumping clocks. */
-    FAULTS,
-    /** Long runs, and outages from which the replicas return at different times. */
-    OUTAGES,
-    /** Skewed clocks, crashes and replicas of 0.2.0. */
-    MIXED,
-    /** A fixed rate, with crashes. */
-    INTERVAL,
-    /** Five firings a second, with all faults. */
-    FREQUENT,
-    /** The leader's scheduler has no free thread for a while. */
-    STARVED
-  }
+  /** A leader without a fault has claimed, or reported, a firing after this time. */
+  private static final long PROMPT = 2_500;
 
-  final Scenario scenario;
-  final SplittableRandom random;
-  final long period;
-  final long longestRun;
-  final JobSpec spec;
-  final JobLedger ledger = new JobLedger(this);
-  final MemoryJobStore store = new MemoryJobStore();
-  final List<JobReplica> replicas = new ArrayList<>();
+  private final JobScenario scenario;
+  private final boolean haveRecords;
+  private final JobWorld world;
+  private final SplittableRandom random;
+  private final long period;
+  private final long longestRun;
+  private final List<JobPlan> plans;
 
-  long now;
-  long token;
-  JobReplica holder;
-  long unmarkedUntil = -1;
-  long reservedUntil;
-
-  private final boolean allAreOld;
-  private final TreeMap<Long, List<Runnable>> planned = new TreeMap<>();
-  private long renewedAt;
-  private long calmUntil = 10_000;
-
-  JobsTrial(Scenario scenario, boolean allAreOld, long seed) {
+  JobsTrial(JobScenario scenario, boolean haveRecords, long seed) {
     this.scenario = scenario;
-    this.allAreOld = allAreOld;
-    random = new SplittableRandom(seed);
+    this.haveRecords = haveRecords;
+    world = new JobWorld(seed);
+    random = world.random;
     period =
-        scenario == Scenario.FREQUENT
+        scenario == JobScenario.FREQUENT
             ? 200
             : random.nextLong(1, random.nextBoolean() ? 4 : 20) * 2_000;
+    boolean mayBeLong = scenario.hasFaultsOfMachines() && scenario != JobScenario.FREQUENT;
     longestRun =
-        scenario == Scenario.OUTAGES || (scenario == Scenario.FAULTS && random.nextBoolean())
-            ? 45_000
-            : 500;
-    JobSchedule schedule =
-        isCron()
-            ? new JobSchedule.Cron(
-                "cron", time -> Optional.of(Instant.ofEpochMilli(firingAfter(time.toEpochMilli()))))
-            : new JobSchedule.Interval(Duration.ofMillis(period), false, Duration.ZERO);
-    boolean hasOptions = scenario == Scenario.FAULTS;
-    Duration window =
-        Duration.ofSeconds(hasOptions && random.nextBoolean() ? random.nextInt(5) : 600);
-    spec =
-        new JobSpec(
-            "job",
-            schedule,
-            window,
-            hasOptions ? random.nextInt(2) : 0,
-            hasOptions && random.nextInt(5) == 0,
-            true);
+        scenario == JobScenario.OUTAGES || (mayBeLong && random.nextBoolean()) ? 45_000 : 500;
+    JobPlan cron = JobPlan.cron("job", period);
+    plans =
+        switch (scenario) {
+          case DEPLOYMENTS, OUTAGES, MIXED, STARVED, REFUSALS, RENAMES -> List.of(cron);
+          case FAULTS, OPERATORS, RESTORES -> List.of(withOptions(cron));
+          case CHANGES -> List.of(JobPlan.cron("job", 2 * period));
+          case INTERVAL, FREQUENT -> List.of(JobPlan.rate("job", period));
+          case SLOW -> List.of(cron, JobPlan.cron("second", period), JobPlan.cron("third", period));
+          case SIBLINGS ->
+              List.of(cron.retrying(), JobPlan.cron("second", 2 * period).as("job", "2"));
+          case RUN_ONCE -> List.of(JobPlan.of("job", JobSchedule.Stated.RUN_ONCE, period));
+          case EVERYTHING ->
+              List.of(withOptions(cron), withOptions(JobPlan.rate("second", period)));
+        };
+  }
+
+  private JobPlan withOptions(JobPlan plan) {
+    return plan.with(
+        Duration.ofSeconds(random.nextBoolean() ? random.nextInt(5) : 600),
+        random.nextInt(2),
+        random.nextInt(5) == 0);
+  }
+
+  private JobReplica start() {
+    boolean isDisturbed = world.now > 0 && world.now < FAULTS_END;
+    boolean drifts = scenario.hasFaultsOfMachines();
+    JobReplica replica =
+        new JobReplica(
+            world,
+            haveRecords && !(scenario == JobScenario.MIXED && isDisturbed && random.nextBoolean()),
+            drifts || scenario == JobScenario.MIXED ? random.nextLong(JobWorld.MAX_SKEW) : 0,
+            drifts ? random.nextLong(976_000, 1_024_000) : 1_000_000);
+    if (scenario == JobScenario.STARVED
+        || scenario == JobScenario.EVERYTHING
+        || !replica.hasRecords) {
+      replica.freeThreads = scenario == JobScenario.EVERYTHING ? random.nextInt(1, 3) : 1;
+    }
+    if (isDisturbed && scenario.faults().contains(JobFault.REFUSAL)) {
+      replica.refusedUntil = world.now + random.nextLong(10_000);
+    }
+    if (scenario == JobScenario.CHANGES && isDisturbed) {
+      return random.nextInt(5) == 0
+          ? replica
+          : replica.declare(withOptions(JobPlan.cron("job", random.nextInt(1, 3) * period)));
+    } else if (scenario == JobScenario.RENAMES && random.nextBoolean()) {
+      return replica.declare(plans.get(0).as("job", "eu"));
+    }
+    return replica.declare(plans.toArray(JobPlan[]::new));
+  }
+
+  void run() {
+    world.store.losesAnswers = scenario.hasFaultsOfMachines();
+    world.store.mostLatency =
+        scenario == JobScenario.SLOW ? 700 : scenario.hasFaultsOfMachines() ? 100 : 50;
+    world.store.concurrency = random.nextBoolean() ? 3 : 8;
+    world.ledger("job").expectsRetries =
+        scenario == JobScenario.FAULTS || scenario == JobScenario.SIBLINGS;
+    world.onRun = this::choose;
+    // The new process shares the outage of the old one.
+    world.onExit = ended -> start().cutUntil = ended.cutUntil;
     for (int count = 0; count < 3; count++) {
       start();
     }
-  }
+    JobDisturbances disturbances = new JobDisturbances(world, scenario);
+    disturbances.until(FAULTS_END);
+    world.every(500, this::watch);
+    world.runUntil(FAULTS_END);
 
-  boolean isCron() {
-    return scenario != Scenario.INTERVAL && scenario != Scenario.FREQUENT;
-  }
-
-  boolean hasAllFaults() {
-    return now < FAULTS_END && (scenario == Scenario.FAULTS || scenario == Scenario.FREQUENT);
-  }
-
-  long firingAfter(long wall) {
-    return (Math.floorDiv(wall, period) + 1) * period;
-  }
-
-  void after(long delay, Runnable action) {
-    planned.computeIfAbsent(now + delay, time -> new ArrayList<>()).add(action);
-  }
-
-  private void start() {
-    boolean isOld =
-        allAreOld
-            || (scenario == Scenario.MIXED && now > 0 && now < FAULTS_END && random.nextBoolean());
-    replicas.add(isOld ? new ReleasedJobReplica(this) : new RecordingJobReplica(this));
-  }
-
-  private void run() {
-    for (now = 0; now < END; now += TICK) {
-      while (!planned.isEmpty() && planned.firstKey() <= now) {
-        planned.pollFirstEntry().getValue().forEach(Runnable::run);
+    world.store.losesAnswers = false;
+    world.replicas.stream()
+        .filter(replica -> (haveRecords && !replica.hasRecords) || replica.timers.isEmpty())
+        .forEach(JobReplica::stop);
+    world.every(
+        10_000,
+        () -> {
+          disturbances.resume();
+          disturbances.abandon(
+              record ->
+                  world.ledger("job").running.stream()
+                      .anyMatch(
+                          run ->
+                              run.length == END
+                                  && (!run.lease.isAbandoned()
+                                      || record.run().id().endsWith("earlier"))));
+        });
+    world.runUntil(END);
+    for (JobPlan plan : plans) {
+      JobLedger ledger = world.ledger(plan.ledger());
+      if (plan.spec().schedule().isShared() && !plan.isRunOnce()) {
+        ledger.requireAccounted(plan.period(), 10_000, FAULTS_END);
       }
-      if (now >= calmUntil && now < FAULTS_END && random.nextInt(150) == 0) {
-        disturb(holder != null && random.nextInt(3) > 0 ? holder : anyReplica());
-      } else if (now == FAULTS_END) {
-        replicas.forEach(replica -> replica.isStopping |= replica instanceof ReleasedJobReplica);
-      }
-      elect();
-      List.copyOf(replicas).forEach(JobReplica::tick);
-    }
-    ledger.requireAccounted(10_000, FAULTS_END);
-    ledger.require(END - ledger.lastBegan < period + longestRun + 2_000, "the job has stopped");
-  }
-
-  private JobReplica anyReplica() {
-    return replicas.get(random.nextInt(replicas.size()));
-  }
-
-  private void disturb(JobReplica victim) {
-    long length = random.nextLong(500, 30_000);
-    int kind = random.nextInt(hasAllFaults() ? 6 : 2);
-    if (kind == 0 || scenario == Scenario.DEPLOYMENTS) {
-      victim.isStopping = true;
-      calmUntil = now + (scenario == Scenario.DEPLOYMENTS ? 3_000 : 0);
-    } else if (scenario == Scenario.STARVED) {
-      victim.starvedUntil = now + 60_000;
-      calmUntil = victim.starvedUntil;
-    } else if (scenario == Scenario.OUTAGES || kind == 2) {
-      replicas.forEach(
-          replica ->
-              replica.cutOff(
-                  3_000 + length + random.nextLong(10_000), scenario != Scenario.OUTAGES));
-      calmUntil = now + length + 15_000;
-    } else if (kind == 1) {
-      replace(victim);
-    } else if (kind == 3) {
-      victim.freeze(length);
-    } else if (kind == 4) {
-      victim.cutOff(length, true);
-    } else {
-      long jump = random.nextLong(-30_000, 30_000);
-      victim.jump(jump);
-      after(length, () -> victim.jump(-jump));
+      long slack = scenario == JobScenario.SLOW ? 6_000 : 2_000;
+      world.require(
+          END - ledger.lastBegan() < plan.period() + plans.size() * longestRun + slack,
+          "Live: the job has stopped");
     }
   }
 
-  /** Ends a process at once, and starts another one, which shares its outage. */
-  void replace(JobReplica ended) {
-    replicas.remove(ended);
-    ledger.killRunsOf(ended);
-    start();
-    replicas.get(replicas.size() - 1).cutUntil = ended.cutUntil;
-  }
-
-  boolean isLedBy(JobReplica replica) {
-    return replica.equals(holder) && !replica.isStopping;
-  }
-
-  private void elect() {
-    if (holder instanceof ReleasedJobReplica) {
-      unmarkedUntil = now;
+  private void choose(JobRun run) {
+    run.length = random.nextLong(longestRun);
+    if (scenario.hasFaultsOfMachines()) {
+      run.asksMayWork = random.nextInt(4) == 0;
+      run.callsInnerMethod = random.nextInt(8) == 0;
+      run.isFenced = random.nextBoolean();
+      run.fails = random.nextInt(20) == 0;
     }
-    if (holder == null) {
-      JobReplica candidate = anyReplica();
-      if (candidate.isConnected()
-          && !candidate.isStopping
-          && (candidate instanceof RecordingJobReplica || now >= reservedUntil)) {
-        holder = candidate;
-        holder.steadySince = now;
-        renewedAt = now;
-        token++;
+    if (scenario == JobScenario.OPERATORS && world.now < FAULTS_END && random.nextInt(15) == 0) {
+      run.length = END;
+    }
+    checkTiming(run, world.ledger("job"));
+  }
+
+  private void checkTiming(JobRun run, JobLedger ledger) {
+    JobRun last = ledger.runs.isEmpty() ? null : ledger.runs.get(ledger.runs.size() - 1);
+    if (scenario == JobScenario.DEPLOYMENTS) {
+      world.require(world.now - run.due <= 1_000, "a firing is more than a second late");
+      world.require(last == null || run.due == last.due + period, "a deployment loses a firing");
+      world.require(
+          ledger.writes <= 2 * ledger.runs.size() + 2, "a short run costs more than two writes");
+    } else if (scenario == JobScenario.INTERVAL && last != null) {
+      world.require(
+          world.now - last.began >= period - 1_200, "two runs are less than an interval apart");
+    } else if (scenario == JobScenario.FREQUENT) {
+      world.require(ledger.writes <= 20 + world.now / 500, "the writes grow with the firings");
+    } else if (scenario == JobScenario.OUTAGES
+        && last != null
+        && haveRecords
+        && !last.replica.process.isDead) {
+      world.require(run.due > last.due + last.length, "a firing that fell into a run is caught up");
+    }
+  }
+
+  private void watch() {
+    JobLedger ledger = world.ledger("job");
+    for (JobReplica replica : world.replicas) {
+      if (!replica.hasRecords || replica.isStopping) {
+        continue;
+      } else if (scenario == JobScenario.STARVED) {
+        long waited = world.now - Math.max(ledger.lastBegan(), replica.steadySince) - period;
+        world.require(
+            waited < 4 * JobWorld.TTL || replica.timers.get(0).job.problem().isPresent(),
+            "an overdue job is not reported");
+      } else if (scenario == JobScenario.DEPLOYMENTS) {
+        world.require(
+            replica.timers.get(0).job.problem().isEmpty(), "a punctual job is reported as overdue");
+      } else if (replica.election.isLeader()
+          && (scenario == JobScenario.FAULTS
+              || scenario == JobScenario.OUTAGES
+              || scenario == JobScenario.MIXED)) {
+        checkPrompt(replica, ledger);
       }
-    } else if (replicas.contains(holder) && holder.isConnected()) {
-      renewedAt = now;
-    } else if (now - renewedAt >= TTL) {
-      holder = null;
+    }
+  }
+
+  private void checkPrompt(JobReplica leader, JobLedger ledger) {
+    JobRecord record = world.store.record("shop/job");
+    if (!leader.isConnected()
+        || record == null
+        || record.run() != null
+        || !leader.driver.isIdle()) {
+      leader.steadySince = Math.max(leader.steadySince, world.now);
+    } else if (world.now - leader.steadySince > PROMPT) {
+      long limit = leader.process.millis() - PROMPT;
+      ledger.requireAccounted(period, Math.max(10_000, limit - period), limit);
     }
   }
 
   /** Returns the first violation in these seeds, or an empty text. */
-  static String firstViolation(Scenario scenario, boolean allAreOld, int seeds) {
-    for (int seed = 1; seed <= seeds; seed++) {
+  static String firstViolation(JobScenario scenario, boolean haveRecords, int seeds) {
+    long first = Long.getLong("jobs.first", 1);
+    for (long seed = first; seed < first + seeds; seed++) {
       try {
-        new JobsTrial(scenario, allAreOld, seed).run();
+        new JobsTrial(scenario, haveRecords, seed).run();
       } catch (AssertionError violation) {
         return "seed " + seed + ": " + violation.getMessage();
       }
@@ -215,10 +222,9 @@ public final class JobsTrial {
 
   /** Runs seeds until a rule is broken, also in the world of a mutant. */
   public record Seeds(String scenario) implements Callable<String> {
-
     @Override
     public String call() {
-      return firstViolation(Scenario.valueOf(scenario), false, 500);
+      return firstViolation(JobScenario.valueOf(scenario), true, 500);
     }
   }
 }

@@ -2,26 +2,29 @@ package io.election.simulator.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rules with a record pass each scenario, and those of 0.2.0 fail. */
+/** The rules with a record pass each scenario, and those without one fail. */
 class JobsTrialTest {
 
   @ParameterizedTest
   @EnumSource
-  void rulesWithARecordHold(JobsTrial.Scenario scenario) {
-    assertThat(JobsTrial.firstViolation(scenario, false, Integer.getInteger("jobs.seeds", 10)))
+  void rulesWithARecordHold(JobScenario scenario) {
+    assertThat(JobsTrial.firstViolation(scenario, true, Integer.getInteger("jobs.seeds", 10)))
         .isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource
   @Tag("long")
-  void rulesWithARecordHoldInManySeeds(JobsTrial.Scenario scenario) {
-    assertThat(new JobsTrial.Seeds(scenario.name()).call()).isEmpty();
+  void rulesWithARecordHoldInManySeeds(JobScenario scenario) {
+    assertThat(JobsTrial.firstViolation(scenario, true, Integer.getInteger("jobs.seeds", 500)))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -31,7 +34,15 @@ class JobsTrialTest {
     "OUTAGES, two runs overlap",
     "INTERVAL, two runs are less than an interval apart"
   })
-  void rulesWithoutARecordFail(JobsTrial.Scenario scenario, String violation) {
-    assertThat(JobsTrial.firstViolation(scenario, true, 30)).contains(violation);
+  void rulesWithoutARecordFail(JobScenario scenario, String violation) {
+    assertThat(JobsTrial.firstViolation(scenario, false, 30)).contains(violation);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void manualStatesEachExemption(Exemption exemption) {
+    assertThat(Path.of("../../docs/integration/scheduled-jobs.md"))
+        .content(StandardCharsets.UTF_8)
+        .contains(exemption.sentence);
   }
 }

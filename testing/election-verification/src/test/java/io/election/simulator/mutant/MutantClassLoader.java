@@ -17,7 +17,7 @@ public final class MutantClassLoader extends ClassLoader {
   private static final List<String> LOADED_AFRESH =
       List.of(
           "io.election.api.work.RemoteWork",
-          "io.election.tasks.schedule.",
+          "io.election.tasks.",
           "io.election.engine.",
           "io.election.simulator.",
           "io.election.client.finder.",

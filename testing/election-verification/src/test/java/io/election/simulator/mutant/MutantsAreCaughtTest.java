@@ -12,6 +12,7 @@ import io.election.simulator.TokenFloorHarness;
 import io.election.simulator.WorkersTrial;
 import io.election.simulator.invariant.Invariants;
 import io.election.simulator.invariant.WatchedCluster;
+import io.election.simulator.jobs.JobStory;
 import io.election.simulator.jobs.JobsTrial;
 import io.election.simulator.transcript.StoryHarness;
 import java.time.Duration;
@@ -77,6 +78,9 @@ class MutantsAreCaughtTest {
     }
     if (judge.startsWith(RECORDS)) {
       return world.run(RecordsTrial.Seeds.class, judge.substring(RECORDS.length()));
+    }
+    if (judge.contains("#")) {
+      return world.run(JobStory.class, judge);
     }
     if (judge.startsWith(JOBS)) {
       return world.run(JobsTrial.Seeds.class, judge.substring(JOBS.length()));

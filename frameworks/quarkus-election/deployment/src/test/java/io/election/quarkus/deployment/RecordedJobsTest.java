@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
@@ -42,6 +43,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,7 @@ class RecordedJobsTest {
 
   @Inject Backend backend;
   @Inject Jobs jobs;
+  @Inject ElectionAdmin admin;
   @Inject Scheduler scheduler;
 
   /** Its store says that the yearly jobs have missed their last firing. */
@@ -136,6 +139,8 @@ class RecordedJobsTest {
   static class Jobs {
     final List<Run> runs = new CopyOnWriteArrayList<>();
     final List<String> events = new CopyOnWriteArrayList<>();
+    final AtomicBoolean hangsOnce = new AtomicBoolean();
+    final CompletableFuture<Void> hang = new CompletableFuture<>();
     final CompletableFuture<Void> end = new CompletableFuture<>();
 
     @Scheduled(identity = "yearly", cron = "${yearly.cron}", timeZone = ZONE)
@@ -211,6 +216,19 @@ class RecordedJobsTest {
     @LeaderOnly
     void damaged() {
       events.add("direct call in " + LeaderCall.current().job());
+    }
+
+    @Scheduled(
+        identity = "hanging",
+        cron = EACH_SECOND,
+        concurrentExecution = ConcurrentExecution.SKIP)
+    @JobOptions(id = "hanging")
+    @LeaderOnly
+    void hanging(ScheduledExecution execution) {
+      note(execution);
+      if (hangsOnce.getAndSet(false)) {
+        hang.join();
+      }
     }
 
     private void note(ScheduledExecution execution) {
@@ -353,5 +371,20 @@ class RecordedJobsTest {
 
     jobs.damaged();
     assertThat(jobs.events).containsOnlyOnce("direct call in Optional.empty");
+  }
+
+  @Test
+  void jobWithSkipGoesOnBesideAnAbandonedRunThatHangs() {
+    // The first run may be a catch-up, which SKIP does not see.
+    eventually(() -> jobs.runs("hanging").size() > 1);
+    jobs.hangsOnce.set(true);
+    try {
+      eventually(() -> !jobs.hangsOnce.get());
+      int before = jobs.runs("hanging").size();
+      admin.abandon("orders/hanging", backend.record("hanging").run().id());
+      eventually(() -> jobs.runs("hanging").size() > before + 3);
+    } finally {
+      jobs.hang.complete(null);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.election.quarkus.runtime;
 
+import io.election.api.Registration;
 import io.election.tasks.GuardedCall;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.SkippedExecution;
@@ -65,7 +66,11 @@ public class JobInvokers {
     if (claim != null) {
       claim.thenAccept(
           call ->
-              call.ifPresent(begun -> end(begun, new IllegalStateException(event.getDetail()))));
+              call.ifPresent(
+                  begun ->
+                      end(
+                          begun,
+                          begun.isOfRun() ? new IllegalStateException(event.getDetail()) : null)));
     }
   }
 
@@ -90,13 +95,13 @@ public class JobInvokers {
             () ->
                 new IllegalStateException(
                     "the firing could not be claimed, so it did not run here"));
-    try {
+    try (Registration entered = call.enter()) {
       ScheduledExecution execution =
           call.isOfRun()
               ? new DueExecution(fired.getTrigger(), fired.getFireTime(), call.due().orElseThrow())
               : fired;
       // The result keeps its exception as it is, for the observers of FailedExecution.
-      CompletionStage<Void> result = call.proceed(() -> method.invoke(execution));
+      CompletionStage<Void> result = method.invoke(execution);
       result.whenComplete((nothing, failure) -> end(call, failure));
       return result;
     } catch (Exception | Error failure) {

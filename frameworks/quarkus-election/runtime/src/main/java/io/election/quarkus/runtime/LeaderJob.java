@@ -1,15 +1,14 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.Election;
-import io.election.api.LeaderOnly.OnFollower;
-import io.election.framework.calls.LeaderOnlyMethod;
-import io.election.framework.jobs.Firing;
-import io.election.framework.jobs.JobDeclaration;
+import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.jobs.JobGuards;
-import io.election.framework.jobs.JobTimer;
-import io.election.framework.jobs.ScheduledJob;
-import io.election.quarkus.QuarkusRules;
 import io.election.quarkus.QueuedJbossLogger;
+import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.Firing;
+import io.election.tasks.internal.JobTimer;
+import io.election.tasks.internal.ScheduledJob;
+import io.election.tasks.schedule.JobSpec;
 import io.quarkus.scheduler.DelayedExecution;
 import io.quarkus.scheduler.FailedExecution;
 import io.quarkus.scheduler.Scheduled;
@@ -35,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,17 +52,21 @@ final class LeaderJob implements JobTimer {
       Event<Object> events,
       Vertx vertx,
       ScheduledExecutorService executor,
-      Optional<JobInstrumenter> tracing) {}
+      Optional<JobInstrumenter> tracing,
+      boolean isClustered) {}
 
   private final Shared shared;
   private final String id;
   private final Scheduled schedule;
   private final Supplier<Scheduler> scheduler;
-  private final Supplier<LeaderOnlyMethod> guard;
+  private final Method declared;
   private final SkipPredicate unwanted;
   private final ScheduledInvoker method;
   private final ScheduledJob job;
   private volatile long delayedUntilNanos = System.nanoTime();
+
+  /** The call that the scheduler's own timer has begun last. */
+  private volatile @Nullable GuardedCall timersCall;
 
   /** Tells a paused scheduler from a halted one, whose firings stay owed until it is resumed. */
   volatile boolean wasSchedulerPaused;
@@ -71,7 +75,7 @@ final class LeaderJob implements JobTimer {
       Shared shared,
       String id,
       Scheduled schedule,
-      JobDeclaration declaration,
+      JobSpec declaration,
       Supplier<Election> election,
       Supplier<Scheduler> scheduler,
       Method declared,
@@ -81,14 +85,7 @@ final class LeaderJob implements JobTimer {
     this.id = id;
     this.schedule = schedule;
     this.scheduler = scheduler;
-    this.guard =
-        () ->
-            new LeaderOnlyMethod(
-                declared,
-                OnFollower.SKIP,
-                declaration.election(),
-                election.get(),
-                QuarkusRules.LEADER_ONLY);
+    this.declared = declared;
     this.unwanted = unwanted;
     this.method = method;
     this.job = shared.guards().job(declaration, election, this);
@@ -104,17 +101,45 @@ final class LeaderJob implements JobTimer {
       job.skip(due);
       return false;
     }
-    return job.fire(due, null).filter(firing -> claim(firing, execution)).isPresent();
-  }
-
-  private boolean claim(Firing firing, ScheduledExecution execution) {
+    Firing firing = job.fire(due, null).orElse(null);
+    if (firing == null) {
+      return false;
+    }
+    GuardedCall earlier = timersCall;
+    if (!overlaps() && earlier != null && earlier.job().isPresent() && !earlier.hasEnded()) {
+      // The record admits the firing, so the earlier run was abandoned, but SKIP still waits for
+      // it.
+      invoke(execution, passed -> shared.invokers().pass(passed, claim(firing)));
+      return false;
+    }
     return shared
         .invokers()
         .pass(
             execution,
-            method.isBlocking()
-                ? CompletableFuture.completedFuture(firing.awaitClaim(guard.get()))
-                : firing.claim(guard.get()));
+            claim(firing)
+                .whenComplete((call, failure) -> call.ifPresent(begun -> timersCall = begun)));
+  }
+
+  private CompletableFuture<Optional<GuardedCall>> claim(Firing firing) {
+    String description = LeaderOnlyRules.describe(declared.getDeclaringClass(), declared);
+    return method.isBlocking()
+        ? CompletableFuture.completedFuture(firing.awaitClaim(description))
+        : firing.claim(description);
+  }
+
+  @Override
+  public Object method() {
+    return declared;
+  }
+
+  @Override
+  public void lacksRecord() {
+    if (shared.isClustered() && !schedule.executeWith().equals(Scheduled.SIMPLE)) {
+      new QueuedJbossLogger()
+          .warnf(
+              "%s loses each firing that clustered Quartz gives to a follower, since it has no job record; set election.schedule.store=jdbc, or remove @LeaderOnly",
+              id);
+    }
   }
 
   /** No firing on demand overtakes a delay of the scheduler. */
@@ -170,27 +195,42 @@ final class LeaderJob implements JobTimer {
   }
 
   /** Decides on the job's thread, since leadership may end on the way there. */
-  private CompletionStage<Void> fireOnDemand(ScheduledExecution demand) throws Exception {
+  private CompletionStage<Void> fireOnDemand(ScheduledExecution demand) {
     Firing firing = job.fireOnDemand().orElse(null);
     if (firing == null) {
       return CompletableFuture.completedStage(null);
     }
+    return invoke(
+        new DueExecution(demand.getTrigger(), Instant.now(), firing.due()),
+        execution -> runsOnDemand(firing, execution));
+  }
+
+  /**
+   * Runs the method on this thread with its events and its span, apart from the scheduler's timer.
+   */
+  private CompletionStage<Void> invoke(
+      ScheduledExecution fired, Predicate<ScheduledExecution> runs) {
     ScheduledInvoker invoker =
         new SkipPredicateInvoker(
             new StatusEmitterInvoker(
                 method, event(SuccessfulExecution.class), event(FailedExecution.class)),
-            execution -> !runsOnDemand(firing, execution),
+            execution -> !runs.test(execution),
             event(SkippedExecution.class));
     if (shared.tracing().isPresent()) {
       invoker = new InstrumentedInvoker(invoker, shared.tracing().get());
     }
-    return invoker.invoke(new DueExecution(demand.getTrigger(), Instant.now(), firing.due()));
+    try {
+      return invoker.invoke(fired);
+    } catch (Exception failure) {
+      report(failure);
+      return CompletableFuture.failedStage(failure);
+    }
   }
 
   private boolean runsOnDemand(Firing firing, ScheduledExecution execution) {
     try {
       if (!unwanted.test(execution)) {
-        return claim(firing, execution);
+        return shared.invokers().pass(execution, claim(firing));
       }
       firing.skip();
     } catch (RuntimeException failure) {

@@ -8,6 +8,7 @@ import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.quarkus.metrics.Measures;
+import io.election.tasks.schedule.JobSpec;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.DelayedExecution;
@@ -84,7 +85,8 @@ public class LeaderJobs {
             events,
             vertx,
             executor,
-            traces && tracing.isResolvable() ? Optional.of(tracing.get()) : Optional.empty());
+            traces && tracing.isResolvable() ? Optional.of(tracing.get()) : Optional.empty(),
+            config.getOptionalValue("quarkus.quartz.clustered", Boolean.class).orElse(false));
     for (ScheduledMethod method : context.getScheduledMethods()) {
       String description = method.getMethodDescription();
       List<String> own = predicates.byMethod().getOrDefault(description, List.of());
@@ -115,13 +117,13 @@ public class LeaderJobs {
     }
   }
 
-  private JobDeclaration declaration(
+  private JobSpec declaration(
       Method method,
       String election,
       int number,
       Scheduled schedule,
       OverlappingSchedules overlapping) {
-    JobDeclaration job =
+    JobSpec job =
         JobDeclaration.of(
             method.getDeclaringClass().getName() + "#" + method.getName(),
             beans.name(election),
@@ -134,7 +136,9 @@ public class LeaderJobs {
           "@JobOptions on %s cannot be used: overlap contradicts concurrentExecution = SKIP",
           job.method());
     }
-    return overlapping.writtenIdentities().contains(schedule.identity()) ? job.overlapping() : job;
+    return overlapping.writtenIdentities().contains(schedule.identity())
+        ? job.withTimer(true, true)
+        : job;
   }
 
   /** Quarkus refuses two scheduled methods of one name. */

@@ -1,0 +1,48 @@
+package io.election.api.thread;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Marks its thread as being inside a call, or on the way to one, until it is closed. Scopes nest.
+ * It is no API.
+ */
+public final class CallScope implements AutoCloseable {
+
+  private static final ThreadLocal<@Nullable CallScope> INNERMOST = new ThreadLocal<>();
+
+  private final @Nullable CallScope outer = INNERMOST.get();
+  private final Object call;
+
+  private CallScope(Object call) {
+    this.call = call;
+  }
+
+  /** Opens a scope, which the same thread has to close. */
+  public static CallScope enter(Object call) {
+    CallScope scope = new CallScope(call);
+    INNERMOST.set(scope);
+    return scope;
+  }
+
+  /** Returns the calls of this type that the thread is in, the innermost first. */
+  public static <T> List<T> all(Class<T> type) {
+    List<T> calls = new ArrayList<>();
+    for (CallScope scope = INNERMOST.get(); scope != null; scope = scope.outer) {
+      if (type.isInstance(scope.call)) {
+        calls.add(type.cast(scope.call));
+      }
+    }
+    return calls;
+  }
+
+  @Override
+  public void close() {
+    if (outer == null) {
+      INNERMOST.remove();
+    } else {
+      INNERMOST.set(outer);
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.election.tasks;
+
+import io.election.api.Fence;
+import io.election.api.NotLeaderException;
+import io.election.api.internal.FenceStore;
+import io.election.api.lease.JobRecord.Claim;
+import io.election.tasks.schedule.JobEvent;
+import io.election.tasks.schedule.RunLease;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a {@link GuardedCall} that runs under the lease in a job's record (rule J13). Safe
+ * for use by any thread.
+ */
+public final class ClaimedRun {
+
+  final String job;
+  final Claim claim;
+
+  private final RunLease lease;
+  private final LongSupplier clock;
+  private final Consumer<FenceStore> usedFences;
+
+  private volatile boolean wasRefused;
+  private volatile boolean isRefused;
+  private volatile boolean isAbandoned;
+  private volatile boolean hasEnded;
+
+  /**
+   * Describes a run that begins.
+   *
+   * @param usedFences hears of the table that has to exclude this run if it is abandoned
+   */
+  public ClaimedRun(
+      String job, JobEvent.Started started, LongSupplier clock, Consumer<FenceStore> usedFences) {
+    this.job = job;
+    this.claim = started.claim();
+    this.lease = started.lease();
+    this.clock = clock;
+    this.usedFences = usedFences;
+  }
+
+  /** Returns whether it runs under this lease. */
+  public boolean isUnder(RunLease other) {
+    return lease.equals(other);
+  }
+
+  private boolean isAbandoned() {
+    return isAbandoned || lease.isAbandoned();
+  }
+
+  boolean hasLease() {
+    return !hasEnded && lease.isValid(clock.getAsLong()) && !isAbandoned();
+  }
+
+  /** Answers the job's own code, and remembers the answer. */
+  boolean mayWork() {
+    if (!hasLease()) {
+      refuse();
+      return false;
+    }
+    isRefused = false;
+    return true;
+  }
+
+  /** Notes that the job's code was told to stop. */
+  void refuse() {
+    wasRefused = true;
+    isRefused = true;
+  }
+
+  /** Tells the job's code to stop for good. */
+  void abandon() {
+    isAbandoned = true;
+  }
+
+  /**
+   * J16: returns whether the run counts as abandoned, since a run that was told to stop may have
+   * done only a part of its work.
+   */
+  boolean end(@Nullable Throwable failure) {
+    if (isRefused || (wasRefused && GuardedCall.refusalIn(failure) != null)) {
+      abandon();
+    }
+    hasEnded = true;
+    return isAbandoned();
+  }
+
+  /** See {@link FenceStore.Call#raise}. */
+  Fence raise(FenceStore store, @Nullable String election) throws SQLException {
+    usedFences.accept(store);
+    Fence own;
+    try {
+      own = store.raise(FenceStore.rowOfJob(job), lease.token(), this::hasLease);
+    } catch (NotLeaderException superseded) {
+      refuse();
+      throw superseded;
+    }
+    try {
+      // This also stops a predecessor's direct calls, and its firings without a record.
+      return new RunFence(
+          this,
+          own,
+          election == null ? null : store.raise(election, claim.token(), this::hasLease));
+    } catch (NotLeaderException superseded) {
+      // J9: a run holds its job whoever leads meanwhile.
+      return new RunFence(this, own, null);
+    }
+  }
+
+  /**
+   * X4: keeps an abandoned run from committing.
+   *
+   * @param election null if only the run's lease can show that no successor has begun
+   */
+  private record RunFence(ClaimedRun run, Fence job, @Nullable Fence election) implements Fence {
+
+    @Override
+    public void check(Connection connection) throws SQLException {
+      try {
+        // The lock comes first, so an abandonment after the next line waits for this transaction.
+        job.check(connection);
+        if (run.isAbandoned()) {
+          throw new NotLeaderException("the run of job " + run.job + " was abandoned");
+        } else if (!run.hasLease()) {
+          checkLapsed(connection);
+        }
+      } catch (NotLeaderException refused) {
+        run.refuse();
+        throw refused;
+      }
+    }
+
+    /** A transaction around the call commits when the run has ended. */
+    private void checkLapsed(Connection connection) throws SQLException {
+      if (election != null) {
+        election.check(connection);
+      } else if (!run.hasEnded) {
+        throw new NotLeaderException("the run of job " + run.job + " has lost its lease");
+      }
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.election.tasks.internal;
+
+import io.election.api.internal.LeaderMarks;
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.tasks.schedule.FormerRecords;
+import io.election.tasks.schedule.JobCall;
+import io.election.tasks.schedule.JobSpec;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gathers the reads of a driver's jobs into few requests. Jobs whose read has failed are read apart
+ * from the others, in groups that halve with each failure. So one slow or refused record affects
+ * only its job, and an outage costs one request at a time. Used by the driver's thread alone.
+ */
+final class JobReads {
+
+  /** The answer for one job. */
+  record Answer(
+      JobStore.@Nullable Entry entry, FormerRecords former, Optional<Long> unmarkedUntilNanos) {}
+
+  private final JobStore store;
+  private final LeaderMarks marks;
+  private final JobPlatform platform;
+
+  private final Set<ScheduledJob> wanted = new LinkedHashSet<>();
+  private final Set<ScheduledJob> failing = new HashSet<>();
+  private int groupSize = 1;
+  private long retryNanos;
+
+  JobReads(JobStore store, LeaderMarks marks, JobPlatform platform) {
+    this.store = store;
+    this.marks = marks;
+    this.platform = platform;
+    this.retryNanos = platform.nanos();
+  }
+
+  void want(ScheduledJob job) {
+    wanted.add(job);
+  }
+
+  /** A write tells the job all that a read would. */
+  void cancel(ScheduledJob job) {
+    wanted.remove(job);
+  }
+
+  void forget(ScheduledJob job) {
+    wanted.remove(job);
+    failing.remove(job);
+  }
+
+  /** Takes the jobs for the next request, of those whose last read has failed or of the others. */
+  List<ScheduledJob> take(boolean ofFailing) {
+    if (wanted.isEmpty() || (ofFailing && platform.nanos() - retryNanos < 0)) {
+      return List.of();
+    }
+    List<ScheduledJob> jobs =
+        wanted.stream()
+            .filter(job -> failing.contains(job) == ofFailing)
+            .limit(ofFailing ? groupSize : Integer.MAX_VALUE)
+            .toList();
+    jobs.forEach(wanted::remove);
+    return jobs;
+  }
+
+  /** Notes an answer, which may be that there is no store. */
+  void answered(ScheduledJob job) {
+    if (failing.remove(job)) {
+      groupSize++;
+    }
+  }
+
+  void failed(ScheduledJob job, int size, long pauseNanos) {
+    failing.add(job);
+    groupSize = Math.max(1, size / 2);
+    retryNanos = platform.nanos() + pauseNanos;
+  }
+
+  /** Makes the requests. Unlike the other methods, it blocks and runs on any thread. */
+  Map<ScheduledJob, Answer> read(Map<ScheduledJob, JobCall.Read> calls) throws LeaseException {
+    Map<String, JobStore.Entry> found =
+        store.read(calls.keySet().stream().map(ScheduledJob::id).distinct().toList());
+    Map<String, Optional<Long>> unmarked = new HashMap<>(Map.of("", Optional.empty()));
+    Map<ScheduledJob, Answer> answers = new HashMap<>();
+    Set<String> ids = null;
+    for (Map.Entry<ScheduledJob, JobCall.Read> call : calls.entrySet()) {
+      JobSpec spec = call.getKey().spec();
+      JobStore.Entry entry = found.get(call.getKey().id());
+      if (!unmarked.containsKey(spec.election())) {
+        unmarked.put(
+            spec.election(),
+            marks
+                .sinceUnmarkedLeader(spec.election())
+                .map(since -> platform.nanos() - since.toNanos()));
+      }
+      FormerRecords former = FormerRecords.NONE;
+      if (call.getValue().leads() && FormerRecords.areNeeded(spec, entry)) {
+        ids = ids == null ? unlessRefused(store::ids, Set.of()) : ids;
+        former = former(call.getKey(), entry != null, FormerRecords.candidates(spec, ids));
+      }
+      answers.put(
+          call.getKey(),
+          new Answer(entry, former, unmarked.getOrDefault(spec.election(), Optional.empty())));
+    }
+    return answers;
+  }
+
+  private FormerRecords former(ScheduledJob job, boolean hasRecord, List<String> candidates)
+      throws LeaseException {
+    Map<String, JobStore.Entry> entries =
+        candidates.isEmpty() ? Map.of() : unlessRefused(() -> store.read(candidates), Map.of());
+    return entries.isEmpty()
+        ? FormerRecords.NONE
+        : FormerRecords.choose(
+            job.spec(), hasRecord, new TreeMap<>(entries).values(), job.declaredBeside(candidates));
+  }
+
+  private interface Request<T> {
+    T send() throws LeaseException;
+  }
+
+  /** A role may allow only the records of the present jobs. */
+  private static <T> T unlessRefused(Request<T> request, T otherwise) throws LeaseException {
+    try {
+      return request.send();
+    } catch (LeaseException failure) {
+      if (failure.isPermanent()) {
+        return otherwise;
+      }
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.election.tasks.internal;
+
+import io.election.api.Election;
+import io.election.api.internal.FenceStore;
+import io.election.tasks.schedule.JobEvent;
+import io.election.tasks.schedule.JobSettings;
+import io.election.tasks.schedule.JobSpec;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The scheduled jobs of one application. Each looks at its election when leadership changes, and
+ * once a second. That takes one thread, which exists only while there is a job: the application's
+ * scheduler may be busy. Safe for use by any thread.
+ */
+public final class JobSet {
+
+  static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  final JobPlatform platform;
+  final JobSettings settings;
+  final Function<Election, Optional<JobRecords>> records;
+  final Supplier<Optional<FenceStore>> fences;
+  final Runnable wake;
+
+  private final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean hasReportedNoStore = new AtomicBoolean();
+  private volatile boolean hasStarted;
+
+  /**
+   * Makes a set whose jobs do not look at their elections before {@link #start}.
+   *
+   * @param records says where the jobs of an election keep their records; it must not block
+   * @param fences returns the table of fences, if the application has a fenced method
+   */
+  public JobSet(
+      JobPlatform platform,
+      JobSettings settings,
+      Function<Election, Optional<JobRecords>> records,
+      Supplier<Optional<FenceStore>> fences) {
+    this.platform = platform;
+    this.settings = settings;
+    this.records = records;
+    this.fences = fences;
+    this.wake = platform.loop("election-jobs", this::look);
+  }
+
+  /**
+   * Adds one schedule.
+   *
+   * @param election is not asked before {@link #start} or the first firing
+   * @param listener hears each event; it must not block
+   */
+  public ScheduledJob add(
+      JobSpec spec, Supplier<Election> election, JobTimer timer, Consumer<JobEvent> listener) {
+    ScheduledJob job;
+    synchronized (this) {
+      Object method = timer.method();
+      ScheduledJob sibling =
+          jobs.stream().filter(other -> other.method.equals(method)).findAny().orElse(null);
+      job = new ScheduledJob(this, spec, election, timer, listener, sibling);
+      jobs.add(job);
+    }
+    if (hasStarted) {
+      job.watch();
+    }
+    wake.run();
+    return job;
+  }
+
+  /** Returns the jobs that are not closed. */
+  public Stream<ScheduledJob> jobs() {
+    return jobs.stream().filter(job -> !job.isClosed());
+  }
+
+  /** To be called when the application has started, so that no catch-up finds it half ready. */
+  public void start() {
+    hasStarted = true;
+    jobs.forEach(ScheduledJob::watch);
+  }
+
+  /** Returns whether {@link #start} was called. */
+  public boolean hasStarted() {
+    return hasStarted;
+  }
+
+  private long look() {
+    long nanos = LOOK_NANOS;
+    for (ScheduledJob job : jobs) {
+      try {
+        long hold = job.look();
+        nanos = hold > 0 ? Math.min(nanos, hold) : nanos;
+        if (hold == 0 && job.isClosed()) {
+          jobs.remove(job);
+          job.leaveSiblings();
+        }
+      } catch (RuntimeException failure) {
+        platform.log(
+            Level.ERROR, "a scheduled job could not be checked against its election", failure);
+      }
+    }
+    return jobs.isEmpty() ? JobPlatform.UNTIL_WOKEN : nanos;
+  }
+
+  void reportNoStore(Level level, String cause) {
+    if (!hasReportedNoStore.getAndSet(true)) {
+      platform.log(
+          level,
+          "scheduled jobs have no job store, so "
+              + (settings.requiresStore()
+                  ? "they do not run: "
+                  : "a firing during a change of leader is missed: ")
+              + cause,
+          null);
+    }
+  }
+}

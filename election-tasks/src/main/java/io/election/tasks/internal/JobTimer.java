@@ -1,0 +1,32 @@
+package io.election.tasks.internal;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The framework's timer of one schedule. No method may block. */
+public interface JobTimer {
+
+  /** Returns when it fires next; null if it does not, or does not say. */
+  @Nullable Instant nextFiring();
+
+  /** Has one of the job's usual threads call {@link ScheduledJob#fireOnDemand} soon. */
+  void demandFiring();
+
+  /** Returns a key that is equal for all schedules of one method and bean (rule J17). */
+  default Object method() {
+    return this;
+  }
+
+  /** Hears once that the job runs without a record. */
+  default void lacksRecord() {}
+
+  /** Returns false if it stands for any number of timers, which one record cannot tell apart. */
+  default boolean hasRecord() {
+    return true;
+  }
+
+  /** Returns whether it fires during an earlier run. That counts only without a store (rule J1). */
+  default boolean overlaps() {
+    return false;
+  }
+}

@@ -1,0 +1,445 @@
+package io.election.tasks.internal;
+
+import io.election.api.Election;
+import io.election.api.Leadership;
+import io.election.api.Registration;
+import io.election.api.internal.FenceStore;
+import io.election.api.lease.JobRecord;
+import io.election.tasks.ClaimedRun;
+import io.election.tasks.GuardedCall;
+import io.election.tasks.LeaderCalls;
+import io.election.tasks.schedule.CronJob;
+import io.election.tasks.schedule.JobEvent;
+import io.election.tasks.schedule.JobMachine;
+import io.election.tasks.schedule.JobRequest;
+import io.election.tasks.schedule.JobSpec;
+import io.election.tasks.schedule.MethodLock;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a {@link JobMachine} to its timer, election and driver: it passes each input on with the
+ * time and the token, and carries out the events. No method blocks. Safe for use by any thread.
+ */
+public final class ScheduledJob implements AutoCloseable {
+
+  /** A client finds out who else leads only after it was asked, so it is asked this early. */
+  private static final Duration LOOK_AHEAD = Duration.ofSeconds(3);
+
+  final Object method;
+
+  private final JobSet set;
+  private final JobSpec declared;
+  private final @Nullable Supplier<Election> source;
+  private final JobTimer timer;
+  private final Consumer<JobEvent> listener;
+  private final JobLog log;
+  private final MethodLock lock;
+
+  /** The schedules of its method and bean, with itself. */
+  private final List<ScheduledJob> siblings;
+
+  private final AtomicBoolean isWatching = new AtomicBoolean();
+  private final AtomicBoolean hasLackedRecord = new AtomicBoolean();
+  private volatile Registration subscription = () -> {};
+  private volatile boolean isClosed;
+  private volatile boolean isDriven;
+  private volatile @Nullable Election election;
+  private volatile @Nullable JobDriver driver;
+  private volatile @Nullable FenceStore usedFences;
+  private volatile JobSpec spec;
+  private volatile String id;
+
+  // Guarded by the lock.
+  private final JobMachine machine;
+  private final Queue<JobEvent> events = new ArrayDeque<>();
+  private final Map<JobRequest, Firing> firings = new LinkedHashMap<>();
+  private @Nullable Leadership latest;
+  private @Nullable CompletableFuture<Void> drainHold;
+
+  /** The election is null for {@code runOnce}. */
+  ScheduledJob(
+      JobSet set,
+      JobSpec spec,
+      @Nullable Supplier<Election> election,
+      JobTimer timer,
+      Consumer<JobEvent> listener,
+      @Nullable ScheduledJob sibling) {
+    this.set = set;
+    this.declared = spec;
+    this.spec = spec;
+    this.id = spec.id();
+    this.source = election;
+    this.timer = timer;
+    this.method = timer.method();
+    this.listener = listener;
+    this.log = new JobLog(set.platform);
+    this.lock = sibling == null ? new MethodLock() : sibling.lock;
+    this.siblings = sibling == null ? new CopyOnWriteArrayList<>() : sibling.siblings;
+    this.machine =
+        new JobMachine(
+            spec.schedule(), timer.overlaps(), set.settings, lock, events::add, set.platform.now());
+    siblings.add(this);
+  }
+
+  /** Returns the job as it was declared. */
+  public JobSpec declared() {
+    return declared;
+  }
+
+  /** Returns the job with the name of its election. */
+  JobSpec spec() {
+    return spec;
+  }
+
+  String id() {
+    return id;
+  }
+
+  @Nullable Election election() {
+    return election;
+  }
+
+  /**
+   * The framework's own timer fires the job.
+   *
+   * @param due by this replica's wall clock; the present time for an interval
+   * @param nextDue the firing after this one, which only a stated schedule needs
+   * @return empty if the firing is skipped
+   */
+  public Optional<Firing> fire(Instant due, @Nullable Instant nextDue) {
+    bind();
+    return holdingDrains(
+            job -> {
+              observe(true);
+              return job.fire(due, nextDue);
+            })
+        .map(request -> new Firing(this, request));
+  }
+
+  /** The same for the firing that has revealed the job. */
+  public Optional<Firing> fireFirst(Instant due) {
+    tell(job -> job.revealedBy(due));
+    return fire(due, null);
+  }
+
+  /** Follows {@link JobTimer#demandFiring}, on the job's thread. It is empty if nothing is owed. */
+  public Optional<Firing> fireOnDemand() {
+    bind();
+    Instant next = ask(JobMachine::followsTimer) ? timer.nextFiring() : null;
+    long nanos =
+        next == null
+            ? Long.MAX_VALUE
+            : TimeUnit.NANOSECONDS.convert(Duration.between(set.platform.wall(), next));
+    return ask(job -> job.fireOnDemand(nanos)).map(request -> new Firing(this, request));
+  }
+
+  /** Replaces {@link #fire} for a firing that is skipped on purpose, so it is never missed. */
+  public void skip(Instant due) {
+    bind();
+    change(job -> job.skip(due));
+  }
+
+  /** See {@link JobMachine#usesRecord}. */
+  public boolean usesRecord() {
+    bind();
+    return ask(JobMachine::usesRecord);
+  }
+
+  /** See {@link JobMachine#record}. */
+  public Optional<JobRecord> record() {
+    return ask(JobMachine::record);
+  }
+
+  /** See {@link JobMachine#problem}. */
+  public Optional<String> problem() {
+    return ask(JobMachine::problem);
+  }
+
+  /** See {@link JobMachine#hasExpired}. */
+  public boolean hasExpired(JobRecord.Run run) {
+    return ask(job -> job.hasExpired(run));
+  }
+
+  /** Ends the job when its schedule is cancelled. A run that has begun goes on. */
+  @Override
+  public void close() {
+    isClosed = true;
+    subscription.close();
+    change(JobMachine::close);
+    if (source != null) {
+      set.wake.run();
+    }
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  void leaveSiblings() {
+    siblings.remove(this);
+  }
+
+  void watch() {
+    if (!isClosed && !isWatching.getAndSet(true)) {
+      Election watched = Objects.requireNonNull(source).get();
+      election = watched;
+      subscription =
+          watched.subscribe(
+              event -> {
+                look();
+                wakeDriver();
+              });
+    }
+  }
+
+  /** Looks at the election, and returns for how much longer the job holds drains. */
+  long look() {
+    if (election != null && !isClosed && set.hasStarted()) {
+      bind();
+      if (ask(JobMachine::followsTimer)) {
+        Instant next = declared.schedule().countsFromStart() ? null : timer.nextFiring();
+        tell(job -> observe(next != null && next.isBefore(set.platform.wall().plus(LOOK_AHEAD))));
+        demand();
+      }
+    }
+    return ask(job -> holdNanos());
+  }
+
+  void demand() {
+    if (set.hasStarted() && ask(JobMachine::demands)) {
+      timer.demandFiring();
+    }
+  }
+
+  /** Finds the driver of the runtime's present start. */
+  private void bind() {
+    if (source == null) {
+      return;
+    }
+    Election deciding = source.get();
+    election = deciding;
+    JobRecords records = timer.hasRecord() ? set.records.apply(deciding).orElse(null) : null;
+    if (records == null) {
+      return;
+    }
+    records.driver().ifPresent(found -> connect(found, records.defaultElection()));
+    if (records.driver().isEmpty() && !records.isUnwanted()) {
+      set.reportNoStore(
+          Level.INFO,
+          "this engine has none; to use the application's database, set election.schedule.store=jdbc");
+    }
+    ask(JobMachine::refusal).ifPresent(cause -> set.reportNoStore(Level.WARNING, cause));
+    if (!ask(JobMachine::usesRecord) && !hasLackedRecord.getAndSet(true)) {
+      log.ignoresOptions(declared, timer.overlaps());
+      timer.lacksRecord();
+    }
+  }
+
+  void connect(JobDriver next, String defaultElection) {
+    if (!next.equals(driver)) {
+      tell(
+          job -> {
+            if (!next.equals(driver)) {
+              spec = declared.in(defaultElection);
+              id = spec.id();
+              job.connect(spec, next.runner, next.hadOutage());
+              driver = next;
+              isDriven = true;
+              if (!next.add(this)) {
+                isDriven = false;
+                job.stop();
+              }
+            }
+          });
+    }
+  }
+
+  boolean isDrivenBy(JobDriver asking) {
+    return isDriven && asking.equals(driver);
+  }
+
+  void disconnect(JobDriver former) {
+    tell(
+        job -> {
+          if (isDrivenBy(former)) {
+            isDriven = false;
+            job.disconnect();
+          }
+        });
+  }
+
+  void claim(JobRequest request, Firing firing) {
+    holdingDrains(
+        job -> {
+          firings.put(request, firing);
+          job.request(request);
+          return true;
+        });
+    wakeDriver();
+  }
+
+  ClaimedRun run(JobEvent.Started started) {
+    return new ClaimedRun(id, started, set.platform::nanos, store -> usedFences = store);
+  }
+
+  /**
+   * Returns the jobs of this replica that have one of these ids, also if they are not driven yet.
+   */
+  Map<String, JobSpec> declaredBeside(List<String> ids) {
+    Map<String, JobSpec> found = new HashMap<>();
+    Stream.concat(set.jobs(), ids.stream().flatMap(Objects.requireNonNull(driver)::withId))
+        .map(job -> job.spec.in(spec.election()))
+        .forEach(other -> found.put(other.id(), other));
+    return found;
+  }
+
+  /** Returns the tables in which an abandoned run may have a fence. */
+  List<FenceStore> fences() {
+    return Stream.concat(set.fences.get().stream(), Stream.ofNullable(usedFences))
+        .distinct()
+        .toList();
+  }
+
+  /** The hold begins before the question who leads, so that no hand-over slips in between. */
+  private <T> T holdingDrains(Function<JobMachine, T> input) {
+    Election deciding = election;
+    LeaderCalls calls = deciding == null ? null : LeaderCalls.of(deciding);
+    var spare =
+        new AtomicReference<>(calls == null ? null : calls.begin(JobLog.drainReason(declared)));
+    try {
+      return ask(
+          job -> {
+            if (job.leads()) {
+              // No drain has begun, so none waits for the earlier hold alone.
+              drainHold = spare.getAndSet(drainHold);
+            }
+            return input.apply(job);
+          });
+    } finally {
+      release(spare.get());
+      lookWhenHoldEnds();
+    }
+  }
+
+  private static void release(@Nullable CompletableFuture<Void> hold) {
+    if (hold != null) {
+      hold.complete(null);
+    }
+  }
+
+  /** Nothing renews or records a run once the driver has closed. */
+  private long holdNanos() {
+    return driver != null && !isDriven ? 0 : machine.holdNanos();
+  }
+
+  void lookWhenHoldEnds() {
+    long nanos = ask(job -> holdNanos());
+    if (nanos > 0 && nanos < JobSet.LOOK_NANOS) {
+      set.wake.run();
+    }
+  }
+
+  /** Gives an input after which the job or a sibling may have a call to make. */
+  void change(Consumer<JobMachine> input) {
+    tell(input);
+    wakeDriver();
+  }
+
+  private void wakeDriver() {
+    JobDriver present = driver;
+    if (present != null) {
+      present.wake(this, siblings);
+    }
+  }
+
+  void tell(Consumer<JobMachine> input) {
+    ask(
+        job -> {
+          input.accept(job);
+          return true;
+        });
+  }
+
+  <T> T ask(Function<JobMachine, T> input) {
+    T result;
+    CompletableFuture<Void> ended = null;
+    synchronized (lock) {
+      observe(false);
+      if (!firings.isEmpty()) {
+        firings.values().removeIf(firing -> firing.reportEnd(machine));
+      }
+      result = input.apply(machine);
+      // An event stays until it is carried out, so a full heap cannot lose the answer to a claim.
+      for (JobEvent event = events.peek(); event != null; event = events.peek()) {
+        carryOut(event);
+        events.remove(event);
+      }
+      if (drainHold != null && holdNanos() == 0) {
+        ended = drainHold;
+        drainHold = null;
+      }
+    }
+    release(ended);
+    return result;
+  }
+
+  private void observe(boolean asksForOthers) {
+    Election deciding = election;
+    long token = source == null ? JobMachine.NO_ELECTION : CronJob.NO_TOKEN;
+    boolean otherLeads = false;
+    if (deciding != null) {
+      Leadership leadership = deciding.leadership().orElse(null);
+      if (leadership != null) {
+        latest = leadership;
+        token = leadership.term();
+      } else if (!(deciding instanceof LeaderCalls.Awaited) && deciding.isLeader()) {
+        // An application's test may stub isLeader() alone.
+        token = 1;
+      } else if (asksForOthers
+          && machine.followsTimer()
+          && !declared.schedule().countsFromStart()) {
+        otherLeads = deciding.leader().isPresent();
+      }
+    }
+    boolean drains =
+        token == CronJob.NO_TOKEN
+            && latest != null
+            && machine.isBusy()
+            && GuardedCall.lasts(latest);
+    machine.observe(
+        token,
+        drains ? Objects.requireNonNull(latest).term() : token,
+        otherLeads,
+        set.platform.now());
+  }
+
+  private void carryOut(JobEvent event) {
+    log.write(id, spec, event);
+    listener.accept(event);
+    if (event instanceof JobEvent.Reserve reserve) {
+      machine.reserved(Objects.requireNonNull(driver).reserve(spec.election(), reserve.time()));
+    } else {
+      List.copyOf(firings.values()).forEach(firing -> firing.hear(event));
+    }
+  }
+}

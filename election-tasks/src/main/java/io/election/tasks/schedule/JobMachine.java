@@ -1,0 +1,511 @@
+package io.election.tasks.schedule;
+
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobRecord.Outcome;
+import io.election.api.lease.JobStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes all decisions of one replica about one job, by the {@link RecordedPolicy} or the {@link
+ * UnrecordedPolicy}; {@link #usesRecord} is the switch. It reads no clock, calls no store and
+ * starts no thread.
+ *
+ * <p>A caller holds the job's {@link MethodLock}, calls {@link #observe} and then any other inputs,
+ * and carries out the events. {@code docs/internals/jobs.md} explains the design.
+ */
+public final class JobMachine {
+
+  /** Stands for the token of a job that every replica may claim. */
+  public static final long NO_ELECTION = -1;
+
+  /** A scheduler may drop a task in silence, so a demand that has no effect is repeated. */
+  private static final Duration REPEAT_DEMAND = Duration.ofSeconds(5);
+
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(30);
+
+  /** The records that the driver is about to read anyway. */
+  public enum Poll {
+    /** None. */
+    NONE,
+    /** Those of jobs that run elsewhere or are due. */
+    ACTIVE,
+    /** All, so that an operator's change is seen. */
+    ALL
+  }
+
+  /**
+   * The store's answer that it does not exist.
+   *
+   * @param token the leadership that has asked for this job's own record
+   */
+  private record Refusal(String cause, long token, long atNanos) {}
+
+  private final JobSchedule schedule;
+  private final JobSettings settings;
+  private final MethodLock method;
+  private final Consumer<JobEvent> events;
+  private final UnrecordedPolicy unrecorded;
+  private final Set<JobRequest> unrecordedRuns = new HashSet<>();
+
+  /** Null while the job has no store. */
+  private @Nullable RecordedPolicy recorded;
+
+  private @Nullable Refusal refusal;
+
+  /** A leader's firings that failed while it was unknown whether there is a store. */
+  private JobEvent.@Nullable Missed undecided;
+
+  private JobTime now;
+  private long token = CronJob.NO_TOKEN;
+  private boolean otherLeads;
+  private Instant fired = Instant.MIN;
+  private Instant unobservedDue = Instant.MIN;
+  private @Nullable Long demandedNanos;
+  private long reservedToken = CronJob.NO_TOKEN;
+  private long reservedUntilNanos;
+  private boolean isReserved;
+  private boolean isStopping;
+  private boolean isClosed;
+  private boolean hasLackedLeader;
+  private Optional<String> problem = Optional.empty();
+
+  /**
+   * Makes the job of a replica that does not lead yet.
+   *
+   * @param overlaps whether the timer fires during an earlier run
+   */
+  public JobMachine(
+      JobSchedule schedule,
+      boolean overlaps,
+      JobSettings settings,
+      MethodLock method,
+      Consumer<JobEvent> events,
+      JobTime start) {
+    this.schedule = schedule;
+    this.settings = settings;
+    this.method = method;
+    this.events = events;
+    this.now = start;
+    this.reservedUntilNanos = start.nanos();
+    this.unrecorded = new UnrecordedPolicy(schedule, overlaps, settings, events, start);
+  }
+
+  /**
+   * Takes the time and the leadership.
+   *
+   * @param ownToken the token of this replica's leadership, or {@link CronJob#NO_TOKEN}
+   * @param covered the same, but also during a drain
+   * @param other whether another replica is known to lead
+   */
+  public void observe(long ownToken, long covered, boolean other, JobTime time) {
+    now = time;
+    token = isClosed || isStopping ? CronJob.NO_TOKEN : ownToken;
+    otherLeads = other;
+    demandedNanos = leads() ? demandedNanos : null;
+    unrecorded.observe(token, other, now);
+    if (recorded != null) {
+      recorded.observe(token, covered, refusal != null, now);
+      if (token > 0 && token != reservedToken) {
+        // J14: this grant has replaced the predecessor's reservation.
+        reservedToken = token;
+        events.accept(new JobEvent.Reserve(reservation()));
+      }
+    }
+  }
+
+  /** Returns whether this replica may begin runs. */
+  public boolean leads() {
+    return token != CronJob.NO_TOKEN;
+  }
+
+  /** J19: a new leader asks the store again, since it may hold a pause or a claim by now. */
+  public boolean usesRecord() {
+    return recorded != null
+        && (refusal == null || settings.requiresStore() || (leads() && refusal.token() != token));
+  }
+
+  /** Returns whether rules J1 to J3 decide the firings. */
+  public boolean followsTimer() {
+    return !usesRecord() || schedule.isLocal();
+  }
+
+  private RecordedPolicy recorded() {
+    return Objects.requireNonNull(recorded);
+  }
+
+  // Firings
+
+  /** Notes the firing that has revealed the job. Nobody has observed who led when it was due. */
+  public void revealedBy(Instant due) {
+    unobservedDue = due.truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /** The timer fires. The result is empty if the firing is skipped. */
+  public Optional<JobRequest> fire(Instant due, @Nullable Instant nextDue) {
+    if (followsTimer()) {
+      return Optional.of(new JobRequest(JobRequest.Origin.TIMER, due, nextDue))
+          .filter(this::runsByTimer);
+    }
+    unrecorded.leaveToRecord();
+    fired = due;
+    return admit(new JobRequest(JobRequest.Origin.RECORD, due, nextDue));
+  }
+
+  private boolean runsByTimer(JobRequest request) {
+    return request.due != null
+        && (request.due.equals(unobservedDue) && !schedule.countsFromStart()
+            ? leads()
+            : unrecorded.fire(request.due, otherLeads, now));
+  }
+
+  /**
+   * The framework follows a demand. The result is empty if nothing is owed.
+   *
+   * @param untilNextNanos how long it is until the timer fires
+   */
+  public Optional<JobRequest> fireOnDemand(long untilNextNanos) {
+    if (followsTimer() && unrecorded.catchUp(untilNextNanos)) {
+      return Optional.of(new JobRequest(JobRequest.Origin.CATCH_UP, now.wall(), null));
+    }
+    return usesRecord() ? admit(JobRequest.onDemand()) : Optional.empty();
+  }
+
+  private Optional<JobRequest> admit(JobRequest request) {
+    if (unrecordedRuns.isEmpty() && recorded().admits(request)) {
+      demandedNanos = now.nanos();
+      return Optional.of(request);
+    }
+    noteUndecided(request);
+    demandedNanos = followsTimer() ? demandedNanos : null;
+    return Optional.empty();
+  }
+
+  private void noteUndecided(JobRequest request) {
+    if (leads() && request.due != null && recorded().record() == null) {
+      undecided =
+          undecided == null
+              ? new JobEvent.Missed(request.due, request.due, 1, "")
+              : new JobEvent.Missed(undecided.first(), request.due, undecided.count() + 1, "");
+    }
+  }
+
+  /** Returns the due time of a request, as far as it is known before the claim. */
+  public Instant due(JobRequest request) {
+    return request.due != null
+        ? request.due
+        : Objects.requireNonNullElse(recorded().owedDue(request), now.wall());
+  }
+
+  /** J7: the application skips a firing of the timer on purpose, so it is never missed. */
+  public void skip(Instant due) {
+    if (schedule.countsFromStart() || !followsTimer()) {
+      fire(due, null).ifPresent(this::skip);
+    }
+  }
+
+  /** The same for a firing that has passed. A retry or a requested run stays owed. */
+  public void skip(JobRequest request) {
+    if (recorded != null) {
+      recorded.skip(due(request));
+    }
+    drop(request);
+  }
+
+  /** A firing will not reach its guarded call. A record owes it as before. */
+  public void drop(JobRequest request) {
+    unrecorded.end(request);
+  }
+
+  /**
+   * A guarded call asks to run. One {@code Started}, {@code StartedUnrecorded} or {@code Refused}
+   * answers it.
+   */
+  public void request(JobRequest request) {
+    demandedNanos = followsTimer() ? demandedNanos : null;
+    if (usesRecord()) {
+      recorded().request(request);
+    } else {
+      notClaimed(new JobEvent.Refused(request, false));
+    }
+  }
+
+  /** Refuses the request that waits for its claim. */
+  public void refuse() {
+    if (recorded != null) {
+      recorded.refuse();
+    }
+  }
+
+  private void hear(JobEvent event) {
+    if (event instanceof JobEvent.Refused refused) {
+      notClaimed(refused);
+      return;
+    } else if (event instanceof JobEvent.Started && !reservation().isZero()) {
+      reservedUntilNanos = now.nanos() + reservation().toNanos();
+      events.accept(new JobEvent.Reserve(reservation()));
+    }
+    events.accept(event);
+  }
+
+  /** The claim itself may have found that the store is missing. The timer then decides. */
+  private void notClaimed(JobEvent.Refused refused) {
+    JobRequest request = refused.request();
+    boolean hasPassed = request.origin != JobRequest.Origin.RECORD;
+    if (!usesRecord() && (hasPassed ? leads() : runsByTimer(request))) {
+      if (recorded != null) {
+        // The store may appear, and must not repeat this firing.
+        recorded.ranUnrecorded(due(request));
+      }
+      unrecordedRuns.add(request);
+      events.accept(new JobEvent.StartedUnrecorded(request, due(request)));
+      return;
+    } else if (hasPassed && (schedule.countsFromStart() || !usesRecord() || !leads())) {
+      unrecorded.lose(due(request), due(request), 1);
+    } else if (usesRecord()) {
+      noteUndecided(request);
+    }
+    drop(request);
+    events.accept(refused);
+  }
+
+  /**
+   * A call has ended. One without a record counts as abandoned only if it never began.
+   *
+   * @param error describes the failure; empty for any other outcome
+   */
+  public void end(JobRequest request, Outcome outcome, String error) {
+    unrecorded.end(request);
+    if (unrecordedRuns.remove(request)) {
+      if (outcome == Outcome.ABANDONED) {
+        unrecorded.lose(due(request), due(request), 1);
+      }
+    } else if (recorded != null) {
+      recorded.end(request, outcome, error);
+    }
+    if (outcome == Outcome.FAILED) {
+      events.accept(new JobEvent.Failed());
+    }
+  }
+
+  /** Returns whether the framework is to be asked for a firing now. */
+  public boolean demands() {
+    boolean isOwed =
+        (followsTimer() && unrecorded.wantsFiring())
+            || (usesRecord() && unrecordedRuns.isEmpty() && recorded().wantsFiring(fired));
+    if (isOwed
+        && demandedNanos != null
+        && !now.hasPassed(followsTimer() ? FiringPlan.ON_TIME : REPEAT_DEMAND, demandedNanos)) {
+      return false;
+    }
+    demandedNanos = isOwed ? Long.valueOf(now.nanos()) : null;
+    return isOwed;
+  }
+
+  // Drains and stops
+
+  private Duration reservation() {
+    return schedule.isShared() ? settings.reservation() : Duration.ZERO;
+  }
+
+  /** Answers the event {@code Reserve} with whether the engine can do that. */
+  public void reserved(boolean isDone) {
+    isReserved = isDone;
+  }
+
+  /**
+   * Returns for how much longer drains wait: zero if not at all, {@link Long#MAX_VALUE} for a run.
+   */
+  public long holdNanos() {
+    if (recorded != null && recorded.holdsDrains()) {
+      return Long.MAX_VALUE;
+    }
+    // A transfer needs the lease's reservation for its target, so only a stop skips the wait.
+    long skew = isStopping && isReserved ? 0 : reservedUntilNanos - now.nanos();
+    return Math.max(0, Math.max(skew, unrecorded.holdNanos(now)));
+  }
+
+  /** The runtime stops, so nothing is claimed until the next {@link #connect}. */
+  public void stop() {
+    isStopping = true;
+  }
+
+  /** The schedule is cancelled. A run that has begun goes on. */
+  public void close() {
+    isClosed = true;
+  }
+
+  /** Returns whether code of a recorded run is running. */
+  public boolean isRunning() {
+    return recorded != null && recorded.isRunning();
+  }
+
+  /** Returns whether a firing is being claimed, runs or is being recorded. */
+  public boolean isBusy() {
+    return recorded != null && recorded.isBusy();
+  }
+
+  // The store
+
+  /**
+   * A driver makes the job's calls from now on.
+   *
+   * @param hadOutage whether its store has failed within the longest ttl of a run (rule J9)
+   */
+  public void connect(JobSpec spec, JobRunner runner, boolean hadOutage) {
+    if (recorded == null) {
+      recorded = new RecordedPolicy(spec, runner, method, this::hear, now);
+    }
+    recorded.connect(hadOutage);
+    method.remove(recorded);
+    method.add(recorded);
+    isStopping = false;
+    refusal = null;
+  }
+
+  /** The driver has let go of the job. */
+  public void disconnect() {
+    refuse();
+    method.remove(recorded());
+  }
+
+  /** Returns whether the record is to be read. */
+  public boolean wantsRead(Poll poll) {
+    boolean mayAsk =
+        refusal == null
+            || isBusy()
+            || (leads() && refusal.token() != token)
+            || now.hasPassed(ASK_AGAIN, refusal.atNanos());
+    return mayAsk && recorded().wantsRead(poll);
+  }
+
+  /** The driver sends a read. */
+  public JobCall.Read nextRead() {
+    return recorded().nextRead();
+  }
+
+  /** Returns the next call that is no read. The driver asks only when the last one has ended. */
+  public Optional<JobCall> nextCall() {
+    return Optional.ofNullable(recorded().nextCall());
+  }
+
+  /**
+   * A read was answered.
+   *
+   * @param entry null if there is no record
+   * @param sinceUnmarked how long ago a leader without records may have led (rule J14)
+   */
+  public void read(
+      JobCall.Read call,
+      JobStore.@Nullable Entry entry,
+      FormerRecords former,
+      Optional<Duration> sinceUnmarked) {
+    recorded().read(call, entry, former, sinceUnmarked);
+  }
+
+  /**
+   * A write was answered.
+   *
+   * @param version the new one; empty if the record had changed
+   */
+  public void written(JobCall.Write call, Optional<String> version) {
+    recorded().written(call, version);
+  }
+
+  /** The fence is raised. */
+  public void raised(JobCall.RaiseFence call) {
+    recorded().raised(call);
+  }
+
+  /** A call has failed. */
+  public void failed(JobCall call, String cause) {
+    recorded().failed(call, cause);
+  }
+
+  /**
+   * The store has answered that it does not exist, and this replica has never seen a record.
+   *
+   * @param isOwn false if the call named other jobs too, whose refusal it may be
+   * @return false if the job has to ask by itself
+   */
+  public boolean foundNoStore(JobCall call, String cause, boolean isOwn) {
+    if (!isOwn && leads() && (refusal == null || refusal.token() != token)) {
+      return false;
+    }
+    refusal =
+        new Refusal(cause, recorded().foundNoStore(call) ? token : CronJob.NO_TOKEN, now.nanos());
+    if (refusal.token() == token) {
+      refuse();
+    }
+    if (undecided != null && !usesRecord()) {
+      unrecorded.lose(undecided.first(), undecided.last(), undecided.count());
+      undecided = null;
+    }
+    return true;
+  }
+
+  /** The store has shown a record of any job, so no job runs without its own from now on. */
+  public void foundStore() {
+    refusal = null;
+    undecided = null;
+  }
+
+  /** An operator has abandoned this run through this replica. */
+  public void abandoned(String run) {
+    recorded().abandoned(run);
+  }
+
+  // Reports
+
+  /** J12: reports a change of the reason why the job does not run. To be called at each poll. */
+  public void report() {
+    if (refusal != null || isClosed || isStopping) {
+      return;
+    }
+    if (!hasLackedLeader && token != NO_ELECTION && recorded().lacksLeader()) {
+      hasLackedLeader = true;
+      events.accept(new JobEvent.LacksLeader());
+    }
+    Optional<String> found = Optional.ofNullable(recorded().problem());
+    if (!found.equals(problem)) {
+      problem = found;
+      events.accept(new JobEvent.Problem(found));
+    }
+  }
+
+  /** Returns why the job does not run, as the end of a sentence about it. */
+  public Optional<String> problem() {
+    return refusal == null
+        ? problem
+        : refusal()
+            .filter(cause -> settings.requiresStore())
+            .map(cause -> "has no job store: " + cause);
+  }
+
+  /** Returns why the store may not be created. */
+  public Optional<String> refusal() {
+    return Optional.ofNullable(refusal).map(Refusal::cause);
+  }
+
+  /** Returns the record as it was last seen. */
+  public Optional<JobRecord> record() {
+    return Optional.ofNullable(recorded).map(RecordedPolicy::record);
+  }
+
+  /** Returns the next due time of a leader; {@link Instant#MAX} if there is none ahead. */
+  public Instant nextDue() {
+    return leads() && recorded().nextDue().isAfter(now.wall()) ? recorded().nextDue() : Instant.MAX;
+  }
+
+  /** Returns whether this replica has seen no renewal of a run for its ttl. */
+  public boolean hasExpired(JobRecord.Run run) {
+    return recorded != null && recorded.hasExpired(run);
+  }
+}

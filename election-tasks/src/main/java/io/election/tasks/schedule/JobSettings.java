@@ -1,0 +1,11 @@
+package io.election.tasks.schedule;
+
+import java.time.Duration;
+
+/**
+ * The keys that apply to all jobs of an application.
+ *
+ * @param reservation the clock skew, but at most the drain timeout, which ends each wait for it
+ * @param requiresStore whether jobs never run without their records
+ */
+public record JobSettings(Duration maxClockSkew, Duration reservation, boolean requiresStore) {}

@@ -1,0 +1,721 @@
+package io.election.tasks.schedule;
+
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobRecord.Claim;
+import io.election.api.lease.JobRecord.Outcome;
+import io.election.api.lease.JobRecord.Result;
+import io.election.api.lease.JobStore;
+import io.election.tasks.schedule.JobState.Claiming;
+import io.election.tasks.schedule.JobState.Holding;
+import io.election.tasks.schedule.JobState.Idle;
+import io.election.tasks.schedule.JobState.Leased;
+import io.election.tasks.schedule.JobState.Lost;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves a job that has a record through its {@link JobState}s (rules J4 to J18). A part of {@link
+ * JobMachine}.
+ */
+final class RecordedPolicy {
+
+  private final JobSpec spec;
+  private final JobRunner runner;
+  private final MethodLock method;
+  private final Consumer<JobEvent> events;
+  private final JobView view;
+  private final Readiness readiness;
+  private final FiringPlan plan;
+  private final Retries retries;
+  private final OverdueCheck overdue;
+  private final Fencing fencing;
+  private final Inheritance inheritance = new Inheritance();
+
+  /** A write may be tried many times, and its reasons are reported once. */
+  private final Set<JobEvent> reported = new HashSet<>();
+
+  private JobState state = new Idle();
+
+  /** The request that has no answer yet. It may wait in any state. */
+  private @Nullable JobRequest waiting;
+
+  private long waitsSinceNanos;
+  private JobTime now;
+  private long token = CronJob.NO_TOKEN;
+  private long coveredToken = CronJob.NO_TOKEN;
+  private long readToken = CronJob.NO_TOKEN;
+  private long changes;
+
+  RecordedPolicy(
+      JobSpec spec, JobRunner runner, MethodLock method, Consumer<JobEvent> events, JobTime start) {
+    this.spec = spec;
+    this.runner = runner;
+    this.method = method;
+    this.events = events;
+    this.now = start;
+    this.view = new JobView(runner, start);
+    this.readiness = new Readiness(start);
+    this.plan = new FiringPlan(spec, readiness, start);
+    this.retries = new Retries(spec.retries());
+    this.overdue = new OverdueCheck(spec, runner, view, plan, start);
+    this.fencing = new Fencing(runner, start);
+  }
+
+  void observe(long ownToken, long covered, boolean isRefused, JobTime time) {
+    now = time;
+    coveredToken = covered;
+    if (ownToken != token) {
+      token = ownToken;
+      readiness.leadershipChanged(now);
+    }
+    boolean restsInterval =
+        !plan.isWarm(now)
+            || ((view.isPaused() || runOfOther() != null) && !spec.schedule().isShared());
+    readiness.observe(
+        leads() && !isRefused && !view.isFailing() && view.damage() == null && !restsInterval, now);
+    // J5: a drain does not refuse a firing whose claim was sent.
+    boolean mayClaim = leads() || state instanceof Claiming;
+    if (waiting != null
+        && (!mayClaim || (view.isFailing() && now.hasPassed(runner.ttl(), waitsSinceNanos)))) {
+      refuse();
+    }
+  }
+
+  private boolean leads() {
+    return token != CronJob.NO_TOKEN;
+  }
+
+  private boolean isCurrent() {
+    return view.isConfirmedSince(readiness.leadsSinceNanos());
+  }
+
+  /** Returns whether the store has answered a call that was sent in this leadership. */
+  boolean isReadUnder(long leadership) {
+    return readToken == leadership;
+  }
+
+  @Nullable JobRecord record() {
+    return view.record();
+  }
+
+  boolean isRunning() {
+    return state instanceof Leased leased && leased.lease().isRunning();
+  }
+
+  boolean isBusy() {
+    return waiting != null || state instanceof Leased;
+  }
+
+  /** A drain does not wait for a write that cannot be made. */
+  boolean holdsDrains() {
+    return waiting != null
+        || isRunning()
+        || (isBusy() && !view.isFailing() && view.damage() == null);
+  }
+
+  boolean isExclusive() {
+    return !spec.mayOverlap();
+  }
+
+  boolean excludesOthers() {
+    return isExclusive() && (state instanceof Claiming || isRunning() || runOfOther() != null);
+  }
+
+  private JobRecord.@Nullable Run runOfOther() {
+    JobRecord record = view.record();
+    return record == null || (state instanceof Leased leased && leased.lease().isIn(record))
+        ? null
+        : record.run();
+  }
+
+  boolean hasExpired(JobRecord.Run run) {
+    return run.equals(runOfOther()) && view.hasExpired(run);
+  }
+
+  @Nullable String problem() {
+    return overdue.problem(this::obstacle, now);
+  }
+
+  private @Nullable String obstacle() {
+    if (leads() && isCurrent() && !method.isReadUnder(token)) {
+      return "the record of another schedule of its method cannot be read";
+    }
+    return method.isHeldAgainst(this)
+        ? "a run of another schedule of its method has not ended"
+        : unfenced() == null ? null : fencing.failure();
+  }
+
+  boolean lacksLeader() {
+    return overdue.lacksLeader(now);
+  }
+
+  // Firings
+
+  /**
+   * Returns whether the framework should fire the job now (rules J6, J8, J10).
+   *
+   * @param fired the due time of the latest firing of its own timer
+   */
+  boolean wantsFiring(Instant fired) {
+    if (!spec.firesOnDemand() || !isCurrent() || !admits(JobRequest.onDemand())) {
+      return false;
+    }
+    Instant next = nextDue();
+    boolean isTimerAboutToFire =
+        spec.schedule().isShared()
+            && next.isAfter(fired)
+            && !next.isAfter(now.wall())
+            && readiness.hasLedSince(next, now)
+            && now.wall().isBefore(next.plus(FiringPlan.ON_TIME));
+    return !isTimerAboutToFire;
+  }
+
+  /** Returns {@link Instant#MAX} if no firing is planned. */
+  Instant nextDue() {
+    JobRecord record = view.record();
+    return record == null || record.nextDue() == null ? Instant.MAX : record.nextDue();
+  }
+
+  /** Returns false if a request would be refused, so that the scheduler can skip the firing. */
+  boolean admits(JobRequest request) {
+    // J11: a run that has lost its lease still excludes others of this replica.
+    boolean isTaken =
+        waiting != null
+            || state instanceof Claiming
+            || state instanceof Lost
+            || (isRunning() && isExclusive());
+    if (!leads() || isTaken) {
+      return false;
+    } else if (!isCurrent()
+        || runOfOther() != null
+        || !method.isReadUnder(token)
+        || unfenced() != null) {
+      // A firing that can be caught up does not keep a scheduler's thread waiting.
+      return request.due != null
+          && (!canBeCaughtUp()
+              || (!isCurrent() && !view.isFailing() && spec.schedule().isShared()));
+    }
+    return view.damage() == null
+        && owedDue(request) != null
+        && (method.admits(this, now) || (request.due != null && !canBeCaughtUp()));
+  }
+
+  private boolean canBeCaughtUp() {
+    return spec.firesOnDemand() && !spec.schedule().isLocal();
+  }
+
+  /** Returns the due time that a request would claim now. */
+  @Nullable Instant owedDue(JobRequest request) {
+    return due(planned(unreported -> {}), request);
+  }
+
+  private @Nullable Instant due(JobRecord record, JobRequest request) {
+    if (record.paused()) {
+      return null;
+    } else if (owesRetry(record)) {
+      return plan.isWarm(now) ? FiringPlan.lastDue(record) : null;
+    }
+    return plan.due(
+        record, request, state instanceof Idle ? now.since(view.seenNanos()) : Duration.ZERO, now);
+  }
+
+  private boolean owesRetry(JobRecord record) {
+    return record.claim() != null
+        && Retries.isUndecided(record.result())
+        && (state instanceof Leased leased ? leased.lease().awaitsRetry() : record.run() == null);
+  }
+
+  /** J7: nothing up to this time is owed. */
+  void skip(Instant due) {
+    plan.settle(due, now);
+  }
+
+  void ranUnrecorded(Instant due) {
+    plan.ranUnrecorded(due, now);
+  }
+
+  void request(JobRequest request) {
+    if (!admits(request)) {
+      events.accept(new JobEvent.Refused(request, false));
+      reportSkip(request);
+    } else if (state instanceof Holding held
+        && keeps(held.lease())
+        && held.lease().isValid(now.nanos())) {
+      begin(
+          request,
+          held.lease(),
+          new Claim(now.wall(), held.lease().latest().due(), 1, runner.name(), token, now.wall()));
+    } else {
+      waiting = request;
+      waitsSinceNanos = now.nanos();
+      method.queueUp(this, now);
+    }
+  }
+
+  /** The record does not know such a firing, so the end of the run could not report it. */
+  private void reportSkip(JobRequest request) {
+    JobRecord record = view.record();
+    if (!canBeCaughtUp()
+        && !spec.schedule().countsFromStart()
+        && request.due != null
+        && record != null
+        && record.run() != null
+        && request.due.isAfter(FiringPlan.lastDue(record))) {
+      events.accept(new JobEvent.Skipped(request.due, request.due));
+    }
+  }
+
+  /**
+   * Refuses the request that waits, if there is one. A claim that was sent for it is taken back.
+   */
+  void refuse() {
+    if (waiting != null) {
+      events.accept(new JobEvent.Refused(waiting, view.isFailing()));
+      waiting = null;
+    }
+  }
+
+  private void begin(JobRequest request, RunLease lease, Claim claim) {
+    JobEvent.Started run = new JobEvent.Started(request, claim, lease, now.nanos());
+    JobState holding = new Holding(lease);
+    lease.begin(run);
+    events.accept(run);
+    state = holding;
+    waiting = null;
+    plan.settle(claim.due(), now);
+    method.begun(this);
+  }
+
+  void end(JobRequest request, Outcome outcome, String error) {
+    if (request.equals(waiting)) {
+      refuse();
+    } else if (state instanceof Leased leased) {
+      RunLease lease = leased.lease();
+      Claim claim = lease.end(request, outcome, error, now);
+      if (claim != null && outcome == Outcome.ABANDONED && !lease.isAbandoned()) {
+        events.accept(
+            new JobEvent.Stopped(
+                claim, claim.equals(lease.latest()) && retries.allowsAnother(claim)));
+      } else if (state instanceof Lost && !lease.isRunning() && !lease.isIn(view.record())) {
+        state = new Idle();
+      }
+    }
+  }
+
+  /** J8: a frequent job keeps its claim while its replica leads and fires it. */
+  private boolean keeps(RunLease lease) {
+    return spec.schedule().isFrequent()
+        && token == lease.latest().token()
+        && view.record() != null
+        && !view.isPaused()
+        && !lease.awaitsRetry()
+        && !now.hasPassed(runner.ttl(), lease.ended().nanos());
+  }
+
+  // Calls
+
+  boolean wantsRead(JobMachine.Poll poll) {
+    JobRecord.Run other = runOfOther();
+    if (!isCurrent() || (leads() && other != null && view.mayHaveExpired(other, now))) {
+      return view.mayAsk(now);
+    }
+    // A runner learns of a change from its renewal, and a read that lags must not mislead it.
+    boolean renews = state instanceof Leased leased && leased.lease().isIn(view.record());
+    boolean isActive = other != null || isBusy() || nextDue().isBefore(now.wall());
+    return !renews && (poll == JobMachine.Poll.ALL || (poll == JobMachine.Poll.ACTIVE && isActive));
+  }
+
+  JobCall.Read nextRead() {
+    return new JobCall.Read(changes, token > 0, now.nanos());
+  }
+
+  /** Returns the call that is to be sent now, apart from reads. */
+  @Nullable JobCall nextCall() {
+    if (!isCurrent()) {
+      return null;
+    } else if (view.damage() != null) {
+      refuse();
+      return null;
+    }
+    JobRecord next = null;
+    if (state instanceof Claiming claiming) {
+      next = finishClaim(claiming);
+    } else if (state instanceof Holding held) {
+      next = hold(held.lease());
+    } else if (state instanceof Lost lost && runOfOther() == null) {
+      next = showLost(lost.lease());
+    } else if (leads()) {
+      Claim unfenced = unfenced();
+      if (unfenced != null) {
+        leaveToCatchUp();
+        return fencing.raise(unfenced, token, now);
+      }
+      JobCall mark = inheritance.nextMark(now);
+      if (mark != null) {
+        changes++;
+        return mark;
+      }
+      next = runOfOther() != null ? abandon() : claimOrPlan();
+    }
+    if (next == null) {
+      return null;
+    }
+    changes++;
+    return new JobCall.Write(next, view.version(), now.nanos());
+  }
+
+  /** X4: returns the claim of a run that is or will be abandoned, until its fence is raised. */
+  private @Nullable Claim unfenced() {
+    JobRecord record = view.record();
+    if (record == null
+        || (state instanceof Leased && runOfOther() == null)
+        || token < 0
+        || fencing.hasFenced(record.claim())) {
+      return null;
+    }
+    boolean isOver =
+        record.run() == null ? Retries.isAbandoned(record.result()) : view.hasExpired(record.run());
+    return isOver ? record.claim() : null;
+  }
+
+  /** Returns the stored record, with all that this replica has still to write about past runs. */
+  private JobRecord present(Consumer<JobEvent> reasons) {
+    JobRecord record = Objects.requireNonNullElseGet(view.record(), () -> plan.create(now));
+    if (!(state instanceof Leased leased)) {
+      return record.run() == null
+          ? retries.decide(inheritance.applyTo(record, now, reasons), now)
+          : record;
+    }
+    RunLease lease = leased.lease();
+    if (!lease.latest().equals(record.claim())) {
+      record =
+          plan.planAfter(record, lease.latest().due(), null)
+              .withRun(lease.latest(), record.run())
+              .withFlags(record.paused(), false);
+    }
+    Result result = lease.result();
+    if (result == null) {
+      return record;
+    }
+    record = record.withResult(result, lease.ended().wall());
+    record = lease.hasLatestEnded() ? retries.decide(record, now) : record;
+    return lease.isRunning()
+        ? record
+        : plan.planAfterRun(record, result.duration(), lease.ended().wall(), reasons);
+  }
+
+  private JobRecord planned(Consumer<JobEvent> reasons) {
+    return plan.update(present(reasons), now, reasons);
+  }
+
+  /** Reports before the write, so that a crash or a lost answer cannot make a loss silent. */
+  private void report(JobEvent event) {
+    if (reported.add(event)) {
+      events.accept(event);
+    }
+  }
+
+  private void leaveToCatchUp() {
+    if (canBeCaughtUp()) {
+      refuse();
+    }
+  }
+
+  /** J4: a firing runs only after its claim is stored. */
+  private @Nullable JobRecord claimOrPlan() {
+    if (!method.isReadUnder(token)) {
+      leaveToCatchUp();
+      return null;
+    }
+    JobRecord record = planned(this::report);
+    JobRequest request = waiting;
+    Instant due = request == null ? null : due(record, request);
+    if (request == null || due == null) {
+      refuse();
+    } else if (method.admits(this, now)) {
+      return claim(record, due, request);
+    } else {
+      waitsSinceNanos = now.nanos();
+      leaveToCatchUp();
+    }
+    return record.equals(view.record()) ? null : record;
+  }
+
+  private JobRecord claim(JobRecord record, Instant due, JobRequest request) {
+    Claim last = record.claim();
+    boolean isRetry = owesRetry(record);
+    boolean hasFailed = record.result() != null && record.result().outcome() != Outcome.SUCCEEDED;
+    // A requested run makes up for a failed one, so it covers that run's time too.
+    boolean coversLast = isRetry || (record.runRequested() && hasFailed);
+    Claim claim =
+        new Claim(
+            due,
+            last == null ? null : coversLast ? last.previousDue() : last.due(),
+            last != null && isRetry ? last.attempt() + 1 : 1,
+            runner.name(),
+            tokenAfter(last),
+            now.wall());
+    RunLease lease =
+        state instanceof Leased leased
+            ? leased.lease()
+            : new RunLease(runner, claim, spec.mayOverlap(), now);
+    JobRecord next =
+        (isRetry ? record : plan.planAfter(record, due, request.nextDue).withFlags(false, false))
+            .withRun(claim, lease.toStore(false, now));
+    state =
+        new Claiming(lease, claim, record, new JobCall.Write(next, view.version(), now.nanos()));
+    return next;
+  }
+
+  /** Without an election the record counts. The clock keeps tokens rising if it is deleted. */
+  private long tokenAfter(@Nullable Claim last) {
+    return token != JobMachine.NO_ELECTION
+        ? token
+        : Math.max(now.wall().toEpochMilli(), last == null ? 1 : last.token() + 1);
+  }
+
+  /** J4: a claim is repeated until it is confirmed in time, or is taken back if nobody waits. */
+  private JobRecord finishClaim(Claiming sent) {
+    JobRecord record = view.record();
+    if (record == null || view.version().equals(sent.write().version())) {
+      // Either write keeps the first one from taking effect later.
+      return waiting != null ? sent.write().record() : sent.before();
+    } else if (waiting != null) {
+      return record;
+    }
+    JobRecord before = sent.before();
+    return before
+        .withRun(before.claim(), before.run() == null ? null : toStore(sent.lease()))
+        .withFlags(record.paused(), before.runRequested() || record.runRequested());
+  }
+
+  /** The id of a frequent job's lease stays, or an operator could hardly name it. */
+  private JobRecord.Run toStore(RunLease lease) {
+    return lease.toStore(lease.hasLatestEnded() && !spec.schedule().isFrequent(), now);
+  }
+
+  /** J9: a run holds the job until it ends, whoever leads meanwhile. */
+  private @Nullable JobRecord hold(RunLease lease) {
+    JobRecord record = present(this::report);
+    if (!lease.isRunning() && (waiting != null || !keeps(lease))) {
+      lease.expire(now);
+      return record.withRun(lease.latest(), null);
+    }
+    JobRecord.Run run = toStore(lease);
+    boolean isStored = record.run() != null && record.run().id().equals(run.id());
+    if (lease.needsRenewal(now) || !isStored) {
+      return record.withRun(lease.latest(), run);
+    }
+    return waiting == null ? null : claimOrPlan();
+  }
+
+  /** J11: a leader that an abandoned run blocks shows it in the record, for an operator to free. */
+  private @Nullable JobRecord showLost(RunLease lease) {
+    JobRecord record = view.record();
+    if (record != null && leads() && lease.isRunning()) {
+      return lease.needsRenewal(now)
+          ? record.withRun(
+              Objects.requireNonNullElse(record.claim(), lease.latest()), lease.toStore(true, now))
+          : null;
+    } else if (record != null && lease.isIn(record)) {
+      lease.expire(now);
+      return record.withRun(record.claim(), null);
+    }
+    return null;
+  }
+
+  /** J10: the leader abandons a run whose record it has seen unchanged for the run's ttl. */
+  private @Nullable JobRecord abandon() {
+    JobRecord record = Objects.requireNonNull(view.record());
+    if (!view.hasExpired(Objects.requireNonNull(record.run()))) {
+      waitsSinceNanos = now.nanos();
+      if (waiting != null && (canBeCaughtUp() || due(record, waiting) == null)) {
+        refuse();
+      }
+      return null;
+    }
+    JobRecord next = retries.decide(Retries.abandon(record, now.wall()), now);
+    boolean mayOverlap = spec.mayOverlap() || Retries.mayHaveEarlierRuns(record);
+    if (Retries.isAbandoned(next.result()) || mayOverlap) {
+      report(
+          new JobEvent.Abandoned(
+              Objects.requireNonNull(record.claim()),
+              Retries.isUndecided(next.result()),
+              mayOverlap));
+    }
+    return next;
+  }
+
+  // Answers
+
+  void read(
+      JobCall.Read call,
+      JobStore.@Nullable Entry entry,
+      FormerRecords found,
+      Optional<Duration> sinceUnmarked) {
+    sinceUnmarked.ifPresent(since -> plan.sawUnmarkedLeader(now.nanos() - since.toNanos()));
+    if (call.changes() != changes) {
+      return;
+    }
+    inheritance.see(entry != null, found);
+    String before = runOfOther() == null ? null : view.version();
+    view.see(entry, call.sentNanos(), now);
+    answered(call);
+    reconcile();
+    if (waiting != null
+        && before != null
+        && !before.equals(view.version())
+        && runOfOther() != null) {
+      // That run is alive, so it skips this firing.
+      reportSkip(waiting);
+      refuse();
+    }
+  }
+
+  private void answered(JobCall call) {
+    if (call.sentNanos() - readiness.leadsSinceNanos() >= 0) {
+      readToken = token;
+    }
+  }
+
+  void raised(JobCall.RaiseFence call) {
+    fencing.raised(call);
+  }
+
+  /** The version is empty if the record had changed. */
+  void written(JobCall.Write write, Optional<String> version) {
+    if (version.isEmpty()) {
+      view.conflict(now);
+      return;
+    } else if (inheritance.marked(write)) {
+      return;
+    }
+    JobRecord.Run run = write.record().run();
+    if (plan.isScheduleOf(write.record())) {
+      inheritance.see(true, FormerRecords.NONE);
+    }
+    reported.clear();
+    view.see(new JobStore.Found(write.record(), version.get()), write.sentNanos(), now);
+    if (run != null && state instanceof Leased leased && leased.lease().hasId(run.id())) {
+      leased.lease().renewed(write.sentNanos(), run.ttl());
+    }
+    reconcile();
+  }
+
+  /** A write that failed may still take effect. */
+  void failed(JobCall call, String cause) {
+    if (call instanceof JobCall.RaiseFence) {
+      fencing.failed(cause, now);
+    } else if (!(call instanceof JobCall.Read read)) {
+      inheritance.writeFailed();
+      view.failure(now);
+    } else if (read.changes() == changes) {
+      view.failure(now);
+    }
+  }
+
+  /**
+   * The store does not exist, so no claim was written. Returns whether this leadership has asked.
+   */
+  boolean foundNoStore(JobCall call) {
+    view.refusal();
+    answered(call);
+    state = isRunning() ? state : new Idle();
+    return call.sentNanos() - readiness.leadsSinceNanos() >= 0;
+  }
+
+  /** Another driver makes the calls from now on. */
+  void connect(boolean hadOutage) {
+    view.doubt();
+    if (hadOutage) {
+      view.inheritOutage();
+    }
+  }
+
+  /** An operator has abandoned a run through this replica, which need not wait for its renewal. */
+  void abandoned(String run) {
+    if (state instanceof Leased leased && leased.lease().hasId(run) && isRunning()) {
+      lose(leased.lease(), true);
+    }
+    changes++;
+    view.doubt();
+  }
+
+  /** Compares this replica's state with the record. */
+  private void reconcile() {
+    JobRecord record = view.record();
+    if (record != null) {
+
+      retries.see(record, now);
+      if (record.run() == null && plan.isScheduleOf(record)) {
+        plan.settle(FiringPlan.lastDue(record), now);
+      }
+    }
+    if (!(state instanceof Leased leased)) {
+      return;
+    }
+    RunLease lease = leased.lease();
+    if (view.damage() != null) {
+      lease.expire(now);
+    } else if (state instanceof Claiming sent && view.version().equals(sent.write().version())) {
+      return;
+    } else if (record == null || !lease.isIn(record)) {
+      missLease(lease, record);
+    } else if (state instanceof Claiming sent) {
+      confirm(sent, record);
+    }
+  }
+
+  private void confirm(Claiming sent, JobRecord record) {
+    // J17: a successor may have read this record before the claim, and begun another schedule.
+    boolean isOvertaken = method.isShared() && coveredToken != sent.claim().token();
+    if (!sent.claim().equals(record.claim())) {
+      state = new Holding(sent.lease());
+    } else if (record.paused() || isOvertaken) {
+      refuse();
+    } else if (waiting != null && sent.lease().isValid(now.nanos())) {
+      Instant first = sent.before().nextDue();
+      Instant due = sent.claim().due();
+      if (first != null
+          && sent.claim().attempt() == 1
+          && spec.schedule().isShared()
+          && (first.isBefore(due) || !readiness.hasLedSince(first, now))) {
+        events.accept(new JobEvent.CaughtUp(first, due));
+      }
+      begin(waiting, sent.lease(), sent.claim());
+    }
+  }
+
+  /** The record lacks this replica's lease. Only an operator removes one that is valid. */
+  private void missLease(RunLease lease, @Nullable JobRecord record) {
+    boolean wasValid = lease.isValid(now.nanos());
+    lease.expire(now);
+    if (!lease.isRunning()) {
+      Result result = lease.result();
+      if (record != null && result != null && lease.hasEndedInTime() && !lease.isAbandoned()) {
+        // The run was complete before it was abandoned, so it needs no retry.
+        retries.see(
+            record.withRun(lease.latest(), null).withResult(result, lease.ended().wall()), now);
+      }
+      state = new Idle();
+    } else if (record == null || lease.isUnknownTo(record)) {
+      // The record was deleted or restored, and the next renewal writes the run again.
+      state = state instanceof Claiming ? new Holding(lease) : state;
+    } else if (wasValid || !(state instanceof Lost)) {
+      lose(lease, wasValid);
+    }
+  }
+
+  private void lose(RunLease lease, boolean isByOperator) {
+    lease.abandon();
+    events.accept(new JobEvent.Lost(lease.latest(), lease, isByOperator));
+    boolean goesOn = isByOperator || spec.mayOverlap() || token == JobMachine.NO_ELECTION;
+    state = goesOn ? new Idle() : new Lost(lease);
+  }
+}

@@ -1,0 +1,117 @@
+package io.election.tasks.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Decides the firings of a job by its own timer (rules J1 to J3). A part of {@link JobMachine}. */
+final class UnrecordedPolicy {
+
+  /** Clocks that are synchronized differ by less. */
+  private static final Duration USUAL_SKEW = Duration.ofMillis(500);
+
+  private final JobSchedule schedule;
+  private final Duration hold;
+  private final Consumer<JobEvent> events;
+  private final CronJob cron;
+  private final IntervalJob interval;
+
+  /** The firings that were left to another leader, which would still hold its lease for them. */
+  private final Deque<Instant> leftToOther = new ArrayDeque<>();
+
+  private boolean leads;
+  private long heldUntilNanos;
+
+  UnrecordedPolicy(
+      JobSchedule schedule,
+      boolean overlaps,
+      JobSettings settings,
+      Consumer<JobEvent> events,
+      JobTime start) {
+    this.schedule = schedule;
+    this.hold = settings.reservation();
+    this.events = events;
+    this.cron = new CronJob(TimeUnit.NANOSECONDS.convert(settings.maxClockSkew()), start.nanos());
+    this.interval = new IntervalJob(overlaps);
+    this.heldUntilNanos = start.nanos();
+  }
+
+  void observe(long token, boolean otherLeads, JobTime now) {
+    leads = token != CronJob.NO_TOKEN;
+    cron.observe(token, otherLeads, now.nanos());
+    while (!leftToOther.isEmpty()
+        && leftToOther.element().plus(hold).minus(USUAL_SKEW).isBefore(now.wall())) {
+      leftToOther.remove();
+    }
+    if (leads && !leftToOther.isEmpty()) {
+      // J3: a leader that stops cannot report the firings of its drain, so its successor does.
+      events.accept(
+          new JobEvent.Missed(
+              leftToOther.getFirst(),
+              leftToOther.getLast(),
+              leftToOther.size(),
+              "the leader changed right afterwards, and the job has no record; only a leader that then crashed can have run it"));
+      leftToOther.clear();
+    }
+  }
+
+  /** Returns whether a firing of the timer runs. */
+  boolean fire(Instant due, boolean otherLeads, JobTime now) {
+    if (schedule.countsFromStart()) {
+      return interval.fire(leads);
+    }
+    long lateNanos = Math.max(0, Duration.between(due, now.wall()).toNanos());
+    CronJob.Decision decision = cron.fire(now.nanos() - lateNanos, now.nanos());
+    if (decision instanceof CronJob.Decision.Run run) {
+      heldUntilNanos = now.nanos() + run.holdNanos();
+      return true;
+    } else if (decision instanceof CronJob.Decision.Miss miss) {
+      events.accept(new JobEvent.MissedUnrecorded(due, cron.missed(), miss.warns()));
+    } else if (schedule.isShared() && (otherLeads || leads)) {
+      leftToOther.add(due);
+    }
+    return false;
+  }
+
+  /**
+   * The record decides a firing. J1 still owes the first one if the store turns out to be missing.
+   */
+  void leaveToRecord() {
+    if (schedule.countsFromStart()) {
+      interval.fire(false);
+    }
+  }
+
+  /** A firing of this leader did not begin, and no record remembers it. */
+  void lose(Instant first, Instant last, int count) {
+    if (schedule.countsFromStart()) {
+      interval.oweAgain();
+    } else {
+      events.accept(
+          new JobEvent.Missed(
+              first, last, count, "it could not begin then, and no record lets it catch up"));
+    }
+  }
+
+  boolean wantsFiring() {
+    return leads && interval.isOwed();
+  }
+
+  boolean catchUp(long untilNextNanos) {
+    return interval.catchUp(leads, untilNextNanos);
+  }
+
+  void end(JobRequest request) {
+    if (request.origin == JobRequest.Origin.CATCH_UP) {
+      interval.caughtUp();
+    }
+  }
+
+  /** J2: returns for how much longer a hand-over waits. */
+  long holdNanos(JobTime now) {
+    return heldUntilNanos - now.nanos();
+  }
+}

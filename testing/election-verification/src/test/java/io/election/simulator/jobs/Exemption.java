@@ -1,0 +1,28 @@
+package io.election.simulator.jobs;
+
+/**
+ * All exemptions from the invariants of {@link JobLedger}. Each is a limit that the manual states.
+ */
+enum Exemption {
+  /** From Alone: the run was frozen or cut off beyond its ttl. */
+  ISOLATED("frozen or cut off beyond its ttl can overlap the next one"),
+  /** From Alone, and from Fenced until the next run: an operator has abandoned the run. */
+  FREED("until its next renewal or the next run"),
+  /** From all but Truthful and Live: a restore or a reset has erased the run or the plan. */
+  RESTORED("A restore or a reset of the record"),
+  /**
+   * From all but Live: the store has refused the replica since its start, and in this leadership.
+   */
+  REFUSED("knows neither their pauses nor their claims"),
+  /** From Paused, for one ttl: the job fires more than once a second. */
+  FREQUENT("a pause stops it within a ttl"),
+  /** From Accounted, and from Fenced until the next fenced run: {@code runOnce} has no leader. */
+  RUN_ONCE("Nobody reports a due time for which no replica calls it");
+
+  /** Stands in {@code docs/integration/scheduled-jobs.md}. */
+  final String sentence;
+
+  Exemption(String sentence) {
+    this.sentence = sentence;
+  }
+}

@@ -1,0 +1,92 @@
+package io.election.simulator.jobs;
+
+import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A job as the simulated application declares it.
+ *
+ * @param ledger names the job as its user thinks of it, whatever its id is
+ * @param period of its timer, in milliseconds
+ */
+record JobPlan(String ledger, JobSpec spec, long period) {
+
+  static JobPlan of(String name, JobSchedule schedule, long period) {
+    return new JobPlan(
+        name,
+        new JobSpec(name, "", name, "", schedule, JobSpec.USUAL_CATCH_UP, 0, false, true),
+        period);
+  }
+
+  static JobPlan cron(String name, long period) {
+    return cron(name, period, 0);
+  }
+
+  static JobPlan cron(String name, long period, long offset) {
+    return of(
+        name,
+        new JobSchedule.Cron(
+            "every " + period + " from " + offset,
+            time ->
+                Optional.of(
+                    Instant.ofEpochMilli(after(time.toEpochMilli() - offset, period) + offset))),
+        period);
+  }
+
+  static JobPlan rate(String name, long period) {
+    return of(
+        name, new JobSchedule.Interval(Duration.ofMillis(period), false, Duration.ZERO), period);
+  }
+
+  static long after(long millis, long period) {
+    return (Math.floorDiv(millis, period) + 1) * period;
+  }
+
+  JobPlan with(Duration catchUp, int retries, boolean overlap) {
+    return new JobPlan(
+        ledger,
+        new JobSpec(
+            spec.method(),
+            "",
+            spec.name(),
+            spec.qualifier(),
+            spec.schedule(),
+            catchUp,
+            retries,
+            overlap,
+            true),
+        period);
+  }
+
+  JobPlan retrying() {
+    return with(spec.catchUp(), 1, spec.mayOverlap());
+  }
+
+  /** Makes it a schedule or a bean of a method. */
+  JobPlan as(String method, String qualifier) {
+    return new JobPlan(
+        ledger,
+        new JobSpec(
+            method,
+            "",
+            method,
+            qualifier,
+            spec.schedule(),
+            spec.catchUp(),
+            spec.retries(),
+            spec.mayOverlap(),
+            true),
+        period);
+  }
+
+  boolean isRunOnce() {
+    return spec.schedule().equals(JobSchedule.Stated.RUN_ONCE);
+  }
+
+  String id() {
+    return spec.in("shop").id();
+  }
+}

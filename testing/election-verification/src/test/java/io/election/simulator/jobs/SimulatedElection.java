@@ -1,0 +1,156 @@
+package io.election.simulator.jobs;
+
+import io.election.api.Election;
+import io.election.api.ElectionEvent;
+import io.election.api.Leader;
+import io.election.api.LeaderChanged;
+import io.election.api.LeaderTask;
+import io.election.api.Leadership;
+import io.election.api.Registration;
+import io.election.api.Role;
+import io.election.api.internal.LeaderMarks;
+import io.election.tasks.LeaderCalls;
+import io.election.tasks.LeadershipView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+
+/** One replica's side of the ideal election. A hand-over waits for the product's own holds. */
+final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMarks {
+
+  static final long DRAIN_TIMEOUT = 25_000;
+
+  /** Lets a hand-over begin inside the product's code, just before that takes a hold. */
+  boolean drainsBeforeNextHold;
+
+  /** The latest token that was given up after a complete drain. */
+  long drainedToken;
+
+  private final JobWorld world;
+  private final JobReplica replica;
+  private final LeaderCalls calls = new LeaderCalls();
+  private final List<Consumer<? super ElectionEvent>> listeners = new ArrayList<>();
+  private long drainingToken;
+  private long reservedUntil;
+
+  private final LeadershipView view =
+      new LeadershipView() {
+        @Override
+        public LeadershipView.Glance glance() {
+          return new LeadershipView.Glance(world.token, 1, isLeader(), 0);
+        }
+
+        @Override
+        public boolean covers(long term) {
+          return holds() && world.token == term;
+        }
+      };
+
+  SimulatedElection(JobWorld world, JobReplica replica) {
+    this.world = world;
+    this.replica = replica;
+  }
+
+  boolean holds() {
+    return replica.equals(world.holder);
+  }
+
+  @Override
+  public boolean isLeader() {
+    return holds() && drainingToken != world.token;
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return view.leadership();
+  }
+
+  @Override
+  public Optional<Leader> leader() {
+    return world.holder == null || (holds() && !isLeader())
+        ? Optional.empty()
+        : Optional.of(new Leader(world.holder.toString(), "", world.token, Instant.EPOCH));
+  }
+
+  @Override
+  public LeaderCalls leaderCalls() {
+    if (drainsBeforeNextHold) {
+      drainsBeforeNextHold = false;
+      handOver();
+    }
+    return calls;
+  }
+
+  void handOver() {
+    if (isLeader()) {
+      drainingToken = world.token;
+      changed();
+      awaitDrain(world.token, calls.ended(), world.now + DRAIN_TIMEOUT);
+    }
+  }
+
+  private void awaitDrain(long token, Future<?> drained, long deadline) {
+    if (!view.covers(token)) {
+      return;
+    } else if ((drained.isDone() || world.now >= deadline) && replica.isConnected()) {
+      drainedToken = drained.isDone() ? token : drainedToken;
+      world.reservedUntil = reservedUntil;
+      world.grant(null);
+    } else {
+      replica.process.later(50, () -> awaitDrain(token, drained, deadline));
+    }
+  }
+
+  void changed() {
+    replica.steadySince = world.now;
+    replica.process.later(
+        0,
+        () ->
+            List.copyOf(listeners)
+                .forEach(
+                    listener ->
+                        listener.accept(
+                            new LeaderChanged(
+                                0, leader(), world.token, Role.FOLLOWER, "", Instant.EPOCH))));
+  }
+
+  @Override
+  public Registration subscribe(Consumer<? super ElectionEvent> listener) {
+    listeners.add(listener);
+    changed();
+    return () -> listeners.remove(listener);
+  }
+
+  @Override
+  public Optional<Duration> sinceUnmarkedLeader(String name) {
+    return world.unmarkedUntil < 0
+        ? Optional.empty()
+        : Optional.of(Duration.ofMillis(world.now - world.unmarkedUntil));
+  }
+
+  @Override
+  public boolean reserve(String name, Duration time) {
+    reservedUntil = Math.max(reservedUntil, world.now + time.toMillis());
+    return true;
+  }
+
+  @Override
+  public Optional<Leadership> awaitLeadership(Duration timeout) {
+    throw new AssertionError("a job blocks on its election");
+  }
+
+  @Override
+  public CompletionStage<Leadership> whenLeader() {
+    throw new AssertionError("a job waits for its election");
+  }
+
+  @Override
+  public Registration runAsLeader(LeaderTask task, LeaderTask.OnFailure onFailure) {
+    throw new AssertionError("a job starts a leader task");
+  }
+}

@@ -1,0 +1,127 @@
+package io.election.simulator.jobs;
+
+import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.Firing;
+import io.election.tasks.internal.JobTimer;
+import io.election.tasks.internal.ScheduledJob;
+import io.election.tasks.internal.SingleFiring;
+import io.election.tasks.schedule.JobEvent;
+import io.election.tasks.schedule.JobSchedule;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The framework's side of one job: its timer, and the hop to the thread that claims and runs it.
+ */
+final class SimulatedTimer implements JobTimer {
+
+  final JobPlan plan;
+
+  /** Null for {@code runOnce}, which has a job for each firing. */
+  final ScheduledJob job;
+
+  private final JobReplica replica;
+  private final SimulatedProcess process;
+  private final JobLedger ledger;
+  private long due;
+  private boolean isDemanded;
+  private JobEvent.Started started;
+
+  SimulatedTimer(JobReplica replica, JobPlan plan) {
+    this.replica = replica;
+    this.process = replica.process;
+    this.plan = plan;
+    ledger = replica.world.ledger(plan.ledger());
+    replica.world.store.owners.put(plan.id(), ledger);
+    job =
+        plan.isRunOnce()
+            ? null
+            : replica.jobs.add(plan.spec(), () -> replica.election, this, this::hear);
+    JobSchedule schedule = plan.spec().schedule();
+    arm(
+        schedule.countsFromStart()
+            ? process.millis() + schedule.warmUp().toMillis()
+            : next(process.millis()));
+  }
+
+  private long next(long after) {
+    Instant next = plan.spec().schedule().after(Instant.ofEpochMilli(after));
+    return next == null ? JobPlan.after(after, plan.period()) : next.toEpochMilli();
+  }
+
+  /** Like Spring's, the timer counts on the monotonic clock from one firing to the next. */
+  private void arm(long time) {
+    due = time;
+    process.later(time - process.millis(), () -> replica.execute(this::fire));
+  }
+
+  private void fire(Runnable free) {
+    Instant fired =
+        plan.spec().schedule().countsFromStart() ? process.wall() : Instant.ofEpochMilli(due);
+    arm(next(Math.max(process.millis(), fired.toEpochMilli())));
+    if (job != null) {
+      carryOut(job.fire(fired, null), free);
+    } else {
+      ScheduledJob once = SingleFiring.open(replica.driver, plan.id(), this::hear);
+      carryOut(
+          once.fire(fired, null),
+          () -> {
+            once.close();
+            free.run();
+          });
+    }
+  }
+
+  @Override
+  public Instant nextFiring() {
+    return Instant.ofEpochMilli(due);
+  }
+
+  @Override
+  public Object method() {
+    return plan.spec().method();
+  }
+
+  @Override
+  public void demandFiring() {
+    if (!isDemanded) {
+      isDemanded = true;
+      replica.execute(
+          free -> {
+            isDemanded = false;
+            carryOut(job.fireOnDemand(), free);
+          });
+    }
+  }
+
+  private void carryOut(Optional<Firing> firing, Runnable free) {
+    firing.ifPresentOrElse(
+        passed -> process.later(replica.world.random.nextLong(2, 100), () -> claim(passed, free)),
+        free);
+  }
+
+  /** The checks run in a step of their own, since the future would swallow a violation. */
+  private void claim(Firing firing, Runnable free) {
+    long askedAt = replica.world.now;
+    CompletionStage<Optional<GuardedCall>> answer = firing.claim(plan.ledger());
+    answer.thenAccept(
+        call -> {
+          JobEvent.Started run = call.flatMap(GuardedCall::job).isPresent() ? started : null;
+          replica.world.after(
+              0,
+              () ->
+                  call.ifPresentOrElse(
+                      begun -> new JobRun(replica, plan, begun, run, askedAt, free).begin(), free));
+        });
+  }
+
+  private void hear(JobEvent event) {
+    if (event instanceof JobEvent.Started run) {
+      started = run;
+      replica.world.require(
+          run.lease().isValid(process.nanos()), "Alone: a run begins without a lease");
+    }
+    ledger.reported(replica, plan, event);
+  }
+}
