@@ -67,9 +67,9 @@ class OwedFiringTest extends JobStage {
     JobReplica only = replica(HOURLY);
     only.freeThreads = 1;
     only.occupyThread(640_000);
-    pass(5 * MINUTE);
+    pass(620_000);
     only.cutOff(5_500, true);
-    pass(6 * MINUTE);
+    pass(MINUTE);
     assertThat(dueTimes()).containsExactly(10_000L);
   }
 
@@ -184,14 +184,12 @@ class OwedFiringTest extends JobStage {
 
   @Test
   void handOverWaitsForAClaimThatRacesWithIt() {
-    JobReplica first = replica(HOURLY);
-    pass(9_000);
-    store.leastLatency = 200;
-    store.mostLatency = 201;
+    JobReplica first = replica(JobPlan.rate("job", 500));
     world.runUntil(10_001);
     first.election.drainsBeforeNextHold = true;
-    pass(MINUTE);
-    assertThat(job.runs).singleElement().matches(run -> run.call.token() == 2);
+    JobRun next = nextRun(5_000);
+    pass(4_000);
+    assertThat(world.token).isEqualTo(2).isEqualTo(next.call.token());
   }
 
   @Test
