@@ -1,5 +1,7 @@
 package io.election.engines;
 
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,8 @@ final class BootBuild {
     MEMBER,
     /** No database, but the backends for etcd and Kubernetes. */
     BACKENDS,
+    /** The classes in {@code release/applications} that were compiled against 0.3.0. */
+    RELEASED,
     /** Its build runs the starter's own tests. */
     TESTS
   }
@@ -63,8 +67,12 @@ final class BootBuild {
 
   /** Builds all variants in one run of Maven. */
   BootBuild(Path directory, List<Variant> variants) throws IOException, InterruptedException {
+    this(directory, new OutsideBuild(directory), variants);
+  }
+
+  /** The same with the Election that this build offers. */
+  BootBuild(Path directory, OutsideBuild build, List<Variant> variants) throws IOException {
     this.projects = directory.resolve("projects");
-    OutsideBuild build = new OutsideBuild(directory);
     for (Variant variant : variants) {
       write(variant, build.version());
     }
@@ -89,6 +97,18 @@ final class BootBuild {
 
   private void write(Variant variant, String ourVersion) throws IOException {
     Path project = projects.resolve(variant.name());
+    if (variant.kind() == Kind.RELEASED) {
+      Path jar = OutsideBuild.ROOT.resolve("release/applications/9a6932b7/application.jar");
+      LoggedProcess.run(
+          Files.createDirectories(project.resolve("target/classes")),
+          List.of(LocalHost.jdk("jar"), "xf", jar.toString()));
+    } else {
+      copySources(variant, project);
+    }
+    writePom(variant, project, ourVersion);
+  }
+
+  private static void copySources(Variant variant, Path project) throws IOException {
     String job =
         switch (variant.kind()) {
           case BASELINE -> "UnguardedJob.java";
@@ -110,6 +130,10 @@ final class BootBuild {
       copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources"));
       copy(SOURCES.resolve("V1__fence.sql"), project.resolve("src/main/resources/db/migration"));
     }
+  }
+
+  private static void writePom(Variant variant, Path project, String ourVersion)
+      throws IOException {
     Files.writeString(
         project.resolve("pom.xml"),
         Files.readString(SOURCES.resolve("pom.xml"))
@@ -167,6 +191,12 @@ final class BootBuild {
           case LIQUIBASE ->
               List.of(isBoot3 ? "org.liquibase:liquibase-core" : starter + "-liquibase");
           case JMS -> List.of(starter + "-activemq", "org.apache.activemq:activemq-broker");
+          case RELEASED ->
+              List.of(
+                  starter + (isBoot3 ? "-web" : "-webmvc"),
+                  starter + "-actuator",
+                  starter + "-activemq",
+                  "org.apache.activemq:activemq-broker");
           case RABBIT -> List.of(starter + (isBoot3 ? "-amqp" : "-rabbitmq"));
           case KAFKA ->
               isBoot3

@@ -13,7 +13,7 @@ import java.util.Map;
 /** As much of Kubernetes' API as one client needs to keep Leases in the namespace {@code shop}. */
 final class LeaseApi implements AutoCloseable {
 
-  private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/shop/leases";
+  static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/shop/leases";
 
   private final ObjectMapper json = new ObjectMapper();
   private final Map<String, ObjectNode> leases = new HashMap<>();
