@@ -179,6 +179,17 @@ class FenceFreezeIT {
         }
       }
     }
+    writePom(project, pom, artifacts);
+    OutsideBuild build =
+        kind.equals("quarkus")
+            ? new OutsideBuild(project, OutsideBuild.ROOT)
+            : new OutsideBuild(project);
+    build.run(project, "-Delection.version=" + build.version(), "package");
+    return project.resolve("target");
+  }
+
+  /** Writes a POM with these further dependencies. */
+  static void writePom(Path project, String pom, String... artifacts) throws IOException {
     StringBuilder dependencies = new StringBuilder();
     for (String artifact : artifacts) {
       String[] parts = artifact.split(":", -1);
@@ -192,11 +203,5 @@ class FenceFreezeIT {
     Files.writeString(
         project.resolve("pom.xml"),
         new StringBuilder(pom).insert(pom.indexOf("</dependencies>"), dependencies));
-    OutsideBuild build =
-        kind.equals("quarkus")
-            ? new OutsideBuild(project, OutsideBuild.ROOT)
-            : new OutsideBuild(project);
-    build.run(project, "-Delection.version=" + build.version(), "package");
-    return project.resolve("target");
   }
 }
