@@ -270,7 +270,8 @@ public final class LeasedElections implements BackendElections, WatchableElectio
 
   /**
    * Returns whether the current {@link #trouble} is {@linkplain LeaseException#permanent
-   * permanent}. A health check should then be down. Never blocks.
+   * permanent}, or the server has not answered since an {@link Error} in this client. A health
+   * check should then be down. Never blocks.
    */
   public boolean hasPermanentFault() {
     return keeper.hasPermanentFault();

@@ -6,6 +6,7 @@ import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.Survival;
 import io.election.engine.loop.Container;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -76,11 +77,13 @@ final class EventDispatcher {
       told.complete(null);
     }
     execute(
-        () -> {
-          remember(event);
-          subscriptions.forEach(subscription -> subscription.tell(event));
-          told.complete(null);
-        });
+        Survival.ofStep(
+            LOG,
+            () -> {
+              remember(event);
+              subscriptions.forEach(subscription -> subscription.tellOnce(event, told));
+              told.complete(null);
+            }));
     return told;
   }
 
@@ -106,9 +109,9 @@ final class EventDispatcher {
         new Subscription(lastNumber.incrementAndGet(), Objects.requireNonNull(listener));
     execute(
         () -> {
-          subscription.tell(lastLeaderChange);
+          subscription.tell(lastLeaderChange, null);
           if (leadership != null) {
-            subscription.tell(leadership);
+            subscription.tell(leadership, null);
           }
           subscription.enter();
         });
@@ -136,6 +139,9 @@ final class EventDispatcher {
     private final Consumer<? super ElectionEvent> listener;
     private volatile boolean closed;
 
+    /** Identifies the latest dispatch that has reached the listener. */
+    private @Nullable Object reached;
+
     private Subscription(long number, Consumer<? super ElectionEvent> listener) {
       this.number = number;
       this.listener = listener;
@@ -148,15 +154,31 @@ final class EventDispatcher {
       }
     }
 
-    private void tell(ElectionEvent event) {
+    /** A dispatch is repeated if memory runs out, but calls no listener twice. */
+    private void tellOnce(ElectionEvent event, Object dispatch) {
+      if (!dispatch.equals(reached)) {
+        tell(event, dispatch);
+      }
+    }
+
+    private void tell(ElectionEvent event, @Nullable Object dispatch) {
       if (closed) {
         return;
       }
       hanging.callBegins(listener, event);
       Registration work = HeldUp.begin(EventDispatcher.this::listenerWaits);
       try {
-        container.run(() -> listener.accept(event));
+        container.run(
+            () -> {
+              reached = dispatch;
+              listener.accept(event);
+            });
       } catch (Throwable failure) {
+        if (failure instanceof OutOfMemoryError full
+            && dispatch != null
+            && !dispatch.equals(reached)) {
+          throw full;
+        }
         failures.add(
             String.format(
                 Locale.ROOT, "listener %s failed on %s", listener.getClass().getName(), event),

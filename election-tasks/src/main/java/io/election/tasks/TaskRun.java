@@ -75,6 +75,9 @@ final class TaskRun {
   private void run() {
     try (Registration work = HeldUp.begin(this::waitsForHandOver)) {
       container.run(this::runTask);
+    } catch (Error notBegun) {
+      // Otherwise the task would count as returned, and the leader would go on without it.
+      fail(notBegun);
     } finally {
       end();
       whenOver.run();

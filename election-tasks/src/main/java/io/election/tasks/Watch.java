@@ -2,9 +2,12 @@ package io.election.tasks;
 
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.Survival;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -18,12 +21,17 @@ final class Watch implements AutoCloseable {
   /** The answer of a duty that nothing but news can make due. */
   static final long ON_NEWS = Long.MAX_VALUE;
 
+  private static final long AFTER_FAULT_NANOS = 100_000_000;
+
   private static final Logger LOG = QueuedLogger.create();
 
   private final LongSupplier clock;
   private final List<Duty> duties = new CopyOnWriteArrayList<>();
   private final Thread thread;
   private volatile boolean closed;
+
+  /** The duties whose latest look failed. Of the watch's thread alone. */
+  private final Set<Duty> failing = new HashSet<>();
 
   /** Something to look after. */
   @FunctionalInterface
@@ -39,7 +47,7 @@ final class Watch implements AutoCloseable {
 
   Watch(String name, LongSupplier clock) {
     this.clock = clock;
-    this.thread = DaemonThreads.named("election-watch-" + name, this::run);
+    this.thread = DaemonThreads.named("election-watch-" + name, Survival.ofLoop(LOG, this::run));
   }
 
   /** Begins to look. To be called once. */
@@ -72,13 +80,17 @@ final class Watch implements AutoCloseable {
     }
   }
 
-  private static long look(Duty duty) {
+  private long look(Duty duty) {
     try {
-      return duty.look();
+      long next = duty.look();
+      failing.remove(duty);
+      return next;
     } catch (RuntimeException | Error fault) {
-      // Tasks must be interrupted in time whatever else is wrong: the next news brings a next look.
-      LOG.log(Level.ERROR, "the watchdog of listeners and tasks failed", fault);
-      return ON_NEWS;
+      // Tasks must be interrupted in time whatever else is wrong, and no news may come before.
+      if (failing.add(duty)) {
+        LOG.log(Level.ERROR, "the watchdog of listeners and tasks failed", fault);
+      }
+      return clock.getAsLong() + AFTER_FAULT_NANOS;
     }
   }
 

@@ -205,6 +205,11 @@ final class EtcdConnection implements Etcd {
     if (isClosed) {
       throw new LeaseException("the connection to etcd is closed", null);
     }
+    if (threads != null && threads.network().isShuttingDown()) {
+      // Netty ends its thread for good after an Error (rule S5). The other threads end when idle.
+      threads = null;
+      List.copyOf(members.values()).forEach(this::drop);
+    }
     for (Map.Entry<Integer, EtcdMember> member : members.entrySet()) {
       if (member.getValue().isReady()) {
         current = member.getKey();

@@ -2,6 +2,7 @@ package io.election.api.file;
 
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.Survival;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -173,7 +174,9 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
     synchronized (READER) {
       if (!isClosed) {
         READER.setKeepAliveTime(2 * PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-        nextPoll = READER.schedule(() -> pollAgain(self), PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        nextPoll =
+            READER.schedule(
+                Survival.ofStep(null, () -> pollAgain(self)), PERIOD_MILLIS, TimeUnit.MILLISECONDS);
       }
     }
   }
@@ -182,22 +185,41 @@ public final class Reloading<T> implements Supplier<T>, AutoCloseable {
   private static void pollAgain(WeakReference<Reloading<?>> reference) {
     Reloading<?> credential = reference.get();
     if (credential != null) {
+      boolean isRepeated = false;
       try {
         credential.poll();
+      } catch (OutOfMemoryError full) {
+        isRepeated = true;
+        throw full;
       } finally {
-        credential.schedule(reference);
+        if (!isRepeated) {
+          credential.schedule(reference);
+        }
       }
     }
   }
 
   /** The thread ends when it has no files, so it does not keep an undeployed application alive. */
   private static ScheduledThreadPoolExecutor reader() {
-    ScheduledThreadPoolExecutor reader =
-        new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("election-credentials"));
+    ScheduledThreadPoolExecutor reader = new ScheduledThreadPoolExecutor(1, Reloading::newThread);
     reader.setKeepAliveTime(2 * PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     reader.setRemoveOnCancelPolicy(true);
     reader.allowCoreThreadTimeOut(true);
     return reader;
+  }
+
+  /** With a full heap, an executor can lose its waiting thread and fail to start another. */
+  private static Thread newThread(Runnable worker) {
+    Runnable replace = Survival.ofStep(null, READER::prestartCoreThread);
+    return DaemonThreads.named(
+        "election-credentials",
+        () -> {
+          try {
+            worker.run();
+          } catch (OutOfMemoryError full) {
+            replace.run();
+          }
+        });
   }
 
   /** The content of a file, or why there is none. */

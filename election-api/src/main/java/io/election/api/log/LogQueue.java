@@ -1,6 +1,7 @@
 package io.election.api.log;
 
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.Survival;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,7 +109,8 @@ public final class LogQueue {
 
   /** Returns null at the limit of threads, which must not end the caller. The next line retries. */
   private @Nullable Thread startWriter() {
-    Thread thread = DaemonThreads.withoutInheritedValues("election-log", this::run);
+    Thread thread =
+        DaemonThreads.withoutInheritedValues("election-log", Survival.ofStep(null, this::run));
     try {
       starter.accept(thread);
       return thread;
@@ -172,7 +174,17 @@ public final class LogQueue {
   private void run() {
     Thread atExit = new Thread(this::flush, "election-log-flush");
     attempt(() -> Runtime.getRuntime().addShutdownHook(atExit));
-    for (Line line = next(); line != null; line = next()) {
+    try {
+      for (Line line = next(); line != null; line = next()) {
+        write(line);
+      }
+    } finally {
+      attempt(() -> Runtime.getRuntime().removeShutdownHook(atExit));
+    }
+  }
+
+  private void write(Line line) {
+    try {
       long missing = line.droppedBefore();
       if (missing > 0) {
         attempt(() -> reporter.accept(missing));
@@ -181,9 +193,9 @@ public final class LogQueue {
       for (Runnable write = nextNested(); write != null; write = nextNested()) {
         attempt(write);
       }
+    } finally {
       finish(line);
     }
-    attempt(() -> Runtime.getRuntime().removeShutdownHook(atExit));
   }
 
   private static void attempt(Runnable action) {

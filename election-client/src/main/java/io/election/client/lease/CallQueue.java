@@ -165,6 +165,13 @@ final class CallQueue<K> {
     return remaining;
   }
 
+  /** Lets every key wait again, as if no call were under way. */
+  void forgetCalls() {
+    calls = 0;
+    underWay.clear();
+    waiting.addAll(entries.values());
+  }
+
   /** The number of keys whose latest call failed. */
   int failing() {
     return failures.size();

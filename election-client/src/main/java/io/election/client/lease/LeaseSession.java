@@ -234,6 +234,23 @@ public final class LeaseSession implements Leases {
     return List.copyOf(calls);
   }
 
+  /**
+   * Stops waiting for answers, and asks about every name again (rule S5). No earlier call may still
+   * be running, or be answered later.
+   */
+  public void forgetCalls() {
+    underWay.clear();
+    List.of(schedule.acquisitions, schedule.renewals, schedule.releases)
+        .forEach(CallQueue::forgetCalls);
+    nextLapseNanos = Long.MIN_VALUE;
+    desires.forEach(
+        (name, desire) -> {
+          boolean isHeld = desire.grant != null;
+          (isHeld ? schedule.acquisitions : schedule.renewals).remove(name);
+          (isHeld ? schedule.renewals : schedule.acquisitions).schedule(name, Long.MIN_VALUE);
+        });
+  }
+
   /** When {@link #next} is to be asked again, whatever arrives until then. */
   public long wakeUpAtNanos() {
     if (isHinted) {

@@ -223,6 +223,17 @@ public final class ClientSession implements Leases {
     changes.add(new Change.Refused(name, reason));
   }
 
+  /**
+   * Stops waiting for answers, after an error that may have lost operations or events. The session
+   * stays silent until its lease ends, as in a cut, and then attaches anew (rule S5).
+   */
+  public void forgetRequests() {
+    underWay = 0;
+    if (incarnation != 0) {
+      notBeforeNanos = leaseEndNanos;
+    }
+  }
+
   /** At most a second, so that a long ttl does not prolong a short outage. */
   private void pause(long nowNanos) {
     notBeforeNanos = nowNanos + Math.min(ttlMillis * 1_000_000 / 20, 1_000_000_000);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,6 +150,26 @@ public final class ClientStates<E> {
     List<ClientEffect<E>> taken = effects;
     effects = new ArrayList<>();
     return taken;
+  }
+
+  /**
+   * Makes up for changes of the session that were lost in an error (rule S5).
+   *
+   * @param heldToken the token with which the session holds a name; 0 if it does not
+   */
+  public void repair(ToLongFunction<String> heldToken, long now) {
+    catchUp(now);
+    for (Seat seat : seats.values()) {
+      long held = heldToken.applyAsLong(seat.name);
+      if ((seat.isHeld || seat.state == State.LEADING) && held != seat.token) {
+        seat.lost(LossReason.LOST_MAJORITY);
+      }
+      if (held != 0) {
+        seat.acquired(held);
+      } else if (seat.state == State.STANDING) {
+        leases.want(seat.name, now);
+      }
+    }
   }
 
   private void catchUp(long now) {

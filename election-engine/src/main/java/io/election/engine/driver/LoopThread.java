@@ -1,6 +1,8 @@
 package io.election.engine.driver;
 
+import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.Survival;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,7 +19,7 @@ final class LoopThread {
 
   private final MachineDriver driver;
   private final LongSupplier clock;
-  private final Consumer<@Nullable Throwable> whenEnded;
+  private final Runnable end;
   private final Thread thread;
   private final ReentrantLock turn = new ReentrantLock();
   private volatile Thread turning;
@@ -39,7 +41,8 @@ final class LoopThread {
       Consumer<@Nullable Throwable> whenEnded) {
     this.driver = driver;
     this.clock = clock;
-    this.whenEnded = whenEnded;
+    // S5: the end turns the node unhealthy, so a full heap must not prevent it.
+    this.end = Survival.ofStep(QueuedLogger.create(), () -> whenEnded.accept(fault));
     this.thread = DaemonThreads.named(name, this::run);
     this.turning = thread;
   }
@@ -100,12 +103,20 @@ final class LoopThread {
   }
 
   private void run() {
-    for (boolean goesOn = takeTurn(true); goesOn; goesOn = takeTurn(false)) {
-      LockSupport.parkNanos(this, sleepsUntilNanos - clock.getAsLong());
-      // An interrupted thread would never park again.
-      Thread.interrupted();
+    try {
+      for (boolean goesOn = takeTurn(true); goesOn; goesOn = takeTurn(false)) {
+        LockSupport.parkNanos(this, sleepsUntilNanos - clock.getAsLong());
+        // An interrupted thread would never park again.
+        Thread.interrupted();
+      }
+    } catch (Error betweenTurns) {
+      fault = betweenTurns;
     }
-    whenEnded.accept(fault);
+    // After an error between turns, a delivering thread may still be in one.
+    while (turn.isLocked()) {
+      LockSupport.parkNanos(1_000_000);
+    }
+    end.run();
   }
 
   /** Returns false after the last turn. The thread then counts as late, so nobody takes another. */

@@ -1,6 +1,7 @@
 package io.election.engine.driver;
 
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.Survival;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -61,7 +62,9 @@ final class LoopWatchdog implements AutoCloseable {
     this.shown = shown;
     this.meter = meter;
     this.betweenLooks = limit.dividedBy(LOOKS_UNTIL_ALARM);
-    this.thread = DaemonThreads.named("election-watchdog-" + environment.name(), this::run);
+    this.thread =
+        DaemonThreads.named(
+            "election-watchdog-" + environment.name(), Survival.ofLoop(log, this::run));
   }
 
   void start() {

@@ -1,8 +1,10 @@
 package io.election.engine.driver;
 
+import io.election.api.log.QueuedLogger;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
+import io.election.api.thread.Survival;
 import io.election.engine.Input;
 import io.election.tasks.Worker;
 import java.util.concurrent.RejectedExecutionException;
@@ -12,6 +14,8 @@ import java.util.function.Consumer;
  * Writes to the store on a thread of its own, so that a slow disk holds up no heartbeat (rule S3).
  */
 final class StoreWriter implements AutoCloseable {
+
+  private static final System.Logger LOG = QueuedLogger.create();
 
   private final ElectionStore store;
   private final Consumer<Input> outcome;
@@ -25,7 +29,7 @@ final class StoreWriter implements AutoCloseable {
 
   void write(PersistentState state) {
     try {
-      worker.execute(() -> outcome.accept(save(state)));
+      worker.execute(Survival.ofStep(LOG, () -> outcome.accept(save(state))));
     } catch (RejectedExecutionException closed) {
       outcome.accept(new Input.StoreFailed(state, "the node is stopping"));
     }

@@ -1,46 +1,44 @@
 package io.election.member.runtime;
 
+import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import io.election.api.thread.Survival;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs a watcher's look once a second on a thread of its own. An executor would silently end the
- * watcher at its first exception; this logs the first of a series and goes on.
- */
-final class RepeatedLook implements AutoCloseable {
+/** Runs a watcher's look once a second on a thread of its own, also after a failure. */
+public final class RepeatedLook implements AutoCloseable {
 
-  private final String name;
   private final Runnable look;
-  private final ScheduledExecutorService looks;
-  private boolean isFailing;
+  private final Thread thread;
+  private volatile boolean isClosed;
 
-  RepeatedLook(String name, Runnable look) {
-    this.name = name;
+  public RepeatedLook(String name, Runnable look) {
     this.look = look;
-    this.looks = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(name));
+    this.thread = DaemonThreads.named(name, Survival.ofLoop(QueuedLogger.create(), this::run));
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // It never fails, and close() ends it.
-  void start() {
-    looks.scheduleWithFixedDelay(this::lookOnce, 1, 1, TimeUnit.SECONDS);
+  public void start() {
+    thread.start();
   }
 
-  void lookOnce() {
-    try {
-      look.run();
-      isFailing = false;
-    } catch (RuntimeException | Error failure) {
-      if (!isFailing && !looks.isShutdown()) {
-        NodeLog.warn(failure, "%s failed, and tries again each second", name);
+  private void run() {
+    while (!isClosed) {
+      try {
+        TimeUnit.SECONDS.sleep(1);
+        look.run();
+      } catch (InterruptedException interrupted) {
+        // The flag tells a close from an interrupt that a look has left behind.
+      } catch (RuntimeException failure) {
+        if (!isClosed) {
+          throw failure;
+        }
       }
-      isFailing = true;
     }
   }
 
   @Override
   public void close() {
-    looks.shutdownNow();
+    isClosed = true;
+    thread.interrupt();
   }
 }

@@ -53,6 +53,8 @@ final class BootBuild {
     BACKENDS,
     /** The classes in {@code release/applications} that were compiled against 0.3.0. */
     RELEASED,
+    /** A database, all backends, and {@code FullHeap} as its job. */
+    HEAP,
     /** Its build runs the starter's own tests. */
     TESTS
   }
@@ -113,6 +115,7 @@ final class BootBuild {
         switch (variant.kind()) {
           case BASELINE -> "UnguardedJob.java";
           case WORKLOAD -> "Workload.java";
+          case HEAP -> "FullHeap.java";
           case JMS -> "listeners/JmsReceiver.java";
           case RABBIT -> "listeners/RabbitReceiver.java";
           case KAFKA -> "listeners/KafkaReceiver.java";
@@ -202,7 +205,8 @@ final class BootBuild {
               isBoot3
                   ? List.of("org.springframework.kafka:spring-kafka", "org.apache.kafka:kafka_2.13")
                   : List.of(starter + "-kafka");
-          case BACKENDS -> List.of("io.election:engine-etcd", "io.election:engine-kubernetes");
+          case BACKENDS, HEAP ->
+              List.of("io.election:engine-etcd", "io.election:engine-kubernetes");
           case TESTS ->
               List.of(
                   starter + "-test",

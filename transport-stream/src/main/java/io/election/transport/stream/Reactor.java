@@ -2,10 +2,12 @@ package io.election.transport.stream;
 
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.Survival;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.Queue;
@@ -59,7 +61,7 @@ final class Reactor implements AutoCloseable {
     } catch (IOException exhausted) {
       throw new UncheckedIOException(exhausted);
     }
-    thread = DaemonThreads.named(name, this::run);
+    thread = DaemonThreads.named(name, Survival.ofLoop(LOG, this::run));
     lookUps = pool(0, Integer.MAX_VALUE, new SynchronousQueue<>(), "-dns");
     handshakes = pool(1, 1, new LinkedBlockingQueue<>(), "-tls");
   }
@@ -135,13 +137,12 @@ final class Reactor implements AutoCloseable {
       while (!closed) {
         turn();
       }
-    } catch (IOException broken) {
+    } catch (IOException | ClosedSelectorException broken) {
       LOG.log(Level.ERROR, name + " has stopped, so this node cannot reach its peers", broken);
-    } finally {
-      // They fail the calls that were open.
-      runTasks();
-      release();
     }
+    // They fail the calls that were open.
+    runTasks();
+    release();
   }
 
   private void turn() throws IOException {
@@ -179,6 +180,9 @@ final class Reactor implements AutoCloseable {
   }
 
   private void release() {
+    if (!selector.isOpen()) {
+      return;
+    }
     try (selector) {
       for (SelectionKey key : selector.keys()) {
         key.channel().close();

@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +39,10 @@ public final class BackendKeeper extends LeaseKeeper {
 
   private volatile @Nullable String trouble;
   private volatile @Nullable String permanentCause;
+
+  /** An error may break a driver for good, by ending its thread or a class's initialization. */
+  private volatile boolean isUnansweredSinceError;
+
   private @Nullable CompletableFuture<Void> releasedAll;
   private boolean hasAnswers;
   private @Nullable String reported;
@@ -120,7 +123,8 @@ public final class BackendKeeper extends LeaseKeeper {
   /** Whether the current trouble is one that waiting does not end. For any thread. */
   public boolean hasPermanentFault() {
     String cause = permanentCause;
-    return cause != null && cause.equals(trouble);
+    String current = trouble;
+    return current != null && (isUnansweredSinceError || current.equals(cause));
   }
 
   @Override
@@ -198,11 +202,13 @@ public final class BackendKeeper extends LeaseKeeper {
   }
 
   private void make(Call call) {
-    try {
-      asking.execute(() -> execute(outcome(call)));
-    } catch (RejectedExecutionException | OutOfMemoryError noThread) {
-      execute(() -> failed(call, noThread));
-    }
+    request(() -> outcome(call), noThread -> failed(call, noThread));
+  }
+
+  @Override
+  void forgetRequests() {
+    isUnansweredSinceError = true;
+    session.forgetCalls();
   }
 
   /** Whatever happens, the session has to hear of it, or it would wait for ever. */
@@ -219,6 +225,8 @@ public final class BackendKeeper extends LeaseKeeper {
     String cause = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     if (failure instanceof LeaseException refusal && refusal.isPermanent()) {
       permanentCause = cause;
+    } else if (failure instanceof Error) {
+      isUnansweredSinceError = true;
     }
     synchronized (session) {
       call.failed(clock.getAsLong(), cause);
@@ -230,6 +238,7 @@ public final class BackendKeeper extends LeaseKeeper {
       answer.tell(clock.getAsLong());
     }
     hasAnswers = true;
+    isUnansweredSinceError = false;
     isAnsweredSinceReport = true;
   }
 }

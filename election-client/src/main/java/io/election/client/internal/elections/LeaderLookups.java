@@ -46,15 +46,25 @@ final class LeaderLookups {
       executor.execute(this::lookUpNext);
     } catch (RejectedExecutionException closedMeanwhile) {
       // A closed client follows no leader.
+    } catch (OutOfMemoryError noThread) {
+      synchronized (this) {
+        threads--;
+        // The elections ask again, which starts a thread only if they are not waiting.
+        waiting.clear();
+      }
     }
   }
 
   private void lookUpNext() {
-    LeasedElection next = take();
-    if (next != null) {
-      try {
+    boolean hasMore = true;
+    try {
+      LeasedElection next = take();
+      hasMore = next != null;
+      if (next != null) {
         lookup.accept(next);
-      } finally {
+      }
+    } finally {
+      if (hasMore) {
         start();
       }
     }

@@ -6,7 +6,9 @@ import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
+import io.election.api.named.Numbered;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.Survival;
 import io.election.client.participation.ClientEffect;
 import io.election.client.participation.ClientStates;
 import io.election.client.participation.Leases;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -41,7 +44,7 @@ import java.util.function.Supplier;
  */
 abstract class LeaseKeeper {
 
-  private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
+  private static final Duration REPAIR_INTERVAL = Duration.ofMillis(100);
 
   private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
@@ -76,6 +79,12 @@ abstract class LeaseKeeper {
   private volatile Consumer<? super String> troubleListener = cause -> {};
   private volatile boolean closed;
 
+  /** The requests whose outcomes are neither in the news nor lost. */
+  private final AtomicInteger openRequests = new AtomicInteger();
+
+  /** Whether an error may have lost a request, an answer or an effect. */
+  private volatile boolean needsRepair;
+
   // Of the keeper's thread alone.
   private long nextRiskNanos = Long.MAX_VALUE;
   private String lastWord = "";
@@ -94,7 +103,7 @@ abstract class LeaseKeeper {
     this.clock = clock;
     this.asking = asking;
     this.lookups = new LeaderLookups(asking, this::findLeader);
-    this.thread = DaemonThreads.named("election-client", this::run);
+    this.thread = DaemonThreads.named("election-client", Survival.ofLoop(LOG, this::run));
   }
 
   // What is known of leases. For any thread.
@@ -126,6 +135,12 @@ abstract class LeaseKeeper {
    * @return when there is more to do, if nothing happens before
    */
   abstract long exchange(boolean isSilent);
+
+  /**
+   * Makes the session stop waiting for answers. No request is open. The caller holds the session's
+   * lock.
+   */
+  abstract void forgetRequests();
 
   /** The level at which the beginning and the end of a leadership are logged. */
   abstract Level levelOfLeaderships();
@@ -175,14 +190,7 @@ abstract class LeaseKeeper {
 
   private void run() {
     while (!closed) {
-      long next;
-      try {
-        next = turn();
-      } catch (RuntimeException | Error fault) {
-        LOG.log(Level.ERROR, "internal error in a client of named elections; it continues", fault);
-        next = clock.getAsLong() + AFTER_FAULT.toNanos();
-      }
-      LockSupport.parkNanos(this, next - clock.getAsLong());
+      LockSupport.parkNanos(this, turn() - clock.getAsLong());
       // An interrupted thread would never park again.
       Thread.interrupted();
     }
@@ -199,6 +207,34 @@ abstract class LeaseKeeper {
   public void execute(Runnable task) {
     news.add(task);
     LockSupport.unpark(thread);
+  }
+
+  /**
+   * Makes a request on another thread, and handles its outcome on the keeper's.
+   *
+   * @param request blocks, and returns the handling of its outcome
+   * @param notSent handles the lack of a thread
+   */
+  final void request(Supplier<Runnable> request, Consumer<Throwable> notSent) {
+    Runnable task =
+        () -> {
+          try {
+            news.add(request.get());
+          } catch (RuntimeException | Error lost) {
+            needsRepair = true;
+            throw lost;
+          } finally {
+            openRequests.decrementAndGet();
+            LockSupport.unpark(thread);
+          }
+        };
+    openRequests.incrementAndGet();
+    try {
+      asking.execute(task);
+    } catch (RuntimeException | Error noThread) {
+      openRequests.decrementAndGet();
+      execute(() -> notSent.accept(noThread));
+    }
   }
 
   /** Whether the caller runs on the keeper's thread, as the listener for trouble does. */
@@ -263,10 +299,16 @@ abstract class LeaseKeeper {
   }
 
   private void step(LongConsumer input) {
-    synchronized (session) {
-      input.accept(clock.getAsLong());
+    try {
+      synchronized (session) {
+        input.accept(clock.getAsLong());
+      }
+    } catch (Error halfDone) {
+      needsRepair = true;
+      throw halfDone;
+    } finally {
+      LockSupport.unpark(thread);
     }
-    LockSupport.unpark(thread);
   }
 
   /** The leadership that this election shows at this instant. */
@@ -319,10 +361,62 @@ abstract class LeaseKeeper {
    * @return when there is more to do, if nothing happens before
    */
   long turn() {
+    try {
+      return needsRepair && !repair()
+          ? clock.getAsLong() + REPAIR_INTERVAL.toNanos()
+          : doWhatIsDue();
+    } catch (Error halfDone) {
+      needsRepair = true;
+      throw halfDone;
+    }
+  }
+
+  /**
+   * Brings the session, the states and the elections into line again (rule S5). An error can end
+   * any step halfway. No request is sent before the repair, so the leases run out if it keeps
+   * failing.
+   *
+   * @return false while a request is open, whose answer would not fit the repaired session
+   */
+  private boolean repair() {
+    boolean isQuiet = openRequests.get() == 0;
+    takeNews();
+    synchronized (session) {
+      if (isQuiet) {
+        forgetRequests();
+      }
+      participation.repair(this::heldToken, clock.getAsLong());
+    }
+    advance();
+    elections().forEach(this::tellMissedChange);
+    if (isQuiet) {
+      partitions.forgetRequests();
+      nextRiskNanos = clock.getAsLong();
+      needsRepair = false;
+    }
+    return isQuiet;
+  }
+
+  private void tellMissedChange(LeasedElection election) {
+    Glance glance = glance(election);
+    long told = election.toldToken();
+    if (told != Numbered.NONE && !(glance.leads() && glance.term() == told)) {
+      carryOut(new ClientEffect.Ended<>(election, told, LossReason.LOST_MAJORITY));
+    }
+    if (glance.leads() && glance.term() != told) {
+      carryOut(new ClientEffect.Began<>(election, glance.term()));
+    }
+  }
+
+  private void takeNews() {
     Runnable next;
     while ((next = news.poll()) != null) {
       next.run();
     }
+  }
+
+  private long doWhatIsDue() {
+    takeNews();
     advance();
     long listAtNanos = partitions.turn();
     boolean isSilent;

@@ -52,6 +52,7 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
   private volatile long lookedUpNanos = System.nanoTime() - KNOWLEDGE_NANOS;
   private volatile @Nullable Leader self;
   private long lastSequence;
+  private long toldToken = Numbered.NONE;
   private boolean isWarned;
   private CompletableFuture<Void> drain = new CompletableFuture<>();
 
@@ -188,6 +189,7 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
     work.changed(leaderChanged(leader, token, "this client was elected"));
     work.leadershipBegan(
         new LeadershipAcquired(++lastSequence, leadershipOf(token), Instant.now()));
+    toldToken = token;
     work.viewPublished();
   }
 
@@ -202,7 +204,13 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
         work.leadershipEnded(
             new LeadershipLost(++lastSequence, token, Role.FOLLOWER, reason, Instant.now()));
     work.changed(leaderChanged(null, token, "this client stepped down, " + reason));
+    toldToken = Numbered.NONE;
     return stopped;
+  }
+
+  /** The token of the leadership that the work was told of, until it was told of the end. */
+  long toldToken() {
+    return toldToken;
   }
 
   /** Its lease may run longer than before. */

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -116,11 +115,15 @@ final class PartitionGroups {
   private void list(LeasedPartitions group) {
     lists++;
     group.beginList();
-    try {
-      keeper.asking.execute(() -> end(outcome(group)));
-    } catch (RejectedExecutionException | OutOfMemoryError noThread) {
-      end(() -> group.listFailed(noThread.toString()));
-    }
+    keeper.request(
+        () -> ending(outcome(group)),
+        noThread -> ending(() -> group.listFailed(noThread.toString())).run());
+  }
+
+  /** Stops waiting for lists, of which none is open any more. On the keeper's thread. */
+  void forgetRequests() {
+    lists = 0;
+    groups.forEach(group -> group.listFailed("an answer was lost in an internal error"));
   }
 
   /** Whatever happens, the planner has to hear of it, or it would wait for ever. */
@@ -134,11 +137,10 @@ final class PartitionGroups {
     }
   }
 
-  private void end(Runnable outcome) {
-    keeper.execute(
-        () -> {
-          lists--;
-          outcome.run();
-        });
+  private Runnable ending(Runnable outcome) {
+    return () -> {
+      lists--;
+      outcome.run();
+    };
   }
 }

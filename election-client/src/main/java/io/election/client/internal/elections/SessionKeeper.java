@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -166,11 +165,12 @@ public final class SessionKeeper extends LeaseKeeper {
   }
 
   private void ask(Sent sent) {
-    try {
-      asking.execute(() -> execute(outcome(sent)));
-    } catch (RejectedExecutionException | OutOfMemoryError noThread) {
-      failed(sent, noThread);
-    }
+    request(() -> outcome(sent), noThread -> failed(sent, noThread));
+  }
+
+  @Override
+  void forgetRequests() {
+    session.forgetRequests();
   }
 
   /** Whatever happens, the session has to hear of it, or it would wait for ever. */
