@@ -25,6 +25,10 @@ public final class ClaimedRun {
   private final LongSupplier clock;
   private final Consumer<FenceStore> usedFences;
 
+  /** The job's last {@code mayWork()} was false, or it was interrupted since. */
+  private volatile boolean isToldToStop;
+
+  // An inner call or a transaction was refused: at any time, and the latest one.
   private volatile boolean wasRefused;
   private volatile boolean isRefused;
   private volatile boolean isAbandoned;
@@ -59,6 +63,17 @@ public final class ClaimedRun {
 
   /** Answers the job's own code, and remembers the answer. */
   boolean mayWork() {
+    boolean may = admits();
+    isToldToStop = !may;
+    return may;
+  }
+
+  void interrupted() {
+    isToldToStop = true;
+  }
+
+  /** Decides about an inner call. */
+  boolean admits() {
     if (!hasLease()) {
       refuse();
       return false;
@@ -67,8 +82,7 @@ public final class ClaimedRun {
     return true;
   }
 
-  /** Notes that the job's code was told to stop. */
-  void refuse() {
+  private void refuse() {
     wasRefused = true;
     isRefused = true;
   }
@@ -83,7 +97,7 @@ public final class ClaimedRun {
    * done only a part of its work.
    */
   boolean end(@Nullable Throwable failure) {
-    if (isRefused || (wasRefused && GuardedCall.refusalIn(failure) != null)) {
+    if (isToldToStop || isRefused || (wasRefused && GuardedCall.refusalIn(failure) != null)) {
       abandon();
     }
     hasEnded = true;
@@ -129,6 +143,7 @@ public final class ClaimedRun {
         } else if (!run.hasLease()) {
           checkLapsed(connection);
         }
+        run.isRefused = false;
       } catch (NotLeaderException refused) {
         run.refuse();
         throw refused;

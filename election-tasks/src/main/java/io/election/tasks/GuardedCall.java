@@ -109,7 +109,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
       this.leadership = isInner || isOfDelivery ? inherited : election.leadership().orElse(null);
       // J5: a claimed firing runs even if a drain has begun.
       this.leads =
-          run != null ? run.mayWork() : leadership != null && (!isInner || lasts(leadership));
+          run != null ? run.admits() : leadership != null && (!isInner || lasts(leadership));
     } else {
       // An application's test may stub isLeader() alone.
       this.leads = election.isLeader();
@@ -197,7 +197,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   private synchronized void interrupt() {
     if (thread != null) {
       if (run != null) {
-        run.refuse();
+        run.interrupted();
       }
       thread.interrupt();
     }

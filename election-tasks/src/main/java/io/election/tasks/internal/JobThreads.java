@@ -2,6 +2,7 @@ package io.election.tasks.internal;
 
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.api.thread.Survival;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -10,7 +11,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class JobThreads implements JobPlatform {
 
   private static final System.Logger LOG = QueuedLogger.create();
-  private static final long AFTER_FAILURE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final LongSupplier clock;
 
@@ -62,7 +60,8 @@ public final class JobThreads implements JobPlatform {
             whenDone.run();
           }
         };
-    callers.execute(task);
+    // With a full heap, even storing the failure can fail. Each call tolerates a repetition.
+    callers.execute(Survival.ofStep(null, task));
     return task;
   }
 
@@ -89,37 +88,20 @@ public final class JobThreads implements JobPlatform {
       notifyAll();
       if (!hasThread) {
         callers.setKeepAliveTime(10, TimeUnit.SECONDS);
-        DaemonThreads.withoutInheritedValues(name, this::run).start();
+        DaemonThreads.withoutInheritedValues(name, Survival.ofLoop(LOG, this::run)).start();
         hasThread = true;
       }
     }
 
-    /** No failure may end the thread, since it renews all runs. The handler needs no memory. */
     private void run() {
-      Throwable unreported = null;
-      long quietUntilNanos = System.nanoTime();
-      while (true) {
-        try {
-          if (unreported != null && System.nanoTime() - quietUntilNanos >= 0) {
-            log(
-                Level.ERROR,
-                "scheduled jobs could not be checked, and are checked again",
-                unreported);
-            quietUntilNanos = System.nanoTime() + QUIET_NANOS;
-            unreported = null;
-          }
-          if (!pause(step.getAsLong())) {
-            return;
-          }
-        } catch (Throwable failure) {
-          unreported = failure;
-          LockSupport.parkNanos(AFTER_FAILURE_NANOS);
-        }
-      }
+      long nanos;
+      do {
+        nanos = step.getAsLong();
+      } while (pause(nanos));
     }
 
     /** Returns false if the thread ends. */
-    private synchronized boolean pause(long nanos) throws InterruptedException {
+    private synchronized boolean pause(long nanos) {
       if (nanos == UNTIL_WOKEN && !isWoken) {
         callers.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
         hasThread = false;
@@ -127,7 +109,11 @@ public final class JobThreads implements JobPlatform {
       }
       long end = System.nanoTime() + nanos;
       while (!isWoken && end - System.nanoTime() > 0) {
-        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        try {
+          TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        } catch (InterruptedException ignored) {
+          // Only the end of its jobs ends this thread.
+        }
       }
       isWoken = false;
       return true;

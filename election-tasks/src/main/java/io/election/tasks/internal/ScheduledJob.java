@@ -289,6 +289,7 @@ public final class ScheduledJob implements AutoCloseable {
   }
 
   void claim(JobRequest request, Firing firing) {
+    bind();
     holdingDrains(
         job -> {
           firings.put(request, firing);
@@ -407,7 +408,7 @@ public final class ScheduledJob implements AutoCloseable {
     Election deciding = election;
     long token = source == null ? JobMachine.NO_ELECTION : CronJob.NO_TOKEN;
     boolean otherLeads = false;
-    if (deciding != null) {
+    if (deciding != null && !isClosed) {
       Leadership leadership = deciding.leadership().orElse(null);
       if (leadership != null) {
         latest = leadership;

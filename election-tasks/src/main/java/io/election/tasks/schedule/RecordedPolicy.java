@@ -35,6 +35,7 @@ final class RecordedPolicy {
   private final Retries retries;
   private final OverdueCheck overdue;
   private final Fencing fencing;
+  private final RecordDrafts drafts;
   private final Inheritance inheritance = new Inheritance();
 
   /** A write may be tried many times, and its reasons are reported once. */
@@ -64,6 +65,7 @@ final class RecordedPolicy {
     this.plan = new FiringPlan(spec, readiness, start);
     this.retries = new Retries(spec.retries());
     this.overdue = new OverdueCheck(spec, runner, view, plan, start);
+    this.drafts = new RecordDrafts(spec, runner, view, plan, retries, inheritance);
     this.fencing = new Fencing(runner, start);
   }
 
@@ -212,23 +214,7 @@ final class RecordedPolicy {
 
   /** Returns the due time that a request would claim now. */
   @Nullable Instant owedDue(JobRequest request) {
-    return due(planned(unreported -> {}), request);
-  }
-
-  private @Nullable Instant due(JobRecord record, JobRequest request) {
-    if (record.paused()) {
-      return null;
-    } else if (owesRetry(record)) {
-      return plan.isWarm(now) ? FiringPlan.lastDue(record) : null;
-    }
-    return plan.due(
-        record, request, state instanceof Idle ? now.since(view.seenNanos()) : Duration.ZERO, now);
-  }
-
-  private boolean owesRetry(JobRecord record) {
-    return record.claim() != null
-        && Retries.isUndecided(record.result())
-        && (state instanceof Leased leased ? leased.lease().awaitsRetry() : record.run() == null);
+    return drafts.due(state, drafts.planned(state, now, unreported -> {}), request, now);
   }
 
   /** J7: nothing up to this time is owed. */
@@ -345,11 +331,11 @@ final class RecordedPolicy {
     }
     JobRecord next = null;
     if (state instanceof Claiming claiming) {
-      next = finishClaim(claiming);
+      next = drafts.finishClaim(claiming, waiting != null, now);
     } else if (state instanceof Holding held) {
       next = hold(held.lease());
     } else if (state instanceof Lost lost && runOfOther() == null) {
-      next = showLost(lost.lease());
+      next = drafts.showLost(lost.lease(), leads(), now);
     } else if (leads()) {
       Claim unfenced = unfenced();
       if (unfenced != null) {
@@ -384,36 +370,6 @@ final class RecordedPolicy {
     return isOver ? record.claim() : null;
   }
 
-  /** Returns the stored record, with all that this replica has still to write about past runs. */
-  private JobRecord present(Consumer<JobEvent> reasons) {
-    JobRecord record = Objects.requireNonNullElseGet(view.record(), () -> plan.create(now));
-    if (!(state instanceof Leased leased)) {
-      return record.run() == null
-          ? retries.decide(inheritance.applyTo(record, now, reasons), now)
-          : record;
-    }
-    RunLease lease = leased.lease();
-    if (!lease.latest().equals(record.claim())) {
-      record =
-          plan.planAfter(record, lease.latest().due(), null)
-              .withRun(lease.latest(), record.run())
-              .withFlags(record.paused(), false);
-    }
-    Result result = lease.result();
-    if (result == null) {
-      return record;
-    }
-    record = record.withResult(result, lease.ended().wall());
-    record = lease.hasLatestEnded() ? retries.decide(record, now) : record;
-    return lease.isRunning()
-        ? record
-        : plan.planAfterRun(record, result.duration(), lease.ended().wall(), reasons);
-  }
-
-  private JobRecord planned(Consumer<JobEvent> reasons) {
-    return plan.update(present(reasons), now, reasons);
-  }
-
   /** Reports before the write, so that a crash or a lost answer cannot make a loss silent. */
   private void report(JobEvent event) {
     if (reported.add(event)) {
@@ -433,13 +389,15 @@ final class RecordedPolicy {
       leaveToCatchUp();
       return null;
     }
-    JobRecord record = planned(this::report);
+    JobRecord record = drafts.planned(state, now, this::report);
     JobRequest request = waiting;
-    Instant due = request == null ? null : due(record, request);
+    Instant due = request == null ? null : drafts.due(state, record, request, now);
     if (request == null || due == null) {
       refuse();
     } else if (method.admits(this, now)) {
-      return claim(record, due, request);
+      Claiming claiming = drafts.claim(state, record, due, request, token, now);
+      state = claiming;
+      return claiming.write().record();
     } else {
       waitsSinceNanos = now.nanos();
       leaveToCatchUp();
@@ -447,67 +405,14 @@ final class RecordedPolicy {
     return record.equals(view.record()) ? null : record;
   }
 
-  private JobRecord claim(JobRecord record, Instant due, JobRequest request) {
-    Claim last = record.claim();
-    boolean isRetry = owesRetry(record);
-    boolean hasFailed = record.result() != null && record.result().outcome() != Outcome.SUCCEEDED;
-    // A requested run makes up for a failed one, so it covers that run's time too.
-    boolean coversLast = isRetry || (record.runRequested() && hasFailed);
-    Claim claim =
-        new Claim(
-            due,
-            last == null ? null : coversLast ? last.previousDue() : last.due(),
-            last != null && isRetry ? last.attempt() + 1 : 1,
-            runner.name(),
-            tokenAfter(last),
-            now.wall());
-    RunLease lease =
-        state instanceof Leased leased
-            ? leased.lease()
-            : new RunLease(runner, claim, spec.mayOverlap(), now);
-    JobRecord next =
-        (isRetry ? record : plan.planAfter(record, due, request.nextDue).withFlags(false, false))
-            .withRun(claim, lease.toStore(false, now));
-    state =
-        new Claiming(lease, claim, record, new JobCall.Write(next, view.version(), now.nanos()));
-    return next;
-  }
-
-  /** Without an election the record counts. The clock keeps tokens rising if it is deleted. */
-  private long tokenAfter(@Nullable Claim last) {
-    return token != JobMachine.NO_ELECTION
-        ? token
-        : Math.max(now.wall().toEpochMilli(), last == null ? 1 : last.token() + 1);
-  }
-
-  /** J4: a claim is repeated until it is confirmed in time, or is taken back if nobody waits. */
-  private JobRecord finishClaim(Claiming sent) {
-    JobRecord record = view.record();
-    if (record == null || view.version().equals(sent.write().version())) {
-      // Either write keeps the first one from taking effect later.
-      return waiting != null ? sent.write().record() : sent.before();
-    } else if (waiting != null) {
-      return record;
-    }
-    JobRecord before = sent.before();
-    return before
-        .withRun(before.claim(), before.run() == null ? null : toStore(sent.lease()))
-        .withFlags(record.paused(), before.runRequested() || record.runRequested());
-  }
-
-  /** The id of a frequent job's lease stays, or an operator could hardly name it. */
-  private JobRecord.Run toStore(RunLease lease) {
-    return lease.toStore(lease.hasLatestEnded() && !spec.schedule().isFrequent(), now);
-  }
-
   /** J9: a run holds the job until it ends, whoever leads meanwhile. */
   private @Nullable JobRecord hold(RunLease lease) {
-    JobRecord record = present(this::report);
+    JobRecord record = drafts.present(state, now, this::report);
     if (!lease.isRunning() && (waiting != null || !keeps(lease))) {
       lease.expire(now);
       return record.withRun(lease.latest(), null);
     }
-    JobRecord.Run run = toStore(lease);
+    JobRecord.Run run = drafts.toStore(lease, now);
     boolean isStored = record.run() != null && record.run().id().equals(run.id());
     if (lease.needsRenewal(now) || !isStored) {
       return record.withRun(lease.latest(), run);
@@ -515,27 +420,12 @@ final class RecordedPolicy {
     return waiting == null ? null : claimOrPlan();
   }
 
-  /** J11: a leader that an abandoned run blocks shows it in the record, for an operator to free. */
-  private @Nullable JobRecord showLost(RunLease lease) {
-    JobRecord record = view.record();
-    if (record != null && leads() && lease.isRunning()) {
-      return lease.needsRenewal(now)
-          ? record.withRun(
-              Objects.requireNonNullElse(record.claim(), lease.latest()), lease.toStore(true, now))
-          : null;
-    } else if (record != null && lease.isIn(record)) {
-      lease.expire(now);
-      return record.withRun(record.claim(), null);
-    }
-    return null;
-  }
-
   /** J10: the leader abandons a run whose record it has seen unchanged for the run's ttl. */
   private @Nullable JobRecord abandon() {
     JobRecord record = Objects.requireNonNull(view.record());
     if (!view.hasExpired(Objects.requireNonNull(record.run()))) {
       waitsSinceNanos = now.nanos();
-      if (waiting != null && (canBeCaughtUp() || due(record, waiting) == null)) {
+      if (waiting != null && (canBeCaughtUp() || drafts.due(state, record, waiting, now) == null)) {
         refuse();
       }
       return null;
