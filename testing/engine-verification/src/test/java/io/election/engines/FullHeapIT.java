@@ -68,14 +68,14 @@ class FullHeapIT {
   }
 
   @Test
-  void clientOfEtcdGoesOnOrTurnsUnhealthy() throws IOException {
+  void clientOfEtcdGoesOn() throws IOException {
     try (EtcdServers etcd = Server.Etcd.started(1)) {
       start(
           "etcd",
           "election.schedule.store=none",
           "election.engine=etcd",
           "election.etcd.endpoints=" + etcd.addresses());
-      worksOrReports("cannot work with its server");
+      everythingGoesOn();
     }
   }
 
