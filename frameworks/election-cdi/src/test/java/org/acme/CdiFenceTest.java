@@ -1,15 +1,22 @@
 package org.acme;
 
+import static io.election.fixtures.servers.LocalHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.Fenced;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.NotLeaderException;
+import io.election.api.admin.ElectionAdmin;
 import io.election.cdi.ElectionExtension;
 import io.election.fixtures.LogLines;
+import io.election.layers.JobBackend;
 import io.election.test.FakeElection;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.concurrent.Asynchronous;
+import jakarta.enterprise.concurrent.Schedule;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
@@ -40,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.jboss.weld.environment.se.Weld;
@@ -171,6 +179,43 @@ class CdiFenceTest {
     assertThat(server.commits).isOne();
     writer.write(server::successorBegins);
     assertThat(server.commits).isEqualTo(2);
+  }
+
+  @Singleton
+  static class Job {
+    @Inject Writer writer;
+    @Inject ElectionAdmin admin;
+    @Inject JobBackend backend;
+
+    @Asynchronous(runAt = @Schedule(cron = "* * * * * *"))
+    @LeaderOnly
+    @Fenced
+    void run() {
+      String id = LeaderCall.current().job().orElseThrow();
+      writer.write(() -> {});
+      writer.write(() -> admin.abandon(id, backend.record(id).run().id()));
+    }
+  }
+
+  @Test
+  void scheduledRunCommitsUntilItIsAbandoned() {
+    SeContainer container =
+        deployments.start(
+            List.of(Server.class, Manager.class, Writer.class, Job.class, JobBackend.class),
+            "election.engine=own-jobs",
+            "election.client.ttl=1m",
+            "election.schedule.max-clock-skew=1ms");
+    Job job = container.select(Job.class).get();
+    AtomicReference<Throwable> failure = new AtomicReference<>();
+    await(
+        () -> {
+          failure.set(catchThrowable(job::run));
+          return failure.get() != null;
+        });
+    assertThat(failure.get())
+        .isInstanceOf(NotLeaderException.class)
+        .hasMessageContaining("was abandoned");
+    assertThat(container.select(Server.class).get().commits).isOne();
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.admin.ElectionAdmin;
 import io.election.layers.JobBackend;
 import io.election.layers.JobContract;
 import io.election.layers.JobWork;
@@ -88,6 +89,11 @@ class CdiJobContractTest extends JobContract {
     @LeaderOnly("monthly")
     @JobOptions(id = ID, catchUp = "always")
     void monthly() {}
+
+    @Schedule(dayOfMonth = "2nd Tue", timezone = "UTC", persistent = false)
+    @LeaderOnly("abandoned")
+    @JobOptions(id = ID, catchUp = "always")
+    void abandoned() {}
 
     @Timeout
     @LeaderOnly("created")
@@ -254,5 +260,16 @@ class CdiJobContractTest extends JobContract {
   void fieldsOfRunAtAreOneSchedule() {
     assertThat(record("fields").schedule())
         .isEqualTo("0 0 3,4 * MAY * UTC; 0 0 0 * * MONDAY Asia/Tokyo");
+  }
+
+  @Test
+  void serverDoesNotRetryAnAbandonedRun() {
+    Timer timer = EjbServer.timer(new ScheduleExpression().dayOfMonth("2nd Tue").timezone("UTC"));
+    Synchronization transaction = run("abandoned", timer);
+    bean(ElectionAdmin.class).abandon(record("abandoned").id(), record("abandoned").run().id());
+    transaction.afterCompletion(Status.STATUS_ROLLEDBACK);
+
+    timeOut("abandoned", timer).forEach(open -> open.afterCompletion(Status.STATUS_COMMITTED));
+    assertThat(runs("abandoned")).hasSize(1);
   }
 }

@@ -4,10 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Fence;
+import io.election.api.LeaderCall;
 import io.election.api.NotLeaderException;
+import io.election.api.internal.LeaderMarks;
+import io.election.api.internal.MemoryJobStore;
+import io.election.tasks.internal.JobDriver;
+import io.election.tasks.internal.JobThreads;
+import io.election.tasks.internal.SingleFiring;
+import io.election.tasks.schedule.JobRunner;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -172,5 +181,28 @@ abstract class FenceContract extends DatabaseTestBase {
     table.exclude("job:billing", 3);
     table.exclude("job:billing", 2);
     assertThatThrownBy(() -> fence.commit(uncommitted(url))).hasMessageContaining("begun with 3");
+  }
+
+  @Test
+  void runOnceCommitsUntilItIsAbandoned() throws Exception {
+    JobDriver driver =
+        new JobDriver(
+            new MemoryJobStore(),
+            LeaderMarks.NONE,
+            new JobRunner("ada", Duration.ofMinutes(1), 0.05, () -> "run"),
+            new JobThreads(System::nanoTime));
+    FutureTask<Boolean> task =
+        new FutureTask<>(
+            () -> {
+              Fence fence = ada.raise(LeaderCall.current());
+              fence.commit(uncommitted(url, "INSERT INTO entry VALUES (1)"));
+              driver.abandoned("billing", "run");
+              Thread.interrupted();
+              fence.commit(uncommitted(url, "INSERT INTO entry VALUES (2)"));
+              return true;
+            });
+    assertThat(SingleFiring.run(driver, "billing", Instant.now(), task)).isTrue();
+    assertThatThrownBy(task::get).hasCauseInstanceOf(NotLeaderException.class);
+    assertThat(entries()).containsExactly("1");
   }
 }

@@ -118,15 +118,12 @@ final class MethodGuard {
     }
     Instant due = calendar.get().lastDue(Instant.now());
     // The EJB specification promises a retry after a rollback, but the firing is claimed already.
-    boolean isRetry = !job.equals(other) && due.equals(job.uncommitted);
-    run(
-        isRetry
+    Optional<GuardedCall> call =
+        !job.equals(other) && job.mayRetry(due)
             ? Optional.of(GuardedCall.ofFiring(election, method.description(), due))
-            : job.claim(due, EjbTimers.next(timer).orElse(null), method),
-        () -> {
-          job.uncommitted = due;
-          return proceedToCommit(context).thenRun(() -> job.uncommitted = null);
-        });
+            : job.claim(due, EjbTimers.next(timer).orElse(null), method);
+    call.ifPresent(begun -> job.timeoutRuns(due, begun));
+    run(call, () -> proceedToCommit(context));
   }
 
   private @Nullable Object run(Optional<GuardedCall> call, Callable<@Nullable Object> body)

@@ -1,6 +1,8 @@
 package io.election.cdi;
 
 import io.election.api.Election;
+import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.jobs.JobGuards;
@@ -47,8 +49,10 @@ final class ServerJob implements JobTimer {
    */
   private volatile boolean hasArrived;
 
-  /** The due time of a timeout that ran here and has not committed, so the server may retry it. */
-  volatile @Nullable Instant uncommitted;
+  /** The latest timeout that has run here. */
+  private volatile @Nullable Timeout latest;
+
+  private record Timeout(Instant due, GuardedCall call) {}
 
   /**
    * Declares the job.
@@ -94,6 +98,23 @@ final class ServerJob implements JobTimer {
   synchronized Optional<GuardedCall> claim(
       Instant due, @Nullable Instant next, LeaderOnlyMethod guard) {
     return job.fire(due, next).flatMap(firing -> firing.awaitClaim(guard.description()));
+  }
+
+  void timeoutRuns(Instant due, GuardedCall call) {
+    latest = new Timeout(due, call);
+  }
+
+  /**
+   * Returns whether the server may retry this timeout. Only the record repeats an abandoned run, or
+   * both attempts could commit.
+   */
+  boolean mayRetry(Instant due) {
+    Timeout last = latest;
+    return last != null
+        && last.due().equals(due)
+        && last.call().hasEnded()
+        && last.call().outcome() == Outcome.FAILED
+        && job.record().filter(JobRecord::paused).isEmpty();
   }
 
   boolean isDemandedByThisThread() {
