@@ -437,7 +437,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   public Outcome outcome() {
     Outcome known = outcome;
     if (known == null) {
-      boolean isAbandoned = run != null && !isInner ? run.end(failure) : !leads;
+      boolean isAbandoned = (run != null && !isInner) ? run.end(failure) : !leads;
       known =
           isAbandoned ? Outcome.ABANDONED : failure != null ? Outcome.FAILED : Outcome.SUCCEEDED;
       outcome = known;

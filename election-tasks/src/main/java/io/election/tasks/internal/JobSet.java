@@ -94,7 +94,7 @@ public final class JobSet {
 
   private long look() {
     long nanos = LOOK_NANOS;
-    for (ScheduledJob job : jobs) {
+    for (ScheduledJob job : List.copyOf(jobs)) {
       try {
         long hold = job.look();
         nanos = hold > 0 ? Math.min(nanos, hold) : nanos;

@@ -161,7 +161,7 @@ public final class JobMachine {
 
   private boolean runsByTimer(JobRequest request) {
     return request.due != null
-        && (request.due.equals(unobservedDue) && !schedule.countsFromStart()
+        && ((request.due.equals(unobservedDue) && !schedule.countsFromStart())
             ? leads()
             : unrecorded.fire(request.due, otherLeads, now));
   }

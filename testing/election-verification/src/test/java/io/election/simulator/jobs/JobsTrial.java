@@ -177,7 +177,8 @@ public final class JobsTrial {
     for (JobReplica replica : world.replicas) {
       if (!replica.hasRecords || replica.isStopping) {
         continue;
-      } else if (scenario == JobScenario.STARVED) {
+      }
+      if (scenario == JobScenario.STARVED) {
         long waited = world.now - Math.max(ledger.lastBegan(), replica.steadySince) - period;
         world.require(
             waited < 4 * JobWorld.TTL || replica.timers.get(0).job.problem().isPresent(),

@@ -17,9 +17,6 @@ import java.util.function.UnaryOperator;
 /** The job records with their faults, and an operator's access to them. */
 final class SimulatedStore {
 
-  private static final LeaseException AWAY = new LeaseException("the store is away", null);
-  private static final LeaseException REFUSED = LeaseException.permanent("a role refuses it", null);
-
   /** The ledger of each record. */
   final Map<String, JobLedger> owners = new HashMap<>();
 
@@ -136,7 +133,7 @@ final class SimulatedStore {
       delay = world.random.nextLong(1_000);
     } else if (world.now < replica.refusedUntil || !Collections.disjoint(refused, ids)) {
       replica.refusedUnder = world.token;
-      throw REFUSED;
+      throw LeaseException.permanent("a role refuses it", null);
     } else if (!Collections.disjoint(timingOut, ids)) {
       delay = JobWorld.TTL / 2;
     } else if (losesAnswers && world.random.nextInt(25) == 0) {
@@ -146,6 +143,6 @@ final class SimulatedStore {
     }
     replica.steadySince = world.now + delay;
     world.trace(() -> "a call of " + replica + " fails");
-    throw AWAY;
+    throw new LeaseException("the store is away", null);
   }
 }
