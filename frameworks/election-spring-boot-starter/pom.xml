@@ -15,12 +15,13 @@
 
   <properties>
     <module.name>election.spring.boot.starter</module.name>
-    <slow.tests>AdminTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,MembersTest,MessageListenersTest,RolesTest,SchedulingTest,TestSupportTest</slow.tests>
+    <slow.tests>AdminTest,DatabaseJobsTest,SpringContractTest,SpringJobContractTest,RecordedJobsTest,LifecycleTest,LoginRulesTest,MembersTest,MessageListenersTest,RolesTest,SchedulingTest,TestSupportTest</slow.tests>
     <smoke.tests>SpringContractTest,MessageListenersTest</smoke.tests>
     <!-- The jar is compiled against the older line, and runs on both. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <spring.version>6.2.19</spring.version>
+    <spring-security.version>6.5.11</spring-security.version>
     <reactor.version>3.7.19</reactor.version>
   </properties>
 
@@ -158,6 +159,30 @@
       <groupId>org.apache.activemq</groupId>
       <artifactId>activemq-broker</artifactId>
       <version>6.1.8</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-web</artifactId>
+      <version>${spring-security.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-config</artifactId>
+      <version>${spring-security.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-webmvc</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <version>10.1.55</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -3,6 +3,7 @@ package org.acme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.election.api.log.LogQueue;
 import io.election.member.keys.StartRefusedException;
 import io.election.spring.ElectionAutoConfiguration;
 import io.election.spring.test.AutoConfigureFakeElection;
@@ -18,6 +19,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -60,6 +62,12 @@ public final class Contexts implements AfterEachCallback {
     return ((StartRefusedException) cause).reason();
   }
 
+  /** Returns the lines of the log so far that contain a text. */
+  static List<String> logged(CapturedOutput output, String text) {
+    assertThat(LogQueue.shared().flush(PATIENCE)).as("the log is written").isTrue();
+    return output.getAll().lines().filter(line -> line.contains(text)).toList();
+  }
+
   static void await(String what, BooleanSupplier condition) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
@@ -71,5 +79,7 @@ public final class Contexts implements AfterEachCallback {
   @Override
   public void afterEach(ExtensionContext test) {
     started.forEach(ConfigurableApplicationContext::close);
+    // The next test must not capture the lines of this one.
+    LogQueue.shared().flush(PATIENCE);
   }
 }

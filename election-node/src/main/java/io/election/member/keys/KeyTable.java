@@ -72,6 +72,7 @@ final class KeyTable {
                   entry("election.security.private-key", ""),
                   entry("election.security.certificate-authority", ""),
                   entry("election.security.protect-reads", "false"),
+                  entry("election.security.check-login-rules", "true"),
                   entry("election.security.insecure", "false"),
                   entry("election.security.open-steering", "false"))));
 

@@ -370,6 +370,13 @@ public interface ElectionKeys {
     @WithDefault("false")
     ConfigValue protectReads();
 
+    /**
+     * {@code false}: the Spring Boot starter does not check whether the login rules for its
+     * Actuator endpoint also cover the paths below it.
+     */
+    @WithDefault("true")
+    ConfigValue checkLoginRules();
+
     /** {@code true}: start without a secret or TLS, although other machines can reach the node. */
     @WithDefault("false")
     ConfigValue insecure();

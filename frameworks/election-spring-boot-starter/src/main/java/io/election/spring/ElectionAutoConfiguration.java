@@ -186,15 +186,27 @@ public class ElectionAutoConfiguration {
     @ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
     ElectionWebEndpoint electionWebEndpoint(
         ElectionAdmin admin,
+        ObjectProvider<ElectionWebEndpoint.CallerCheck> callers,
         ObjectProvider<EndpointAccessResolver> resolvers,
         ConfigurableApplicationContext context) {
       EndpointAccessResolver resolver = resolvers.getIfUnique(() -> (id, byDefault) -> byDefault);
       ClassLoader loader = context.getClassLoader();
       return new ElectionWebEndpoint(
           admin,
+          callers.getIfUnique(() -> (method, page) -> Optional.empty()),
           resolver.accessFor(EndpointId.of("election"), Access.READ_ONLY),
           ClassUtils.isPresent("org.glassfish.jersey.servlet.ServletContainer", loader)
               && !context.containsBean("dispatcherServlet"));
+    }
+
+    @Bean
+    @ConditionalOnClass(
+        name = "org.springframework.security.web.access.WebInvocationPrivilegeEvaluator")
+    @ConditionalOnAvailableEndpoint(
+        endpoint = ElectionEndpoint.class,
+        exposure = EndpointExposure.WEB)
+    LoginRules electionLoginRules(ConfigurableApplicationContext context) {
+      return new LoginRules(context);
     }
   }
 

@@ -6,6 +6,7 @@ import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.DashboardFile;
 import io.election.api.json.JsonValue;
 import io.election.framework.admin.AdminRoutes;
+import java.util.Optional;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -24,9 +25,18 @@ class ElectionWebEndpoint {
 
   private static final String ANY = "*/*";
 
+  /** Checks the caller of a request that the application's own rules have admitted. */
+  interface CallerCheck {
+    Optional<String> refusal(String method, String page);
+  }
+
+  private final ElectionAdmin admin;
+  private final CallerCheck callers;
   private final AdminRoutes routes;
 
-  ElectionWebEndpoint(ElectionAdmin admin, Access access, boolean isOnJersey) {
+  ElectionWebEndpoint(ElectionAdmin admin, CallerCheck callers, Access access, boolean isOnJersey) {
+    this.admin = admin;
+    this.callers = callers;
     String hint = null;
     if (isOnJersey) {
       // It also takes the arguments from a query without a body, which any site's page can send.
@@ -39,7 +49,7 @@ class ElectionWebEndpoint {
 
   @ReadOperation(produces = ANY)
   public WebEndpointResponse<byte[]> read(@Selector String page) {
-    return page.equals("overview") ? answer(routes.overview()) : serve(page);
+    return page.equals("overview") ? answer(routes("GET", page).overview()) : serve(page);
   }
 
   @ReadOperation(produces = ANY)
@@ -56,8 +66,14 @@ class ElectionWebEndpoint {
       @Nullable String to,
       @Nullable String run) {
     return page.equals("actions")
-        ? answer(routes.act(JsonValue.object("action", action, "name", name, "to", to, "run", run)))
+        ? answer(
+            routes("POST", page)
+                .act(JsonValue.object("action", action, "name", name, "to", to, "run", run)))
         : new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+  }
+
+  private AdminRoutes routes(String method, String page) {
+    return callers.refusal(method, page).map(line -> new AdminRoutes(admin, line)).orElse(routes);
   }
 
   private static WebEndpointResponse<byte[]> serve(String path) {

@@ -179,6 +179,8 @@ final class BootBuild {
                   "org.springframework:spring-context-support",
                   "org.quartz-scheduler:quartz",
                   starter + "-actuator",
+                  starter + "-webmvc",
+                  starter + "-security",
                   "io.election:election-test",
                   "io.projectreactor:reactor-core",
                   "org.springframework:spring-jms",

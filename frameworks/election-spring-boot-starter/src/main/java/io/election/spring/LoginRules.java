@@ -1,0 +1,146 @@
+package io.election.spring;
+
+import io.election.api.log.QueuedLogger;
+import io.election.member.keys.Settings;
+import java.lang.System.Logger.Level;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
+import org.springframework.security.web.access.WebInvocationPrivilegeEvaluator;
+
+/**
+ * Detects Spring Security rules that protect the endpoint, but not the paths below it. Such rules
+ * were complete in version 0.2.0. Loaded only where Spring Security is.
+ */
+final class LoginRules
+    implements ElectionWebEndpoint.CallerCheck, ApplicationListener<ApplicationReadyEvent> {
+
+  private static final String KEY = "election.security.check-login-rules";
+
+  /** The answers of Spring Security for the endpoint and one path below it. */
+  private enum Verdict {
+    ENDPOINT_ALLOWED,
+    ONLY_ENDPOINT_DENIED,
+    /** The evaluator also answers this if its simulated request matches no filter chain. */
+    BOTH_DENIED,
+    UNKNOWN
+  }
+
+  private final Authentication anonymous =
+      new AnonymousAuthenticationToken(
+          "election", "anonymousUser", AuthorityUtils.createAuthorityList("ROLE_ANONYMOUS"));
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final ConfigurableApplicationContext context;
+  private final boolean isOn;
+
+  LoginRules(ConfigurableApplicationContext context) {
+    this.context = context;
+    this.isOn =
+        Settings.unchecked(new EnvironmentKeys(context.getEnvironment())).flag(KEY)
+            && (context.containsBean("springSecurityFilterChain")
+                || context.containsBean(
+                    "org.springframework.security.config.annotation.web.reactive.WebFluxSecurityConfiguration.WebFilterChainFilter"));
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationReadyEvent event) {
+    if (!isOn || !event.getApplicationContext().equals(context)) {
+      return;
+    }
+    Verdict read = verdict("GET", "overview", anonymous);
+    Verdict change = verdict("POST", "actions", anonymous);
+    if (read == Verdict.ONLY_ENDPOINT_DENIED || change == Verdict.ONLY_ENDPOINT_DENIED) {
+      warn(gap());
+    } else if (read == Verdict.UNKNOWN || change == Verdict.UNKNOWN || hasOwnPort()) {
+      warn(doubt());
+    }
+  }
+
+  @Override
+  public Optional<String> refusal(String method, String page) {
+    boolean isChange = method.equals("POST");
+    if (!isOn || (!isChange && hasWarned.get())) {
+      return Optional.empty();
+    }
+    Authentication known =
+        context
+            .getBeanProvider(SecurityContextHolderStrategy.class)
+            .getIfUnique(SecurityContextHolder::getContextHolderStrategy)
+            .getContext()
+            .getAuthentication();
+    Authentication caller = known == null ? anonymous : known;
+    boolean isAnonymous = caller instanceof AnonymousAuthenticationToken;
+    Verdict verdict = verdict(method, page, caller);
+    if (verdict == Verdict.ONLY_ENDPOINT_DENIED) {
+      warn(gap());
+      return isChange && isAnonymous ? Optional.of(gap()) : Optional.empty();
+    }
+    if (isAnonymous && verdict != Verdict.ENDPOINT_ALLOWED) {
+      // The request has passed the real rules, so the evaluator does not reflect them.
+      warn(doubt());
+    }
+    return Optional.empty();
+  }
+
+  private Verdict verdict(String method, String page, Authentication caller) {
+    try {
+      var rules = context.getBean(WebInvocationPrivilegeEvaluator.class);
+      if (rules.isAllowed("", path(), method, caller)) {
+        return Verdict.ENDPOINT_ALLOWED;
+      }
+      return rules.isAllowed("", path() + "/" + page, method, caller)
+          ? Verdict.ONLY_ENDPOINT_DENIED
+          : Verdict.BOTH_DENIED;
+    } catch (RuntimeException unknown) {
+      // WebFlux has no evaluator, and a rule such as hasIpAddress needs a real request.
+      return Verdict.UNKNOWN;
+    }
+  }
+
+  private boolean hasOwnPort() {
+    return ManagementPortType.get(context.getEnvironment()) == ManagementPortType.DIFFERENT;
+  }
+
+  private String path() {
+    String servlet =
+        hasOwnPort() ? "" : context.getEnvironment().getProperty("spring.mvc.servlet.path", "");
+    return servlet.replaceFirst("/$", "")
+        + Optional.ofNullable(context.getBeanProvider(PathMappedEndpoints.class).getIfUnique())
+            .map(endpoints -> endpoints.getPath(EndpointId.of("election")))
+            .orElse("/actuator/election");
+  }
+
+  private String gap() {
+    return String.format(
+        Locale.ROOT,
+        "the login rule for %s does not cover the paths below it, which show the errors of jobs and can control them; extend it to %s/**, or set %s=false if that is intended",
+        path(),
+        path(),
+        KEY);
+  }
+
+  private String doubt() {
+    return String.format(
+        Locale.ROOT,
+        "Election cannot tell whether the login rules cover %s/**, which shows the errors of jobs and can control them; make sure that they do, and then set %s=false",
+        path(),
+        KEY);
+  }
+
+  private void warn(String line) {
+    if (!hasWarned.getAndSet(true)) {
+      QueuedLogger.create().log(Level.WARNING, line);
+    }
+  }
+}
