@@ -104,7 +104,9 @@ final class BootBuild {
     copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
     if (variant.kind() == Kind.TESTS) {
       copyTestsOfStarter("org/acme", project);
-
+      copy(
+          TESTS_OF_STARTER.resolveSibling("resources/META-INF/spring.binders"),
+          project.resolve("src/test/resources/META-INF"));
     } else {
       copy(SOURCES.resolve(job), project.resolve("src/main/java/org/acme"));
       copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources"));
