@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
+import io.election.fixtures.LogLines;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
@@ -129,5 +130,33 @@ class ConsumersTest {
   void localBroadcastAndThrowingConsumersAreAccepted() {
     assertThat(deployments.startWithFakes(List.of(Harmless.class, OfTopic.class)).isRunning())
         .isTrue();
+  }
+
+  @MessageDriven(
+      activationConfig = {
+        @ActivationConfigProperty(
+            propertyName = "destinationType",
+            propertyValue = "jakarta.jms.Topic"),
+        @ActivationConfigProperty(propertyName = "destination", propertyValue = "orders::billing")
+      })
+  static class OfQualifiedQueue extends Listening {}
+
+  @Test
+  void topicThatNamesQueueOfArtemisGetsWarning() {
+    String channels = "mp.messaging.incoming.";
+    try (LogLines log = LogLines.open()) {
+      deployments.startWithFakes(
+          List.of(OfQualifiedQueue.class, OfTopic.class, OfConnector.class),
+          channels + "raw.connector=smallrye-in-memory",
+          channels + "orders.connector=smallrye-jms",
+          channels + "orders.destination-type=topic",
+          channels + "orders.destination=orders::billing");
+
+      assertThat(log.told())
+          .filteredOn(line -> line.contains("as a shared queue"))
+          .satisfiesExactlyInAnyOrder(
+              line -> assertThat(line).contains("OfQualifiedQueue"),
+              line -> assertThat(line).contains("the channel orders"));
+    }
   }
 }

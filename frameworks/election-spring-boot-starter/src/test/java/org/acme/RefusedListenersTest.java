@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.integration.annotation.ServiceActivator;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.scheduling.annotation.Async;
@@ -41,14 +42,9 @@ class RefusedListenersTest extends ListenerTestBase {
     public void handleMessage(byte[] bytes) {}
   }
 
-  /** These four stand for the types of other libraries, which are recognized by name. */
+  /** These two stand for the types of other libraries, which are recognized by name. */
   @Retention(RetentionPolicy.RUNTIME)
   @interface SqsListener {}
-
-  @Retention(RetentionPolicy.RUNTIME)
-  @interface ServiceActivator {}
-
-  static class AmqpInboundChannelAdapter {}
 
   static class BindableFunctionProxyFactory {}
 
@@ -89,7 +85,6 @@ class RefusedListenersTest extends ListenerTestBase {
         Arguments.of(List.of(PartlyGuarded.class), "the same @LeaderOnly"),
         Arguments.of(List.of(Implementing.class), "runAsLeader"),
         Arguments.of(List.of(OfOtherBroker.class), "runAsLeader"),
-        Arguments.of(List.of(Activator.class, AmqpInboundChannelAdapter.class), "runAsLeader"),
         Arguments.of(List.of(Sink.class, BindableFunctionProxyFactory.class), "runAsLeader"));
   }
 

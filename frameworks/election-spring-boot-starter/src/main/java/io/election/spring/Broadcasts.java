@@ -1,14 +1,17 @@
 package io.election.spring;
 
+import static io.election.spring.LibraryObjects.isA;
+import static io.election.spring.LibraryObjects.property;
+
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
@@ -29,18 +32,30 @@ record Broadcasts(ApplicationContext context) {
 
   /** Returns whether a RabbitMQ queue has a generated name and belongs to one connection. */
   boolean isOwnQueue(String name) {
-    Class<?> type =
-        ClassUtils.resolveClassName(
-            "org.springframework.amqp.core.Queue", context.getClassLoader());
     return name.matches("|(spring|amq)\\.gen-.*")
-        || context.getBeansOfType(type, false, false).values().stream()
-            .map(queue -> new BeanWrapperImpl(queue))
-            .filter(queue -> name.equals(queue.getPropertyValue("name")))
-            .filter(queue -> Boolean.TRUE.equals(queue.getPropertyValue("exclusive")))
-            .anyMatch(
-                queue ->
-                    queue.getWrappedClass().getSimpleName().equals("AnonymousQueue")
-                        || UUID.matcher(name).find());
+        || declarations(name)
+            .filter(queue -> Boolean.TRUE.equals(property(queue, "exclusive")))
+            .anyMatch(queue -> isA(queue, "AnonymousQueue") || UUID.matcher(name).find());
+  }
+
+  /** Returns whether RabbitMQ deletes a queue with its last consumer. */
+  boolean isDeletedWhenUnused(String name) {
+    return declarations(name).anyMatch(queue -> Boolean.TRUE.equals(property(queue, "autoDelete")));
+  }
+
+  private Stream<?> declarations(String queue) {
+    return Stream.of("Queue", "Declarables")
+        .map(
+            type ->
+                ClassUtils.resolveClassName(
+                    "org.springframework.amqp.core." + type, context.getClassLoader()))
+        .flatMap(type -> context.getBeansOfType(type, false, false).values().stream())
+        .flatMap(
+            bean ->
+                property(bean, "declarables") instanceof Collection<?> all
+                    ? all.stream()
+                    : Stream.of(bean))
+        .filter(each -> isA(each, "Queue") && queue.equals(property(each, "name")));
   }
 
   /** Returns whether a Kafka group is drawn at each start. A UUID alone may be a tenant's id. */

@@ -9,6 +9,7 @@ import io.election.framework.calls.MessageRules;
 import io.election.framework.fence.ApplicationFences;
 import io.election.member.keys.StartRefusedException;
 import io.election.spring.GuardedMethods.Use;
+import io.election.spring.IntegrationChannels.Source;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -45,6 +46,9 @@ final class LeaderConsumers
         ApplicationListener<ApplicationContextEvent>,
         AutoCloseable {
 
+  private static final System.Logger LOG = QueuedLogger.create();
+  private static final String MAY_DISCARD =
+      "its container may discard a message that the fence refuses; use a transacted JMS session, or fence a method of another bean and have the message delivered again if that throws";
   private static final long LOOK_MILLIS = 200;
 
   private final GuardedMethods methods;
@@ -58,6 +62,7 @@ final class LeaderConsumers
   /** The listeners whose election is entered at the start, unless a consumer takes them. */
   private final Set<Use> postponed = new HashSet<>();
 
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean hasStarted;
 
@@ -77,7 +82,7 @@ final class LeaderConsumers
     for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
       if (!hasStarted) {
         unmatched.put(use, name);
-      } else if (ListenerMethods.isListener(use, name, context)) {
+      } else if (isFedByBroker(use, name)) {
         refuse(
             use,
             MessageRules.refusal(
@@ -123,11 +128,20 @@ final class LeaderConsumers
     hasStarted = true;
     unmatched.forEach(
         (use, name) -> {
-          if (ListenerMethods.isListener(use, name, context)
-              && !TestContexts.isMock(context.getBean(name))) {
+          if (isFedByBroker(use, name) && !TestContexts.isMock(context.getBean(name))) {
             refuse(use, MessageRules.refusal(use.bean(), use.method()));
           }
         });
+  }
+
+  private boolean isFedByBroker(Use use, String name) {
+    Source source = ListenerMethods.source(use, name, context);
+    if (source == Source.UNKNOWN && !ListenerMethods.receivesBroadcast(use)) {
+      warn(
+          use,
+          "does not handle its messages on followers, and Election cannot tell whether a broker's adapter feeds its channel; if one does, run that adapter inside Election.runAsLeader, and otherwise add @ReceivesBroadcast");
+    }
+    return source == Source.BROKER;
   }
 
   private void takeContainers() {
@@ -147,7 +161,7 @@ final class LeaderConsumers
     // A delivery does not tell its container, so all containers of a method are treated alike.
     Set<Use> competing = new HashSet<>();
     all.stream()
-        .filter(each -> !each.isBroadcast(new Broadcasts(context)))
+        .filter(each -> !each.isBroadcast(new Broadcasts(context)) || readsQueueAsTopic(each))
         .map(this::uses)
         .forEach(competing::addAll);
     competing.removeIf(ListenerMethods::receivesBroadcast);
@@ -161,8 +175,44 @@ final class LeaderConsumers
                     uses.forEach(
                         use -> refuse(use, MessageRules.refusal(use.bean(), use.method(), reason))),
                 () -> control(container, uses));
+      } else {
+        uses.forEach(
+            use ->
+                LOG.log(
+                    Level.INFO,
+                    use.description()
+                        + " is treated as a broadcast: all replicas subscribe, and only the leader handles its copy"));
       }
     }
+  }
+
+  /** Version 0.3.0 started all such listeners, so one that cannot be controlled gets a warning. */
+  private boolean readsQueueAsTopic(ListenerContainer container) {
+    List<Use> uses = uses(container);
+    if (!container.isJms() || uses.stream().allMatch(ListenerMethods::receivesBroadcast)) {
+      return false;
+    }
+    JmsDestination destination = JmsDestination.of(container.lifecycle());
+    if (destination == JmsDestination.UNKNOWN) {
+      warn(
+          uses.get(0),
+          "may lose messages on followers, because Election cannot tell whether its destination is a topic; add @ReceivesBroadcast if it is, and otherwise turn off pubSubDomain");
+    }
+    if (destination != JmsDestination.QUEUE) {
+      return false;
+    }
+    Optional<String> problem =
+        problem(container, uses).or(() -> unfenceable(container, uses).map(use -> MAY_DISCARD));
+    problem.ifPresent(
+        reason ->
+            warn(uses.get(0), "reads a queue, and loses messages on followers, because " + reason));
+    return problem.isEmpty();
+  }
+
+  private static Optional<Use> unfenceable(ListenerContainer container, List<Use> uses) {
+    return uses.stream()
+        .filter(use -> use.isFenced() && !container.redeliversAfterFailure())
+        .findFirst();
   }
 
   private static Optional<String> problem(ListenerContainer container, List<Use> uses) {
@@ -181,13 +231,18 @@ final class LeaderConsumers
   }
 
   private void control(ListenerContainer container, List<Use> uses) {
-    for (Use use : uses) {
-      if (use.isFenced() && !container.redeliversAfterFailure()) {
-        throw ApplicationFences.refusal(
-            use.description(),
-            "its container may discard a message that the fence refuses; use a transacted JMS session, or fence a method of another bean and have the message delivered again if that throws");
-      }
+    Optional<Use> fenced = unfenceable(container, uses);
+    if (fenced.isPresent()) {
+      throw ApplicationFences.refusal(fenced.get().description(), MAY_DISCARD);
     }
+    uses.forEach(
+        use ->
+            LOG.log(
+                Level.INFO,
+                use.description()
+                    + " is treated as a shared subscription: only the leader consumes; add @ReceivesBroadcast if each replica gets its own copy"));
+    HandOverRisks.of(container, new Broadcasts(context))
+        .ifPresent(risk -> warn(uses.get(0), "cannot hand over cleanly: " + risk));
     LeaderConsumer consumer =
         new LeaderConsumer(
             container,
@@ -216,18 +271,23 @@ final class LeaderConsumers
   }
 
   /** An exception leaves the message to the application's error handling, which may keep it. */
-  private static void refuse(Use use, String line) {
+  private void refuse(Use use, String line) {
     if (ListenerMethods.receivesBroadcast(use)) {
       return;
     }
     if (use.onFollower() == OnFollower.SKIP) {
       throw new StartRefusedException("%s", line);
     } else {
-      QueuedLogger.create()
-          .log(
-              Level.WARNING,
-              use.description()
-                  + " also receives messages on followers, and throws there; make sure that such a message is delivered again");
+      warn(
+          use,
+          "also receives messages on followers, and throws there; make sure that such a message is delivered again");
+    }
+  }
+
+  private void warn(Use use, String text) {
+    String line = use.description() + " " + text;
+    if (warnings.add(line)) {
+      LOG.log(Level.WARNING, line);
     }
   }
 

@@ -1,7 +1,10 @@
 package io.election.spring;
 
+import static io.election.spring.LibraryObjects.field;
+import static io.election.spring.LibraryObjects.property;
+
+import io.election.api.thread.DaemonThreads;
 import io.election.framework.calls.MessageRules;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,13 +12,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
 
 /**
  * A listener container of Spring JMS, AMQP or Kafka. This class uses reflection, because these
@@ -52,7 +58,7 @@ record ListenerContainer(SmartLifecycle lifecycle) {
     return all.stream()
         .filter(SmartLifecycle.class::isInstance)
         .map(each -> new ListenerContainer((SmartLifecycle) each))
-        .filter(each -> each.is(JMS + BASE) || each.is(RABBIT + BASE) || each.is(KAFKA + BASE));
+        .filter(each -> each.isJms() || each.is(RABBIT + BASE) || each.isKafka());
   }
 
   /** Returns whether a container is among the callers of this thread. */
@@ -107,12 +113,15 @@ record ListenerContainer(SmartLifecycle lifecycle) {
     return next.filter(each -> each != node).flatMap(each -> handlers(each, node));
   }
 
-  /** Returns whether each replica certainly has a subscription of its own. */
+  /**
+   * Returns whether the settings give each replica its own subscription; see {@link
+   * JmsDestination}.
+   */
   boolean isBroadcast(Broadcasts broadcasts) {
-    if (is(JMS + BASE)) {
+    if (isJms()) {
       return isOn("pubSubDomain") && !isOn("subscriptionDurable") && !isOn("subscriptionShared");
     }
-    if (is(KAFKA + BASE)) {
+    if (isKafka()) {
       Object override = get("containerProperties.kafkaConsumerProperties[group.id]");
       // Without a group, each consumer reads the partitions that it is assigned.
       return override == null
@@ -120,15 +129,12 @@ record ListenerContainer(SmartLifecycle lifecycle) {
               ? handlers().stream().allMatch(each -> broadcasts.isOwnGroup(group, each.method()))
               : get("containerProperties.topicPartitions") != null);
     }
-    return is(RABBIT + BASE)
-        && get("queueNames") instanceof String[] queues
-        && queues.length > 0
-        && Stream.of(queues).allMatch(broadcasts::isOwnQueue);
+    return !queueNames().isEmpty() && queueNames().stream().allMatch(broadcasts::isOwnQueue);
   }
 
   /** Returns the reason and the remedy if a stop would lose or withhold messages. */
   Optional<String> whyNotStoppable() {
-    if (is(JMS + BASE) && !is(JMS + "DefaultMessageListenerContainer")) {
+    if (isJms() && !is(JMS + "DefaultMessageListenerContainer")) {
       return Optional.of(
           "its container keeps its consumers when it stops; use a DefaultMessageListenerContainer");
     }
@@ -136,7 +142,7 @@ record ListenerContainer(SmartLifecycle lifecycle) {
       return Optional.of(
           "the broker forgets them at once in the acknowledge mode NONE; use AUTO or MANUAL");
     }
-    if (is(KAFKA + BASE) && commitsAutomatically()) {
+    if (isKafka() && Boolean.parseBoolean(String.valueOf(kafkaSetting("enable.auto.commit")))) {
       return Optional.of(
           "the consumer also commits records that it has not handled; turn off enable.auto.commit");
     }
@@ -145,27 +151,29 @@ record ListenerContainer(SmartLifecycle lifecycle) {
 
   /** Returns whether an exception returns the message, whatever the error handler does. */
   boolean redeliversAfterFailure() {
-    return is(JMS + BASE) && isOn("sessionTransacted");
+    return isJms() && isOn("sessionTransacted");
   }
 
-  private boolean commitsAutomatically() {
-    Object value = get("containerProperties.kafkaConsumerProperties[enable.auto.commit]");
-    Object factory = field(lifecycle, "consumerFactory");
-    if (value == null && factory != null) {
-      value =
-          new BeanWrapperImpl(factory)
-              .getPropertyValue("configurationProperties[enable.auto.commit]");
-    }
-    return Boolean.parseBoolean(String.valueOf(value));
+  /** Returns a setting of the listener, or else of its consumer factory. */
+  @Nullable Object kafkaSetting(String name) {
+    Object value = get("containerProperties.kafkaConsumerProperties[" + name + "]");
+    return value == null
+        ? property(field(lifecycle, "consumerFactory"), "configurationProperties[" + name + "]")
+        : value;
+  }
+
+  /** Returns the queues of a RabbitMQ container. */
+  List<String> queueNames() {
+    return get("queueNames") instanceof String[] queues ? List.of(queues) : List.of();
   }
 
   /** Keeps Spring from starting it, and makes a stop finish the current message and no other. */
   void prepare(Duration drainTimeout) {
     set("autoStartup", false);
-    if (is(JMS + BASE)) {
+    if (isJms()) {
       // A rejection would count as a delivery attempt, or lose an acknowledged message.
       set("acceptMessagesWhileStopping", true);
-    } else if (is(KAFKA + BASE)) {
+    } else if (isKafka()) {
       set("containerProperties.stopImmediate", true);
     } else {
       // With forceStop, an idle direct container would wait for its whole timeout.
@@ -173,12 +181,37 @@ record ListenerContainer(SmartLifecycle lifecycle) {
       if (field(lifecycle, "shutdownTimeout") instanceof Long millis) {
         set("shutdownTimeout", Math.max(millis, drainTimeout.toMillis()));
       }
+      if (Boolean.FALSE.equals(field(lifecycle, "taskSchedulerSet"))) {
+        set("taskScheduler", lastingScheduler());
+      }
     }
+  }
+
+  /**
+   * The direct container of Spring AMQP 3.2 discards its own scheduler when it stops, and then
+   * cannot start again. This one needs no shutdown, because its thread ends when it has no task.
+   */
+  private static TaskScheduler lastingScheduler() {
+    var timer =
+        new ScheduledThreadPoolExecutor(
+            1, task -> DaemonThreads.named("election-consumer-monitor", task));
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setKeepAliveTime(1, TimeUnit.SECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    return new ConcurrentTaskScheduler(timer);
   }
 
   /** A JMS container does not report a stop that comes before its threads have woken up. */
   boolean hasStoppedSilently() {
-    return is(JMS + BASE) && Integer.valueOf(0).equals(get("activeConsumerCount"));
+    return isJms() && Integer.valueOf(0).equals(get("activeConsumerCount"));
+  }
+
+  boolean isJms() {
+    return is(JMS + BASE);
+  }
+
+  boolean isKafka() {
+    return is(KAFKA + BASE);
   }
 
   private boolean is(String type) {
@@ -195,12 +228,5 @@ record ListenerContainer(SmartLifecycle lifecycle) {
 
   private void set(String property, Object value) {
     new BeanWrapperImpl(lifecycle).setPropertyValue(property, value);
-  }
-
-  private static @Nullable Object field(Object owner, String name) {
-    Field field = ReflectionUtils.findField(owner.getClass(), name);
-    return field != null && field.trySetAccessible()
-        ? ReflectionUtils.getField(field, owner)
-        : null;
   }
 }

@@ -3,6 +3,7 @@ package io.election.spring;
 import io.election.api.ReceivesBroadcast;
 import io.election.framework.calls.MessageRules;
 import io.election.spring.GuardedMethods.Use;
+import io.election.spring.IntegrationChannels.Source;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -31,30 +32,45 @@ final class ListenerMethods {
         || AnnotatedElementUtils.hasAnnotation(use.bean(), ReceivesBroadcast.class);
   }
 
-  /** Returns whether messages from outside the process reach this method of the named bean. */
+  /** Returns whether messages from outside the process may reach this method of the named bean. */
   static boolean isListener(Use use, String name, ApplicationContext context) {
-    boolean isEndpoint =
-        overrides(use, "org.springframework.messaging.MessageHandler", "handleMessage");
-    for (var annotation : MergedAnnotations.from(use.method(), SearchStrategy.TYPE_HIERARCHY)) {
-      String type = annotation.getType().getSimpleName();
+    return isConsumer(use, name, context) || isEndpointBesideBroker(use, context);
+  }
+
+  /** Returns the origin of the method's messages. All singletons must exist by now. */
+  static Source source(Use use, String name, ApplicationContext context) {
+    if (isConsumer(use, name, context)) {
+      return Source.BROKER;
+    }
+    return isEndpointBesideBroker(use, context)
+        ? IntegrationChannels.sourceOf(use, context)
+        : Source.LOCAL;
+  }
+
+  private static boolean isConsumer(Use use, String name, ApplicationContext context) {
+    for (String type : annotations(use)) {
       Matcher known = WITH_REGISTRY.matcher(type);
       // Without its registry, as in a test slice, the annotation has no effect.
       if (OTHER.matcher(type).matches()
           || (known.matches() && has(context, known.group(1) + "ListenerEndpointRegistry"))) {
         return true;
       }
-      isEndpoint |= INTEGRATION.matcher(type).matches();
     }
     return MessageRules.isListener(use.bean(), use.method())
-        || (isEndpoint && hasInboundAdapter(context))
         || (overrides(use, "java.util.function.Consumer", "accept") && isBound(name, context));
   }
 
-  /** Without such an adapter, the channels of Spring Integration carry only local messages. */
-  private static boolean hasInboundAdapter(ApplicationContext context) {
-    return has(
-        context,
-        "(Jms|Amqp|Kafka|Mqtt|RabbitStream|PubSub|Sqs|Kinesis|ServiceBus|EventHubs|RedisQueue)\\w*(MessageDriven\\w+|Inbound(ChannelAdapter|Gateway)|(Message|Polling)Source)|Abstract(Jms|Amqp|Kafka)Channel");
+  /** Without a broker's adapter, the channels of Spring Integration carry only local messages. */
+  private static boolean isEndpointBesideBroker(Use use, ApplicationContext context) {
+    return (overrides(use, "org.springframework.messaging.MessageHandler", "handleMessage")
+            || annotations(use).stream().anyMatch(INTEGRATION.asMatchPredicate()))
+        && has(context, IntegrationChannels.OF_BROKER);
+  }
+
+  private static List<String> annotations(Use use) {
+    return MergedAnnotations.from(use.method(), SearchStrategy.TYPE_HIERARCHY).stream()
+        .map(annotation -> annotation.getType().getSimpleName())
+        .toList();
   }
 
   /**

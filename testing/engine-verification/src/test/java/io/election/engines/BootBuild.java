@@ -187,6 +187,10 @@ final class BootBuild {
                   "io.projectreactor:reactor-core",
                   "org.springframework:spring-jms",
                   "org.apache.activemq:activemq-broker",
+                  "org.apache.artemis:artemis-jakarta-server",
+                  "org.springframework.integration:spring-integration-jms",
+                  "org.springframework.amqp:spring-rabbit",
+                  "org.springframework.kafka:spring-kafka",
                   "com.h2database:h2");
         });
 

@@ -3,6 +3,8 @@ package io.election.framework.calls;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.ReceivesBroadcast;
+import io.election.api.log.QueuedLogger;
+import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -110,8 +112,29 @@ public final class MessageRules {
   /** Each replica gets all messages of a topic if the subscription has no name. */
   private static boolean hasOwnSubscription(Class<?> bean) {
     String config = annotations(bean, MESSAGE_DRIVEN).toList().toString();
-    return config.contains("jms.Topic\"")
-        && Stream.of("\"Durable\"", "\"subscriptionName\"").noneMatch(config::contains);
+    boolean isOwn =
+        config.contains("jms.Topic\"")
+            && Stream.of("\"Durable\"", "\"subscriptionName\"").noneMatch(config::contains);
+    if (isOwn) {
+      warnIfQueue(bean.getName(), config);
+    }
+    return isOwn;
+  }
+
+  /** Artemis reads the topic {@code address::queue} as a queue that all subscribers share. */
+  public static boolean namesQueue(String topic) {
+    return topic.contains("::");
+  }
+
+  /** Version 0.3.0 accepted such a consumer, so it is not refused. */
+  private static void warnIfQueue(String consumer, String topic) {
+    if (namesQueue(topic)) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              consumer
+                  + " may lose messages on followers, because Artemis reads a topic with '::' as a shared queue; run the consumer inside Election.runAsLeader, or add @ReceivesBroadcast if each replica gets its own copy");
+    }
   }
 
   /**
@@ -150,9 +173,11 @@ public final class MessageRules {
           isRandom(firstOf(keys, own + "group.id", shared + "group.id", "kafka.group.id"));
       // A shared subscription begins with $share or $queue.
       case "smallrye-mqtt" -> !attribute.apply("topic").contains("$");
-      case "smallrye-jms" ->
-          attribute.apply("destination-type").equals("topic")
-              && attribute.apply("durable").matches("|false");
+      case "smallrye-jms" -> {
+        warnIfQueue("the channel " + channel, attribute.apply("destination"));
+        yield attribute.apply("destination-type").equals("topic")
+            && attribute.apply("durable").matches("|false");
+      }
       default ->
           Stream.of("group.id", "queue.name", "subscriptionName")
               .map(attribute)

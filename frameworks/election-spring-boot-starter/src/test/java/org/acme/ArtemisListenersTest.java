@@ -1,0 +1,177 @@
+package org.acme;
+
+import static org.acme.Contexts.await;
+import static org.acme.Contexts.logged;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.LeaderOnly;
+import io.election.test.FakeElection;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQQueue;
+import org.apache.activemq.artemis.jms.client.ActiveMQSession;
+import org.apache.activemq.artemis.jms.client.ActiveMQTopic;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jms.annotation.EnableJms;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.core.JmsTemplate;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.jms.support.destination.DestinationResolver;
+import org.springframework.scheduling.annotation.Async;
+
+/** Listeners with {@code pubSubDomain} on an embedded Artemis, whose destination may be a queue. */
+@ExtendWith(OutputCaptureExtension.class)
+class ArtemisListenersTest {
+
+  @RegisterExtension final Contexts contexts = new Contexts();
+
+  private static final EmbeddedActiveMQ BROKER = new EmbeddedActiveMQ();
+  private static final ActiveMQConnectionFactory CONNECTIONS =
+      new ActiveMQConnectionFactory("vm://0");
+  private static final Map<String, DestinationResolver> RESOLVERS =
+      Map.of(
+          "createsQueue", (session, name, isTopic) -> session.createQueue(name),
+          "createsTopic", (session, name, isTopic) -> session.createTopic(name),
+          "hasQueue", (session, name, isTopic) -> new ActiveMQQueue(name),
+          "hasTopic", (session, name, isTopic) -> new ActiveMQTopic(name),
+          "casts", (session, name, isTopic) -> ((ActiveMQSession) session).createTopic(name));
+
+  private final String address = UUID.randomUUID().toString();
+
+  @BeforeAll
+  static void startBroker(@TempDir Path directory) throws Exception {
+    var settings =
+        new ConfigurationImpl()
+            .setPersistenceEnabled(false)
+            .setSecurityEnabled(false)
+            .setJMXManagementEnabled(false)
+            .addAcceptorConfiguration("local", "vm://0");
+    settings.setBrokerInstance(directory.toFile());
+    BROKER.setConfiguration(settings).start();
+  }
+
+  @AfterAll
+  static void stopBroker() throws Exception {
+    CONNECTIONS.close();
+    BROKER.stop();
+  }
+
+  @EnableJms
+  static class Messaging {
+    final List<String> handled = new CopyOnWriteArrayList<>();
+
+    @Bean
+    DefaultJmsListenerContainerFactory jmsListenerContainerFactory(
+        @Value("${resolver}") String resolver) {
+      var factory = new DefaultJmsListenerContainerFactory();
+      factory.setConnectionFactory(CONNECTIONS);
+      factory.setReceiveTimeout(20L);
+      factory.setPubSubDomain(true);
+      if (RESOLVERS.containsKey(resolver)) {
+        factory.setDestinationResolver(RESOLVERS.get(resolver));
+      }
+      return factory;
+    }
+  }
+
+  static class Billing {
+    @Autowired Messaging messaging;
+
+    @JmsListener(id = "billing", destination = "${destination}")
+    @LeaderOnly
+    void receive(String text) {
+      messaging.handled.add(text);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default, ::billing", "hasTopic, ::invoices", "createsQueue, ''", "hasQueue, ''"})
+  void leaderGetsAllMessagesOfSharedQueue(String resolver, String suffix, CapturedOutput output) {
+    var follower = start(Billing.class, resolver, suffix);
+    assertThat(container(follower).isRunning()).as("the follower consumes").isFalse();
+
+    assertLeaderGetsAll(start(Billing.class, resolver, suffix), !suffix.isEmpty());
+    assertThat(logged(output, "is treated as a shared subscription")).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default, 0", "createsTopic, 0", "hasTopic, 0", "casts, 1"})
+  void topicStaysBroadcast(String resolver, int warnings, CapturedOutput output) {
+    var replica = start(Billing.class, resolver, "");
+    assertThat(container(replica).isRunning()).isTrue();
+
+    assertLeaderGetsAll(replica, true);
+    assertThat(logged(output, "is treated as a broadcast")).hasSize(1);
+    assertThat(logged(output, "cannot tell whether its destination")).hasSize(warnings);
+  }
+
+  static class Asynchronous {
+    @Async
+    @JmsListener(id = "billing", destination = "${destination}")
+    @LeaderOnly
+    void receive(String text) {}
+  }
+
+  @Test
+  void queueThatCannotBeControlledStillStarts(CapturedOutput output) {
+    assertThat(container(start(Asynchronous.class, "default", "::mail")).isRunning()).isTrue();
+    assertThat(logged(output, "loses messages on followers"))
+        .singleElement()
+        .asString()
+        .contains("without @Async");
+  }
+
+  private void assertLeaderGetsAll(ConfigurableApplicationContext replica, boolean isTopic) {
+    replica.getBean(FakeElection.class).grant();
+    await("it subscribes", container(replica)::isRegisteredWithDestination);
+    List<String> sent = IntStream.range(0, 40).mapToObj(String::valueOf).toList();
+    JmsTemplate sender = new JmsTemplate(CONNECTIONS);
+    sender.setPubSubDomain(isTopic);
+    sender.execute(
+        address,
+        (session, producer) -> {
+          for (String text : sent) {
+            producer.send(session.createTextMessage(text));
+          }
+          return null;
+        });
+
+    List<String> handled = replica.getBean(Messaging.class).handled;
+    await("all are handled", () -> handled.size() >= sent.size());
+    assertThat(handled).isEqualTo(sent);
+  }
+
+  private ConfigurableApplicationContext start(Class<?> listener, String resolver, String suffix) {
+    return contexts.start(
+        List.of(Contexts.Fake.class, Messaging.class, listener),
+        "resolver=" + resolver,
+        "destination=" + address + suffix);
+  }
+
+  private static DefaultMessageListenerContainer container(ConfigurableApplicationContext replica) {
+    return (DefaultMessageListenerContainer)
+        replica.getBean(JmsListenerEndpointRegistry.class).getListenerContainer("billing");
+  }
+}

@@ -1,0 +1,233 @@
+package org.acme;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.acme.Contexts.await;
+import static org.acme.Contexts.logged;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.RETURNS_DEFAULTS;
+import static org.mockito.Mockito.mock;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Consumer;
+import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.election.api.LeaderOnly;
+import io.election.test.FakeElection;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.invocation.InvocationOnMock;
+import org.springframework.amqp.core.AcknowledgeMode;
+import org.springframework.amqp.core.AnonymousQueue;
+import org.springframework.amqp.core.Declarables;
+import org.springframework.amqp.core.Queue;
+import org.springframework.amqp.rabbit.annotation.EnableRabbit;
+import org.springframework.amqp.rabbit.annotation.RabbitHandler;
+import org.springframework.amqp.rabbit.annotation.RabbitListener;
+import org.springframework.amqp.rabbit.config.AbstractRabbitListenerContainerFactory;
+import org.springframework.amqp.rabbit.config.DirectRabbitListenerContainerFactory;
+import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
+import org.springframework.amqp.rabbit.connection.Connection;
+import org.springframework.amqp.rabbit.connection.ConnectionFactory;
+import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/** Spring AMQP's real containers, on a mock of RabbitMQ's channel instead of a broker. */
+@ExtendWith(OutputCaptureExtension.class)
+class RabbitListenersTest {
+
+  @RegisterExtension final Contexts contexts = new Contexts();
+
+  @EnableRabbit
+  static class Broker {
+    final List<Consumer> consumers = new CopyOnWriteArrayList<>();
+    final List<Long> acknowledged = new CopyOnWriteArrayList<>();
+    final List<String> handled = new CopyOnWriteArrayList<>();
+    volatile Runnable afterMessage = () -> {};
+
+    @Bean
+    AbstractRabbitListenerContainerFactory<?> rabbitListenerContainerFactory(
+        @Value("${direct:false}") boolean isDirect,
+        @Value("${acknowledge:AUTO}") AcknowledgeMode mode) {
+      var simple = new SimpleRabbitListenerContainerFactory();
+      simple.setReceiveTimeout(20L);
+      AbstractRabbitListenerContainerFactory<?> factory =
+          isDirect ? new DirectRabbitListenerContainerFactory() : simple;
+      factory.setConnectionFactory(mock(ConnectionFactory.class, this::answer));
+      factory.setAcknowledgeMode(mode);
+      return factory;
+    }
+
+    private Object answer(InvocationOnMock call) throws Throwable {
+      return switch (call.getMethod().getName()) {
+        case "createConnection" -> mock(Connection.class, this::answer);
+        case "createChannel" -> mock(Channel.class, this::answer);
+        case "isOpen" -> true;
+        case "basicAck" -> {
+          acknowledged.add(call.getArgument(0));
+          yield null;
+        }
+        case "basicConsume" -> {
+          Consumer consumer = call.getArgument(call.getArguments().length - 1);
+          consumer.handleConsumeOk("tag");
+          consumers.add(consumer);
+          yield "tag";
+        }
+        case "basicCancel" -> {
+          consumers.forEach(consumer -> consumer.handleCancelOk("tag"));
+          yield null;
+        }
+        case "close" -> {
+          if (call.getMock() instanceof Channel) {
+            var signal =
+                new ShutdownSignalException(
+                    false,
+                    true,
+                    new AMQP.Channel.Close.Builder().replyCode(200).replyText("OK").build(),
+                    call.getMock());
+            List<Consumer> closed = List.copyOf(consumers);
+            consumers.clear();
+            closed.forEach(consumer -> consumer.handleShutdownSignal("tag", signal));
+          }
+          yield null;
+        }
+        default -> RETURNS_DEFAULTS.answer(call);
+      };
+    }
+
+    @Bean
+    Queue own() {
+      return new AnonymousQueue(() -> "own");
+    }
+
+    @Bean
+    Queue temporary() {
+      return new Queue("temporary", true, false, true);
+    }
+
+    @Bean
+    Declarables others() {
+      return new Declarables(new Queue("orders"), new Queue("listed", true, false, true));
+    }
+
+    void deliver(long tag) throws Exception {
+      await("the leader subscribes", () -> !consumers.isEmpty());
+      consumers
+          .get(0)
+          .handleDelivery(
+              "tag",
+              new Envelope(tag, false, "", "orders"),
+              new AMQP.BasicProperties.Builder().contentType("text/plain").build(),
+              String.valueOf(tag).getBytes(UTF_8));
+    }
+
+    void handle(String text) {
+      handled.add(text);
+      afterMessage.run();
+    }
+  }
+
+  static class OnMethod {
+    @Autowired Broker broker;
+
+    @RabbitListener(id = "orders", queues = "${queue:orders}")
+    @LeaderOnly
+    void receive(String text) {
+      broker.handle(text);
+    }
+  }
+
+  @RabbitListener(id = "orders", queues = "orders")
+  static class OnClass {
+    @Autowired Broker broker;
+
+    @RabbitHandler
+    @LeaderOnly
+    void receive(String text) {
+      broker.handle(text);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void containerFollowsEachLeadership(boolean isDirect, CapturedOutput output) throws Exception {
+    var context = contexts.start(with(OnMethod.class), "direct=" + isDirect);
+    Broker broker = context.getBean(Broker.class);
+    FakeElection election = context.getBean(FakeElection.class);
+    assertThat(isRunning(context)).isFalse();
+
+    for (long tag : List.of(1L, 2L)) {
+      election.grant();
+      broker.deliver(tag);
+      await("it is acknowledged", () -> broker.acknowledged.contains(tag));
+      election.revoke();
+      await("the consumer has left", broker.consumers::isEmpty);
+    }
+
+    assertThat(broker.handled).containsExactly("1", "2");
+    assertThat(logged(output, "cannot hand over")).isEmpty();
+    assertThat(logged(output, "internals")).isEmpty();
+  }
+
+  @Test
+  void formerLeaderLeavesPrefetchedMessagesUnacknowledged() throws Exception {
+    var context = contexts.start(with(OnClass.class));
+    Broker broker = context.getBean(Broker.class);
+    FakeElection election = context.getBean(FakeElection.class);
+    broker.afterMessage = () -> await("the lease is lost", () -> !election.isLeader());
+    election.grant();
+    broker.deliver(1);
+    broker.deliver(2);
+    await("a message is taken", () -> !broker.handled.isEmpty());
+
+    election.revoke();
+
+    await("the consumer has left", broker.consumers::isEmpty);
+    assertThat(broker.handled).containsExactly("1");
+    assertThat(broker.acknowledged).containsExactly(1L);
+  }
+
+  @Test
+  void anonymousQueueIsBroadcast(CapturedOutput output) {
+    assertThat(isRunning(contexts.start(with(OnMethod.class), "queue=own"))).isTrue();
+    assertThat(logged(output, "cannot hand over")).isEmpty();
+  }
+
+  @Test
+  void modeWithoutAcknowledgementsIsRefused() {
+    assertThat(contexts.refusal(with(OnMethod.class), "acknowledge=NONE"))
+        .contains("use AUTO or MANUAL");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"temporary", "listed"})
+  void sharedQueueWithAutoDeleteGetsWarning(String queue, CapturedOutput output) {
+    contexts.start(with(OnMethod.class), "queue=" + queue);
+
+    assertThat(logged(output, "cannot hand over"))
+        .singleElement()
+        .asString()
+        .contains("the queue " + queue, "without autoDelete");
+  }
+
+  private static List<Class<?>> with(Class<?> listener) {
+    return List.of(Contexts.Fake.class, Broker.class, listener);
+  }
+
+  private static boolean isRunning(ConfigurableApplicationContext context) {
+    return context
+        .getBean(RabbitListenerEndpointRegistry.class)
+        .getListenerContainer("orders")
+        .isRunning();
+  }
+}
