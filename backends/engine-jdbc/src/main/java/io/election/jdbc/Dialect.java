@@ -108,6 +108,11 @@ abstract class Dialect {
   /** Says how to make an existing table compare names as bytes. */
   abstract String collationRemedy(String table);
 
+  /** Returns a publication that would replicate a new table's rows, but not its definition. */
+  Optional<String> publicationOfNewTables(DatabaseCall call, String schema) throws SQLException {
+    return Optional.empty();
+  }
+
   /** Says why a commit may be lost in a crash, if that is known. */
   Optional<String> durabilityWarning() {
     return Optional.empty();

@@ -101,6 +101,29 @@ final class PostgreSqlDialect extends Dialect {
     return !texts(call, "SELECT c.relname" + TABLES + condition, schema).isEmpty();
   }
 
+  @Override
+  Optional<String> publicationOfNewTables(DatabaseCall call, String schema) throws SQLException {
+    if (!mayReadCatalog(call, "pg_publication")) {
+      return Optional.empty();
+    }
+    String all = "SELECT pubname FROM pg_catalog.pg_publication p WHERE puballtables";
+    String ofSchema =
+        " OR p.oid IN (SELECT pnpubid FROM pg_catalog.pg_publication_namespace"
+            + " JOIN pg_catalog.pg_namespace n ON n.oid = pnnspid WHERE n.nspname = ?::name)";
+    // PostgreSQL 15 added the publication of a schema.
+    List<String> found =
+        mayReadCatalog(call, "pg_publication_namespace")
+            ? texts(call, all + ofSchema, schema)
+            : texts(call, all);
+    return found.stream().sorted().findFirst();
+  }
+
+  private boolean mayReadCatalog(DatabaseCall call, String name) throws SQLException {
+    String condition =
+        "n.nspname = 'pg_catalog' AND c.relname = ?::name AND has_table_privilege(c.oid, 'SELECT')";
+    return !texts(call, "SELECT c.relname" + TABLES + condition, name).isEmpty();
+  }
+
   private List<String> texts(DatabaseCall call, String sql, String... parameters)
       throws SQLException {
     return query(call, sql, List.of(parameters), DatabaseCall::firstColumn);

@@ -1,5 +1,6 @@
 package io.election.jdbc;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -33,6 +34,14 @@ record TableKind(
 
   boolean isLeases() {
     return equals(LEASES);
+  }
+
+  /**
+   * Returns whether the table is created unasked although the database would publish it. Version
+   * 0.3.0 did so with these three; any further table would stop a replication at an upgrade.
+   */
+  boolean isCreatedWhenPublished() {
+    return List.of("lease", "job", "fence").contains(suffix);
   }
 
   /** Returns the statement that creates the table; the same as in the shipped script. */

@@ -273,6 +273,7 @@ final class TableSetup {
       requirePrimary(call, table);
     }
     requireMayCreate(call, table);
+    Optional<String> publication = checkedPublication(call, table);
     try {
       call.executeSlow(kind.definition(table.dialect(), table.sql()));
     } catch (SQLException refused) {
@@ -290,7 +291,36 @@ final class TableSetup {
             SqlFailures.forbidsCreation(refused));
       }
     }
+    publication.ifPresent(
+        name ->
+            LOG.log(
+                Level.WARNING,
+                table.shown()
+                    + " is new, and the publication "
+                    + name
+                    + " includes it; a subscriber that lacks the table stops replicating, so "
+                    + script(table)
+                    + " on each subscriber"));
     return pin(call, table);
+  }
+
+  /** Returns the publication that would include the table, unless that forbids its creation. */
+  private Optional<String> checkedPublication(DatabaseCall call, Table table) throws SQLException {
+    Optional<String> publication = table.dialect().publicationOfNewTables(call, table.schema());
+    if (publication.isPresent()
+        && !kind.isCreatedWhenPublished()
+        && options.createsTable().isEmpty()) {
+      throw new Unusable(
+          table.shown()
+              + " is not created, because the publication "
+              + publication.get()
+              + " would include it, and a subscriber that lacks it would stop; "
+              + script(table)
+              + " on each subscriber and then here, or set election.jdbc.create-table to true",
+          null,
+          true);
+    }
+    return publication;
   }
 
   /** A standby may lack a table that the primary has. */
