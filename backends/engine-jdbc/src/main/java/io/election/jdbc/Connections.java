@@ -2,6 +2,8 @@ package io.election.jdbc;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.election.api.log.QueuedLogger;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The two sources of connections: the application's pool, and one spare connection for the times
  * when that pool is slow. A {@link KnownPool} opens the spare on demand. From any other pool that
  * is large enough, the connection of the latest call is kept until the next call has borrowed one.
+ * The same is done with a known pool once the server has refused the login of a spare.
  */
 final class Connections {
 
@@ -91,7 +94,8 @@ final class Connections {
       Optional<KnownPool> known = KnownPool.behind(database);
       try {
         loginSinceNanos = System.nanoTime();
-        HeldConnection held = known.isPresent() || keepsOne ? checked(swap(null)) : null;
+        HeldConnection held =
+            known.isPresent() || (keepsOne && isUnknownPool) ? checked(swap(null)) : null;
         if (held == null && known.isPresent()) {
           held = checked(known.get().open());
         }
@@ -102,9 +106,24 @@ final class Connections {
         return held;
       } catch (SQLException failure) {
         loginFailure = SqlFailures.isRefusal(failure) ? failure : null;
+        known.ifPresent(refused -> keepOneAfter(failure, refused));
         throw failure;
       } finally {
         loginSinceNanos = null;
+      }
+    }
+
+    /** The pool's open sessions outlast a changed password, and are within a connection limit. */
+    private void keepOneAfter(SQLException failure, KnownPool known) {
+      if (!keepsOne
+          && SqlFailures.isRefusedLogin(failure)
+          && known.lendsAtLeast(DatabaseThreads.MOST_CALLS)) {
+        keepsOne = true;
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                "the database refuses a spare connection, so the election keeps one of the pool's from now on: "
+                    + SqlFailures.words(failure));
       }
     }
 

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * connection has the pool's current password and its settings.
  *
  * @param renewal makes the pool replace each connection as soon as it is idle
+ * @param limit returns the most connections that the pool lends; negative for no limit
  * @param schema that the pool sets in a new session, and does not commit
  * @param initSql that the pool runs in a new session, and may not commit
  * @param rollsBack whether the pool ends the transaction of a connection that is returned
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 record KnownPool(
     Callable<HeldConnection> factory,
     Callable<?> renewal,
+    Callable<?> limit,
     Optional<Object> schema,
     Optional<Object> initSql,
     boolean rollsBack) {
@@ -80,6 +82,15 @@ record KnownPool(
     }
   }
 
+  boolean lendsAtLeast(int connections) {
+    try {
+      return limit.call() instanceof Integer most && (most < 0 || most >= connections);
+    } catch (Exception failure) {
+      LOG.log(Level.DEBUG, "the pool hides its size", failure);
+      return false;
+    }
+  }
+
   void replaceConnections() {
     try {
       renewal.call();
@@ -98,6 +109,7 @@ record KnownPool(
     return new KnownPool(
         () -> HeldConnection.of((Connection) login.invoke(pool, arguments)),
         () -> call(pool, "softEvictConnections"),
+        () -> call(source, "getMaximumPoolSize"),
         get(source, "getSchema"),
         get(source, "getConnectionInitSql"),
         true);
@@ -125,6 +137,7 @@ record KnownPool(
           return HeldConnection.of(opened::getConnection, opened::close);
         },
         () -> flush.invoke(source, flush.getParameterTypes()[0].getField("GRACEFUL").get(null)),
+        () -> call(field(pool, "configuration"), "maxSize"),
         Optional.empty(),
         Optional.ofNullable(call(field(factory, "configuration"), "initialSql"))
             .filter(sql -> !sql.equals("")),
@@ -152,6 +165,7 @@ record KnownPool(
               () -> call(opened, "release"));
         },
         () -> call(pool, "purge"),
+        () -> call(source, "getMaxActive"),
         Optional.empty(),
         get(source, "getInitSQL"),
         false);
@@ -171,6 +185,7 @@ record KnownPool(
               () -> call(factory, "destroyObject", opened));
         },
         () -> call(pool, "clear"),
+        () -> call(source, "getMaxTotal"),
         Optional.empty(),
         Optional.empty(),
         true);

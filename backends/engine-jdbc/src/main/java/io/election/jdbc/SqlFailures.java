@@ -30,6 +30,7 @@ final class SqlFailures {
   private static final Set<Integer> MYSQL_READ_ONLY = Set.of(1290, 1836);
   private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
   private static final Set<Integer> MYSQL_UNSUPPORTED = Set.of(1064, 1235, 1273);
+  private static final Set<Integer> MYSQL_TOO_MANY = Set.of(1040, 1203, 1226);
   private static final int MYSQL_CHECK_VIOLATED = 3819;
   private static final int MYSQL_ROW_CHANGED = 1020;
 
@@ -253,6 +254,13 @@ final class SqlFailures {
   /** A failure without any state is ours, or only says that the pool is exhausted. */
   static boolean isRefusal(SQLException ofDataSource) {
     return causes(ofDataSource).anyMatch(cause -> cause.getSQLState() != null);
+  }
+
+  /** Whether a running server has refused a login, for its password or for a connection limit. */
+  static boolean isRefusedLogin(SQLException failure) {
+    return causes(failure)
+        .anyMatch(
+            cause -> has(cause, "28", "53300") || MYSQL_TOO_MANY.contains(cause.getErrorCode()));
   }
 
   /** A pool wraps the driver's exception in its own, which need not be an {@link SQLException}. */

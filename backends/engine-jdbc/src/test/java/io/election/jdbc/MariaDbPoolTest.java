@@ -26,6 +26,14 @@ class MariaDbPoolTest extends PoolContract {
   }
 
   @Override
+  void createLimitedUser(String name, int connections) throws SQLException {
+    Servers.execute(
+        url,
+        "CREATE USER " + name + " WITH MAX_USER_CONNECTIONS " + connections,
+        "GRANT SELECT, INSERT, UPDATE, CREATE ON * TO " + name);
+  }
+
+  @Override
   String becomeReadOnly() {
     return "SET SESSION TRANSACTION READ ONLY";
   }

@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +46,9 @@ abstract class PoolContract extends DatabaseTestBase {
 
   /** The command after which a session behaves like one of a standby. */
   abstract String becomeReadOnly();
+
+  /** Creates a user with all rights, who may have so many connections. */
+  abstract void createLimitedUser(String name, int connections) throws SQLException;
 
   @BeforeEach
   void createDatabase() throws Exception {
@@ -204,6 +209,60 @@ abstract class PoolContract extends DatabaseTestBase {
     held.discard();
 
     assertIntact(pool, 1, true);
+  }
+
+  /** Returns a table whose spare was refused during a peak of load, which is over. */
+  final LeaseTable afterRefusedSpare(DataSource pool, int size) throws Exception {
+    Borrowed all = closedLater(borrow(pool, size));
+    LeaseTable table = table(pool, HASTY);
+    eventually(() -> failure(() -> renew(table)).matches(".*(too many |max_user_)connections.*"));
+    all.close();
+    eventually(() -> renew(table));
+    return table;
+  }
+
+  final DataSource atConnectionLimit(Pool kind, int size) throws SQLException {
+    String user = Servers.newName();
+    createLimitedUser(user, size);
+    return pool(kind, url.replaceAll("user=\\w+", "user=" + user), size, true);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void poolLendsTheSpareOnceItsLoginWasRefused(Pool kind) throws Exception {
+    DataSource pool = atConnectionLimit(kind, 4);
+    LeaseTable table = afterRefusedSpare(pool, 4);
+    assertThat(logged()).filteredOn(line -> line.contains("refuses a spare")).hasSize(1);
+    Borrowed rest = closedLater(borrow(pool, 3));
+
+    // On a busy machine the kept connection may expire, and go to the application.
+    eventually(() -> renewsWhileApplicationWaits(table, pool));
+
+    table.close();
+    rest.close();
+    borrow(pool, 4).close();
+  }
+
+  private static boolean renewsWhileApplicationWaits(LeaseTable table, DataSource pool)
+      throws Exception {
+    renew(table);
+    CountDownLatch done = new CountDownLatch(1);
+    Thread application =
+        new Thread(
+            new FutureTask<>(
+                () -> {
+                  try (Connection last = pool.getConnection()) {
+                    done.await();
+                    return true;
+                  }
+                }));
+    application.start();
+    try {
+      eventually(() -> application.getState() != Thread.State.RUNNABLE);
+      return renew(table);
+    } finally {
+      done.countDown();
+    }
   }
 
   private boolean allCanWrite(DataSource pool) {

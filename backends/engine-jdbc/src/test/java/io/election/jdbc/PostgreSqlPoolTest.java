@@ -42,6 +42,23 @@ class PostgreSqlPoolTest extends PoolContract {
     return "SET default_transaction_read_only = on";
   }
 
+  @Override
+  void createLimitedUser(String name, int connections) throws SQLException {
+    Servers.execute(
+        url,
+        "CREATE USER " + name + " CONNECTION LIMIT " + connections,
+        "GRANT ALL ON SCHEMA public TO " + name);
+  }
+
+  @Test
+  void smallPoolKeepsAllItsConnectionsAfterARefusedLogin() throws Exception {
+    HikariDataSource pool = (HikariDataSource) atConnectionLimit(Pool.HIKARI, 3);
+    LeaseTable table = afterRefusedSpare(pool, 3);
+
+    eventually(() -> renew(table) && pool.getHikariPoolMXBean().getActiveConnections() == 0);
+    assertThat(logged()).noneMatch(line -> line.contains("refuses a spare"));
+  }
+
   @ParameterizedTest
   @EnumSource
   void schemaThatHikariHasNotCommittedSurvives(Wrapping wrapping) throws Exception {
