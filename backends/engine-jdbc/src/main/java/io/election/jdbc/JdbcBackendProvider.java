@@ -40,14 +40,17 @@ public final class JdbcBackendProvider implements LeaseBackendProvider, JobStore
     DataSource database = database(keys, resources, "election.engine");
     return Optional.of(
         (clock, ttl) ->
-            new RecordBackend(new LeaseTable(database, ttl, options).requireSupported(), clock));
+            new RecordBackend(
+                new LeaseTable(database, ttl, options, MigrationWait.of(resources))
+                    .requireSupported(),
+                clock));
   }
 
   @Override
   public OpenStore openJobStore(
       Function<String, Optional<String>> keys, ApplicationResources resources, Duration ttl) {
     DataSource database = database(keys, resources, "election.schedule.store");
-    return JobTable.open(database, ttl, options(keys), MigrationWait.byClassPath());
+    return JobTable.open(database, ttl, options(keys), MigrationWait.of(resources));
   }
 
   private static DataSource database(

@@ -1,5 +1,7 @@
 package io.election.jdbc;
 
+import io.election.api.internal.SchemaMigrations;
+import io.election.api.lease.ApplicationResources;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -31,8 +33,14 @@ final class MigrationWait {
 
   /** For an application that does not tell when it has started. */
   static MigrationWait byClassPath() {
+    return of(ApplicationResources.NONE);
+  }
+
+  static MigrationWait of(ApplicationResources resources) {
     boolean hasFlyway = hasFlyway();
-    return new MigrationWait(() -> hasFlyway, System::nanoTime);
+    return new MigrationWait(
+        () -> hasFlyway && !(resources instanceof SchemaMigrations known && known.hasMigrated()),
+        System::nanoTime);
   }
 
   static boolean hasFlyway() {

@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.internal.SchemaMigrations;
 import io.election.api.lease.ApplicationResources;
 import io.election.framework.internal.ApplicationBeans;
 import io.election.member.keys.StartRefusedException;
@@ -9,11 +10,13 @@ import javax.net.ssl.SSLContext;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundles;
 
 /** Offers beans to a backend. The name of an {@link SSLContext} is that of an SSL bundle. */
-record BeanResources(BeanFactory beans) implements ApplicationResources, ApplicationBeans {
+record BeanResources(BeanFactory beans)
+    implements ApplicationResources, ApplicationBeans, SchemaMigrations {
 
   @Override
   public <T> Stream<T> all(Class<T> type) {
@@ -42,5 +45,21 @@ record BeanResources(BeanFactory beans) implements ApplicationResources, Applica
     } catch (NoSuchBeanDefinitionException | NoSuchSslBundleException missing) {
       return Optional.empty();
     }
+  }
+
+  /** A strategy may postpone the migration, and Boot does not run a second Flyway bean. */
+  @Override
+  public boolean hasMigrated() {
+    if (!(beans instanceof SingletonBeanRegistry singletons)
+        || !singletons.containsSingleton("flywayInitializer")) {
+      return false;
+    }
+    return Stream.of(singletons.getSingletonNames())
+            .filter(singletons::containsSingleton)
+            .filter(
+                name ->
+                    LibraryObjects.isA(singletons.getSingleton(name), "Flyway(MigrationStrategy)?"))
+            .count()
+        == 1;
   }
 }

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Boot jars in the other modes. The replicas of each test alternate between Boot 3.5 and Boot 4.
@@ -38,7 +40,7 @@ class SpringBootModesIT {
     build =
         new BootBuild(
             directory,
-            Stream.of(Kind.BARE, Kind.BACKENDS, Kind.AOT)
+            Stream.of(Kind.BARE, Kind.BACKENDS, Kind.AOT, Kind.FLYWAY)
                 .flatMap(kind -> BootBuild.VERSIONS.stream().map(boot -> new Variant(boot, kind)))
                 .toList());
   }
@@ -148,6 +150,29 @@ class SpringBootModesIT {
               "server.port=0",
               "spring.sql.init.mode=always",
               "spring.datasource.url=" + database.primary().url("postgres")));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, true", "0, false"})
+  void emptySchemaWaitsOnlyUntilFlywayHasRun(int number, boolean migrates) throws Exception {
+    try (Server.Database database = new Server.Database()) {
+      BootReplica replica =
+          start(
+              Kind.FLYWAY,
+              number,
+              List.of(
+                  "spring.flyway.schemas=app",
+                  "spring.flyway.enabled=" + migrates,
+                  "spring.datasource.url=" + database.primary().url("postgres")));
+      String waits = "is not created yet";
+
+      replica.await(
+          () ->
+              Stream.of(waits, "the leases are in the table public.")
+                  .anyMatch(replica.output()::contains));
+
+      assertThat(replica.output().contains(waits)).isEqualTo(!migrates);
     }
   }
 
