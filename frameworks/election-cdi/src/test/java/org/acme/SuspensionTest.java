@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.Leadership;
+import io.election.fixtures.LogLines;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -92,5 +93,23 @@ class SuspensionTest {
 
     deployments.stopAll();
     await(wait::isCancelled);
+  }
+
+  @Test
+  void wildFlyWithoutTheBeanGetsWarning() throws JMException {
+    unregister();
+    try (LogLines log = LogLines.open()) {
+      deploy();
+      deployments.stopAll();
+      assertThat(log.told()).as("on another server").noneMatch(line -> line.contains(NAME));
+
+      System.setProperty("jboss.server.base.dir", "standalone");
+      await(deploy()::isLeader);
+      assertThat(log.told().toString()).containsOnlyOnce("a suspended server stays");
+    } finally {
+      System.clearProperty("jboss.server.base.dir");
+      deployments.stopAll();
+      register();
+    }
   }
 }

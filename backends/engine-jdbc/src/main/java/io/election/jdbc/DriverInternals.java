@@ -1,5 +1,6 @@
 package io.election.jdbc;
 
+import io.election.api.internal.LibraryMismatch;
 import io.election.api.log.QueuedLogger;
 import java.io.Closeable;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class DriverInternals {
           "org.mariadb.jdbc.Connection",
           "com.mysql.cj.jdbc.JdbcConnection",
           "org.h2.jdbc.JdbcConnection");
+  private static final String POSTGRESQL = "PostgreSQL's driver";
   private static final int MOST_WRAPPERS = 8;
 
   private DriverInternals() {}
@@ -79,10 +81,16 @@ final class DriverInternals {
 
   /** Asks the driver, without a round trip. */
   static boolean isInPostgreSqlTransaction(Connection physical) {
-    return Reflection.unwrap(physical, "org.postgresql.jdbc.PgConnection")
-        .flatMap(own -> Reflection.get(own, "getTransactionState"))
-        .filter(state -> !state.toString().equals("IDLE"))
-        .isPresent();
+    Optional<Object> state =
+        Reflection.unwrap(physical, "org.postgresql.jdbc.PgConnection")
+            .flatMap(own -> Reflection.get(own, "getTransactionState"));
+    if (state.isEmpty() && physical.getClass().getName().startsWith("org.postgresql.")) {
+      LibraryMismatch.warn(
+          POSTGRESQL,
+          "getTransactionState",
+          "a pool without auto-commit may lose its schema and initial SQL");
+    }
+    return state.filter(known -> !known.toString().equals("IDLE")).isPresent();
   }
 
   /**
@@ -102,7 +110,8 @@ final class DriverInternals {
           .getMethod("setPrepareThreshold", int.class)
           .invoke(statement.unwrap(pgStatement), 0);
     } catch (ReflectiveOperationException | SQLException | RuntimeException otherDriver) {
-      LOG.log(Level.TRACE, "the driver prepares statements as it is configured", otherDriver);
+      Reflection.report(
+          otherDriver, POSTGRESQL, "its statements get names, which may fail behind PgBouncer");
     }
   }
 
@@ -117,7 +126,8 @@ final class DriverInternals {
         type.get().getMethod("cancelQuery").invoke(connection.unwrap(type.get()));
         return;
       } catch (ReflectiveOperationException otherDriver) {
-        LOG.log(Level.TRACE, "the connection does not cancel its statement", otherDriver);
+        Reflection.report(
+            otherDriver, POSTGRESQL, "it asks only once to cancel an overdue statement");
       }
     }
     statement.cancel();
@@ -133,6 +143,9 @@ final class DriverInternals {
       Object routine = message.getClass().getMethod("getRoutine").invoke(message);
       return routine == null || routine.toString().startsWith("SyncRep");
     } catch (ReflectiveOperationException otherDriver) {
+      if (warning.getClass().getName().startsWith("org.postgresql.")) {
+        Reflection.report(otherDriver, POSTGRESQL, "each warning of the server fails a write");
+      }
       return true;
     }
   }
@@ -148,11 +161,14 @@ final class DriverInternals {
         return;
       }
       Object session = type.get().getMethod("getSession").invoke(connection.unwrap(type.get()));
+      if (Reflection.call(session, "isRemote").equals(false)) {
+        return;
+      }
       for (Object transfer : List.copyOf((List<?>) Reflection.field(session, "transferList"))) {
         ((Closeable) Reflection.field(transfer, "socket")).close();
       }
     } catch (ReflectiveOperationException | SQLException | IOException | RuntimeException none) {
-      LOG.log(Level.TRACE, "the connection has no socket to close", none);
+      Reflection.report(none, "H2", "a call on a dead connection may never end");
     }
   }
 
@@ -184,7 +200,8 @@ final class DriverInternals {
         Reflection.call(ofTomcat.get(), "setDiscarded", true);
       }
     } catch (ReflectiveOperationException otherVersion) {
-      LOG.log(Level.DEBUG, "a broken connection could not be removed from its pool", otherVersion);
+      Reflection.report(
+          otherVersion, "the connection pool", "the pool may lend a broken connection again");
     }
   }
 }

@@ -5,9 +5,6 @@ import static io.election.jdbc.Reflection.field;
 import static io.election.jdbc.Reflection.get;
 import static io.election.jdbc.Reflection.method;
 
-import io.election.api.log.QueuedLogger;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,7 +35,7 @@ record KnownPool(
     Optional<Object> initSql,
     boolean rollsBack) {
 
-  private static final Logger LOG = QueuedLogger.create();
+  private static final String POOL = "the connection pool";
   private static final int TOMCAT_RUN_INIT_SQL = 4;
 
   private static final Map<String, Adapter> ADAPTERS =
@@ -50,7 +47,7 @@ record KnownPool(
           "org.apache.tomcat.dbcp.dbcp2.BasicDataSource", KnownPool::dbcp);
 
   private interface Adapter {
-    /** Returns null if the pool is closed or suspended. */
+    /** Returns null if the pool is closed, suspended or switched off. */
     @Nullable KnownPool of(Object source) throws ReflectiveOperationException;
   }
 
@@ -62,7 +59,10 @@ record KnownPool(
         try {
           return Optional.ofNullable(adapter.getValue().of(source.get()));
         } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
-          LOG.log(Level.DEBUG, "the pool has not started, or hides its factory", unknown);
+          Reflection.report(
+              unknown,
+              adapter.getKey(),
+              "it opens no spare connection, and keeps one of the pool's if that has four or more");
           return Optional.empty();
         }
       }
@@ -78,6 +78,8 @@ record KnownPool(
     try {
       return factory.call().outsidePool();
     } catch (Exception failure) {
+      Reflection.report(
+          failure, POOL, "it has no spare connection, and a full pool costs the lease");
       throw SqlFailures.ofDriver(failure);
     }
   }
@@ -86,7 +88,7 @@ record KnownPool(
     try {
       return limit.call() instanceof Integer most && (most < 0 || most >= connections);
     } catch (Exception failure) {
-      LOG.log(Level.DEBUG, "the pool hides its size", failure);
+      Reflection.report(failure, POOL, "it keeps no pooled connection after a refused login");
       return false;
     }
   }
@@ -95,7 +97,7 @@ record KnownPool(
     try {
       renewal.call();
     } catch (Exception failure) {
-      LOG.log(Level.DEBUG, "the pool keeps its connections", failure);
+      Reflection.report(failure, POOL, "the pool keeps its old connections after a fail-over");
     }
   }
 
@@ -125,7 +127,8 @@ record KnownPool(
 
   private static @Nullable KnownPool agroal(Object source) throws ReflectiveOperationException {
     Object pool = field(source, "connectionPool");
-    if (((ExecutorService) field(pool, "housekeepingExecutor")).isShutdown()) {
+    if (pool.getClass().getSimpleName().equals("Poolless")
+        || ((ExecutorService) field(pool, "housekeepingExecutor")).isShutdown()) {
       return null;
     }
     Object factory = field(pool, "connectionFactory");

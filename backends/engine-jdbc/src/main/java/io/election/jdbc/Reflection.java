@@ -1,5 +1,8 @@
 package io.election.jdbc;
 
+import io.election.api.internal.LibraryMismatch;
+import io.election.api.log.QueuedLogger;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
@@ -9,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reaches into pools and drivers, on none of which this module depends. */
 final class Reflection {
+  private static final System.Logger LOG = QueuedLogger.create();
+
   private Reflection() {}
 
   /** Finds a class of the application, or of this module's class path. */
@@ -71,16 +76,30 @@ final class Reflection {
     throw new NoSuchMethodException(name);
   }
 
-  /** Reads a field, even if it is private. A field that is null counts as missing. */
+  /** Reads a field, even if it is private. It also throws if the field is null. */
   static Object field(Object owner, String name) throws ReflectiveOperationException {
     for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
       for (Field field : type.getDeclaredFields()) {
         if (field.getName().equals(name) && field.trySetAccessible()) {
           return Optional.ofNullable(field.get(owner))
-              .orElseThrow(() -> new NoSuchFieldException(name));
+              .orElseThrow(() -> new ReflectiveOperationException(name + " is not set"));
         }
       }
     }
     throw new NoSuchFieldException(name);
+  }
+
+  /** Warns if a failure shows that a library has changed, rather than that its own code threw. */
+  static void report(Throwable failure, String library, String loss) {
+    if (failure instanceof NoSuchFieldException
+        || failure instanceof NoSuchMethodException
+        || failure instanceof IllegalAccessException
+        || failure instanceof IllegalArgumentException
+        || failure instanceof ClassCastException
+        || failure instanceof LinkageError) {
+      LibraryMismatch.warn(library, failure.toString(), loss);
+    } else {
+      LOG.log(Level.TRACE, () -> "a call of " + library + " failed", failure);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.election.cdi;
 
+import io.election.api.internal.LibraryMismatch;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
@@ -42,6 +43,12 @@ final class ServerSuspension implements NotificationListener {
   void watch() {
     onServer(
         (server, name) -> {
+          if (System.getProperty("jboss.server.base.dir") != null && !server.isRegistered(name)) {
+            LibraryMismatch.warn(
+                "WildFly",
+                SERVER,
+                "a suspended server stays in its elections, and a stop may close the data source before the drain");
+          }
           server.addNotificationListener(name, this, null, null);
           follow(server, name);
         });

@@ -1,7 +1,9 @@
 package io.election.spring;
 
+import io.election.api.internal.LibraryMismatch;
 import io.election.framework.calls.MessageRules;
 import java.lang.reflect.Field;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
@@ -35,5 +37,13 @@ final class LibraryObjects {
     return field != null && field.trySetAccessible()
         ? ReflectionUtils.getField(field, owner)
         : null;
+  }
+
+  /** Warns once of this loss if the object's class has none of these fields. */
+  static void expectField(Object owner, List<String> names, String loss) {
+    if (names.stream()
+        .allMatch(name -> ReflectionUtils.findField(owner.getClass(), name) == null)) {
+      LibraryMismatch.warn(owner.getClass().getName(), String.join(" or ", names), loss);
+    }
   }
 }

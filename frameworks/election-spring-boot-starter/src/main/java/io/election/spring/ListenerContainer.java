@@ -1,6 +1,8 @@
 package io.election.spring;
 
+import static io.election.spring.LibraryObjects.expectField;
 import static io.election.spring.LibraryObjects.field;
+import static io.election.spring.LibraryObjects.isA;
 import static io.election.spring.LibraryObjects.property;
 
 import io.election.api.thread.DaemonThreads;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
@@ -46,11 +49,22 @@ record ListenerContainer(SmartLifecycle lifecycle) {
           "delegatingHandler",
           "handlers");
 
+  /** Each of these classes has one of those fields. */
+  private static final Pattern ON_PATH =
+      Pattern.compile(
+          "org\\.springframework\\..*(MessageListener(Container|Adapter)|ContainerProperties|HandlerAdapter|InvocableHandler)");
+
+  private static final String UNCONTROLLED =
+      "it cannot stop such a listener on followers, which is then refused or drops messages";
+
   /** A method of a proxied bean that the container calls. */
   record Handler(Advised bean, Method method) {}
 
   /** Returns the containers of a registry, or the bean itself if it is a container. */
   static Stream<ListenerContainer> allOf(SmartLifecycle bean) {
+    if (isA(bean, "(Jms|Rabbit|Kafka)ListenerEndpointRegistry")) {
+      expectField(bean, List.of("listenerContainers"), UNCONTROLLED);
+    }
     Collection<?> all =
         field(bean, "listenerContainers") instanceof Map<?, ?> registered
             ? registered.values()
@@ -96,6 +110,11 @@ record ListenerContainer(SmartLifecycle lifecycle) {
     if (field(node, "bean") instanceof Advised bean
         && field(node, "method") instanceof Method method) {
       return Stream.of(new Handler(bean, method));
+    }
+    if (ON_PATH.matcher(node.getClass().getName()).matches()) {
+      expectField(node, PATH, UNCONTROLLED);
+    } else if (isA(node, "HandlerMethod")) {
+      Stream.of("bean", "method").forEach(name -> expectField(node, List.of(name), UNCONTROLLED));
     }
     // A listener of the application may decide for itself what it calls.
     boolean isOfSpring =
@@ -174,10 +193,16 @@ record ListenerContainer(SmartLifecycle lifecycle) {
       // A rejection would count as a delivery attempt, or lose an acknowledged message.
       set("acceptMessagesWhileStopping", true);
     } else if (isKafka()) {
+      expectField(
+          lifecycle,
+          List.of("consumerFactory"),
+          "it does not check enable.auto.commit and group.instance.id");
       set("containerProperties.stopImmediate", true);
     } else {
       // With forceStop, an idle direct container would wait for its whole timeout.
       set("forceStop", is(RABBIT + "SimpleMessageListenerContainer"));
+      expectField(
+          lifecycle, List.of("shutdownTimeout"), "a stop may not wait for the current message");
       if (field(lifecycle, "shutdownTimeout") instanceof Long millis) {
         set("shutdownTimeout", Math.max(millis, drainTimeout.toMillis()));
       }

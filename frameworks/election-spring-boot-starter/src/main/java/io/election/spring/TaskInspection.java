@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.internal.LibraryMismatch;
 import io.election.tasks.schedule.JobSchedule;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,6 +41,10 @@ final class TaskInspection {
   private static final String SCHEDULING = "org.springframework.scheduling.";
   private static final int MOST_WRAPPERS = 8;
 
+  /** Spring's wrappers around a scheduled method. */
+  private static final Pattern WRAPPERS =
+      Pattern.compile(Pattern.quote(SCHEDULING) + "(config|annotation)\\.");
+
   /** The classes between a caller and the advice. */
   private static final Pattern PROXIES =
       Pattern.compile(
@@ -64,6 +69,12 @@ final class TaskInspection {
         }
       }
       inner = fields(next, Runnable.class);
+      if (inner.size() != 1 && WRAPPERS.matcher(next.getClass().getName()).lookingAt()) {
+        LibraryMismatch.warn(
+            next.getClass().getName(),
+            "the scheduled method",
+            "a job is unknown until its first firing, and cannot be caught up or run before that");
+      }
     }
     return Optional.empty();
   }
@@ -84,6 +95,12 @@ final class TaskInspection {
       return new JobSchedule.Local(false);
     }
     CronExpression cron = CronExpression.parse(((CronTrigger) trigger).getExpression());
+    if (ReflectionUtils.findField(CronTrigger.class, null, ZoneId.class) == null) {
+      LibraryMismatch.warn(
+          CronTrigger.class.getName(),
+          "its zone",
+          "it computes a job's due times in the scheduler's zone");
+    }
     ZoneId zone = fields(trigger, ZoneId.class).stream().findAny().orElse(clock.getZone());
     return new JobSchedule.Cron(
         "cron " + cron + " " + (zone.normalized().equals(ZoneOffset.UTC) ? "UTC" : zone),
@@ -142,7 +159,13 @@ final class TaskInspection {
     try (InputStream file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
       new ClassReader(file).accept(finder, ClassReader.SKIP_DEBUG);
       return steps.get();
-    } catch (IOException | IllegalArgumentException unreadable) {
+    } catch (IllegalArgumentException newerFormat) {
+      LibraryMismatch.warn(
+          type.getName(),
+          "its class file",
+          "the jobs that it calls are neither recorded nor caught up");
+      return 0;
+    } catch (IOException generated) {
       return 0;
     }
   }
