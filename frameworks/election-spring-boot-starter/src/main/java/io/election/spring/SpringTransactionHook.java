@@ -1,28 +1,38 @@
 package io.election.spring;
 
 import io.election.api.Fence;
+import io.election.api.log.QueuedLogger;
+import io.election.api.thread.DaemonThreads;
 import io.election.framework.fence.FencedCall;
 import io.election.framework.fence.TransactionHook;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Method;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Checks fences in the transactions of Spring's JDBC and JPA transaction managers. A listener runs
@@ -30,6 +40,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * {@code spring-jdbc} is.
  */
 final class SpringTransactionHook implements TransactionHook, TransactionExecutionListener {
+
+  private static final String ROUTED =
+      "the data source of @Fenced is an AbstractRoutingDataSource, and the fence is raised only in its default target";
+  private static final String REMEDY = "; use JdbcFences on each other target";
 
   private final DataSource database;
   private final JdbcTemplate jdbc;
@@ -56,6 +70,10 @@ final class SpringTransactionHook implements TransactionHook, TransactionExecuti
         isInstalled = true;
       }
     }
+    if (isInstalled && hook.routing() != null) {
+      QueuedLogger.create()
+          .log(Level.WARNING, ROUTED + "; a fenced transaction on another database fails" + REMEDY);
+    }
     return isInstalled ? Optional.of(hook) : Optional.empty();
   }
 
@@ -73,7 +91,8 @@ final class SpringTransactionHook implements TransactionHook, TransactionExecuti
       return false;
     }
     enlisted.computeIfAbsent(holder, key -> new LinkedHashSet<>()).add(fence);
-    return TransactionSynchronizationManager.isActualTransactionActive();
+    return TransactionSynchronizationManager.isActualTransactionActive()
+        && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
   }
 
   @Override
@@ -92,10 +111,46 @@ final class SpringTransactionHook implements TransactionHook, TransactionExecuti
       jdbc.execute(
           (Connection connection) -> {
             for (Fence fence : fences) {
-              fence.check(connection);
+              check(fence, connection);
             }
             return true;
           });
     }
+  }
+
+  private void check(Fence fence, Connection connection) throws SQLException {
+    try {
+      fence.check(connection);
+    } catch (SQLException failure) {
+      // The row is old, or the table is missing. In another database, no repetition would help.
+      if (String.valueOf(failure.getSQLState()).matches("40001|42.*") && isRoutedElsewhere()) {
+        throw new IllegalStateException(
+            ROUTED + ", but this transaction uses another one" + REMEDY, failure);
+      }
+      throw failure;
+    }
+  }
+
+  private @Nullable AbstractRoutingDataSource routing() {
+    DataSource inner = database;
+    while (inner instanceof DelegatingDataSource proxy) {
+      inner = proxy.getTargetDataSource();
+    }
+    return inner instanceof AbstractRoutingDataSource routing ? routing : null;
+  }
+
+  /** Compares this thread's target with that of a new thread, like the one that raises a fence. */
+  private boolean isRoutedElsewhere() {
+    AbstractRoutingDataSource routing = routing();
+    Method lookUp =
+        ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineTargetDataSource");
+    if (routing == null || lookUp == null || !lookUp.trySetAccessible()) {
+      return false;
+    }
+    Object own = ReflectionUtils.invokeMethod(lookUp, routing);
+    return CompletableFuture.supplyAsync(
+            () -> !Objects.equals(own, ReflectionUtils.invokeMethod(lookUp, routing)),
+            task -> DaemonThreads.withoutInheritedValues("election-fence-target", task).start())
+        .join();
   }
 }
