@@ -92,7 +92,7 @@ public final class ApplicationFences {
             .log(
                 Level.WARNING,
                 description
-                    + " is fenced, but a call had no transaction on the fence's data source; writes in auto-commit mode are not fenced, so add @Transactional");
+                    + " is fenced, but a call had no transaction on the fence's data source, or only a read-only one; writes in auto-commit mode or in a library's own transaction are not fenced, so add @Transactional");
       }
       return result;
     };

@@ -11,7 +11,7 @@ public interface TransactionHook {
   /**
    * Has the thread's transaction check a fence once, just before it commits.
    *
-   * @return false if the thread has no transaction
+   * @return false if the thread has no transaction, or a read-only one
    */
   boolean enlist(Fence fence);
 }
