@@ -4,6 +4,7 @@ import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.Digests;
 import io.election.api.internal.FenceStore;
+import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.jdbc.TableSetup.Table;
@@ -48,14 +49,22 @@ final class FenceTable implements FenceStore {
   /** It is public for {@link java.util.ServiceLoader} alone. */
   public static final class Service implements FenceStore.Provider {
     @Override
-    public FenceStore openFences(DataSource database, Function<String, Optional<String>> keys) {
-      return new FenceTable(database, JdbcBackendProvider.options(keys));
+    public FenceStore openFences(
+        DataSource database,
+        Function<String, Optional<String>> keys,
+        ApplicationResources resources) {
+      return new FenceTable(
+          database, JdbcBackendProvider.options(keys), MigrationWait.of(resources));
     }
   }
 
   FenceTable(DataSource database, JdbcOptions options) {
+    this(database, options, MigrationWait.byClassPath());
+  }
+
+  private FenceTable(DataSource database, JdbcOptions options, MigrationWait migrations) {
     threads = new DatabaseThreads(database, TIMEOUTS);
-    setup = new TableSetup(KIND, threads, options, MigrationWait.byClassPath(), RESTORE_WAIT);
+    setup = new TableSetup(KIND, threads, options, migrations, RESTORE_WAIT);
   }
 
   @Override

@@ -5,9 +5,6 @@ import static io.election.jdbc.Reflection.field;
 import static io.election.jdbc.Reflection.get;
 import static io.election.jdbc.Reflection.method;
 
-import io.election.api.log.QueuedLogger;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * connection has the pool's current password and its settings.
  *
  * @param renewal makes the pool replace each connection as soon as it is idle
+ * @param limit returns the most connections that the pool lends; negative for no limit
  * @param schema that the pool sets in a new session, and does not commit
  * @param initSql that the pool runs in a new session, and may not commit
  * @param rollsBack whether the pool ends the transaction of a connection that is returned
@@ -32,11 +30,12 @@ import org.jspecify.annotations.Nullable;
 record KnownPool(
     Callable<HeldConnection> factory,
     Callable<?> renewal,
+    Callable<?> limit,
     Optional<Object> schema,
     Optional<Object> initSql,
     boolean rollsBack) {
 
-  private static final Logger LOG = QueuedLogger.create();
+  private static final String POOL = "the connection pool";
   private static final int TOMCAT_RUN_INIT_SQL = 4;
 
   private static final Map<String, Adapter> ADAPTERS =
@@ -48,7 +47,7 @@ record KnownPool(
           "org.apache.tomcat.dbcp.dbcp2.BasicDataSource", KnownPool::dbcp);
 
   private interface Adapter {
-    /** Returns null if the pool is closed or suspended. */
+    /** Returns null if the pool is closed, suspended or switched off. */
     @Nullable KnownPool of(Object source) throws ReflectiveOperationException;
   }
 
@@ -60,7 +59,10 @@ record KnownPool(
         try {
           return Optional.ofNullable(adapter.getValue().of(source.get()));
         } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
-          LOG.log(Level.DEBUG, "the pool has not started, or hides its factory", unknown);
+          Reflection.report(
+              unknown,
+              adapter.getKey(),
+              "it opens no spare connection, and keeps one of the pool's if that has four or more");
           return Optional.empty();
         }
       }
@@ -76,7 +78,18 @@ record KnownPool(
     try {
       return factory.call().outsidePool();
     } catch (Exception failure) {
+      Reflection.report(
+          failure, POOL, "it has no spare connection, and a full pool costs the lease");
       throw SqlFailures.ofDriver(failure);
+    }
+  }
+
+  boolean lendsAtLeast(int connections) {
+    try {
+      return limit.call() instanceof Integer most && (most < 0 || most >= connections);
+    } catch (Exception failure) {
+      Reflection.report(failure, POOL, "it keeps no pooled connection after a refused login");
+      return false;
     }
   }
 
@@ -84,7 +97,7 @@ record KnownPool(
     try {
       renewal.call();
     } catch (Exception failure) {
-      LOG.log(Level.DEBUG, "the pool keeps its connections", failure);
+      Reflection.report(failure, POOL, "the pool keeps its old connections after a fail-over");
     }
   }
 
@@ -98,6 +111,7 @@ record KnownPool(
     return new KnownPool(
         () -> HeldConnection.of((Connection) login.invoke(pool, arguments)),
         () -> call(pool, "softEvictConnections"),
+        () -> call(source, "getMaximumPoolSize"),
         get(source, "getSchema"),
         get(source, "getConnectionInitSql"),
         true);
@@ -113,7 +127,8 @@ record KnownPool(
 
   private static @Nullable KnownPool agroal(Object source) throws ReflectiveOperationException {
     Object pool = field(source, "connectionPool");
-    if (((ExecutorService) field(pool, "housekeepingExecutor")).isShutdown()) {
+    if (pool.getClass().getSimpleName().equals("Poolless")
+        || ((ExecutorService) field(pool, "housekeepingExecutor")).isShutdown()) {
       return null;
     }
     Object factory = field(pool, "connectionFactory");
@@ -125,6 +140,7 @@ record KnownPool(
           return HeldConnection.of(opened::getConnection, opened::close);
         },
         () -> flush.invoke(source, flush.getParameterTypes()[0].getField("GRACEFUL").get(null)),
+        () -> call(field(pool, "configuration"), "maxSize"),
         Optional.empty(),
         Optional.ofNullable(call(field(factory, "configuration"), "initialSql"))
             .filter(sql -> !sql.equals("")),
@@ -152,6 +168,7 @@ record KnownPool(
               () -> call(opened, "release"));
         },
         () -> call(pool, "purge"),
+        () -> call(source, "getMaxActive"),
         Optional.empty(),
         get(source, "getInitSQL"),
         false);
@@ -171,6 +188,7 @@ record KnownPool(
               () -> call(factory, "destroyObject", opened));
         },
         () -> call(pool, "clear"),
+        () -> call(source, "getMaxTotal"),
         Optional.empty(),
         Optional.empty(),
         true);

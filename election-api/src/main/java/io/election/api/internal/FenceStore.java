@@ -1,6 +1,7 @@
 package io.election.api.internal;
 
 import io.election.api.Fence;
+import io.election.api.lease.ApplicationResources;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -15,7 +16,10 @@ public interface FenceStore {
   interface Provider {
 
     /** Opens the table that the keys {@code election.jdbc.*} describe. */
-    FenceStore openFences(DataSource database, Function<String, Optional<String>> keys);
+    FenceStore openFences(
+        DataSource database,
+        Function<String, Optional<String>> keys,
+        ApplicationResources resources);
   }
 
   /** A call whose fence also asks the lease of its run (rule X4). */

@@ -127,7 +127,9 @@ final class BootBuild {
     copy(SOURCES.resolve("Orders.java"), project.resolve("src/main/java/org/acme"));
     if (variant.kind() == Kind.TESTS) {
       copyTestsOfStarter("org/acme", project);
-
+      copy(
+          TESTS_OF_STARTER.resolveSibling("resources/META-INF/spring.binders"),
+          project.resolve("src/test/resources/META-INF"));
     } else {
       copy(SOURCES.resolve(job), project.resolve("src/main/java/org/acme"));
       copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources"));
@@ -213,10 +215,16 @@ final class BootBuild {
                   "org.springframework:spring-context-support",
                   "org.quartz-scheduler:quartz",
                   starter + "-actuator",
+                  starter + "-webmvc",
+                  starter + "-security",
                   "io.election:election-test",
                   "io.projectreactor:reactor-core",
                   "org.springframework:spring-jms",
                   "org.apache.activemq:activemq-broker",
+                  "org.apache.artemis:artemis-jakarta-server",
+                  "org.springframework.integration:spring-integration-jms",
+                  "org.springframework.amqp:spring-rabbit",
+                  "org.springframework.kafka:spring-kafka",
                   "com.h2database:h2");
         });
 

@@ -98,7 +98,7 @@ public final class ApplicationFences {
             .log(
                 Level.WARNING,
                 description
-                    + " is fenced, but a call had no transaction on the fence's data source; writes in auto-commit mode are not fenced, so add @Transactional");
+                    + " is fenced, but a call had no transaction on the fence's data source, or only a read-only one; writes in auto-commit mode or in a library's own transaction are not fenced, so add @Transactional");
       }
       return result;
     };
@@ -153,7 +153,7 @@ public final class ApplicationFences {
           ServiceLoader.load(FenceStore.Provider.class, application.loader())
               .findFirst()
               .orElseThrow(() -> refusal(method, "a jar is missing; add io.election:engine-jdbc"))
-              .openFences(database, application.settings()::text);
+              .openFences(database, application.settings()::text, application.resources());
       fences = new OpenFences(method, application.defaultElection(), store, hook);
       opened = fences;
     }
