@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>engine.etcd</module.name>
-    <slow.tests>EtcdGuestTest,EtcdHoldingsTest,EtcdJobsTest,EtcdLeaseTest,EtcdLeasesTest,EtcdMarksTest,EtcdProxyTest,EtcdRecoveryTest</slow.tests>
+    <slow.tests>EtcdCompactionTest,EtcdGuestTest,EtcdHoldingsTest,EtcdJobsTest,EtcdLeaseTest,EtcdLeasesTest,EtcdMarksTest,EtcdProxyTest,EtcdRecoveryTest</slow.tests>
   </properties>
 
   <dependencies>

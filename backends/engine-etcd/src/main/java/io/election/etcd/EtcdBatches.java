@@ -194,13 +194,17 @@ final class EtcdBatches {
     return new Results<>(answers, failure);
   }
 
+  boolean isRefused(String name) {
+    Failure failure = failures.get(name);
+    return failure != null && failure.isRefused();
+  }
+
   /** A name that etcd has refused lately goes alone, so that it does not delay others again. */
   private List<List<String>> batches(Collection<String> names) {
     List<List<String>> batches = new ArrayList<>();
     List<String> open = new ArrayList<>();
     for (String name : names) {
-      Failure failure = failures.get(name);
-      if (failure != null && failure.isRefused()) {
+      if (isRefused(name)) {
         batches.add(List.of(name));
         continue;
       }

@@ -74,6 +74,11 @@ record EtcdFailure(Status status, Throwable thrown) {
     if (isSilence()) {
       return NO_ANSWER;
     }
+    if (String.valueOf(status.getDescription()).contains("database space exceeded")) {
+      return "etcd refuses: "
+          + status.getDescription()
+          + "; run etcdctl compact, defrag and alarm disarm, and start etcd with --auto-compaction-retention=1h";
+    }
     return status.getDescription() == null
         ? "the client of etcd fails: " + thrown
         : "etcd refuses: " + status.getDescription();

@@ -23,11 +23,13 @@ final class EtcdJobs implements JobStore {
   private static final String PREFIX = "/election/job/";
 
   private final EtcdBatches batches;
+  private final CompactionCheck compaction;
 
   /**
    * The batches must be the store's own, since those of the leases report failures as elections'.
    */
-  EtcdJobs(EtcdBatches batches) {
+  EtcdJobs(EtcdBatches batches, CompactionCheck compaction) {
+    this.compaction = compaction;
     this.batches = batches;
   }
 
@@ -38,7 +40,7 @@ final class EtcdJobs implements JobStore {
   @Override
   public Map<String, JobStore.Entry> read(Collection<String> ids) throws LeaseException {
     Map<String, JobStore.Entry> found = new HashMap<>();
-    all(batches.read(ids, EtcdJobs::key)).forEach((id, key) -> found.put(id, entry(id, key)));
+    all(ids, batches.read(ids, EtcdJobs::key)).forEach((id, key) -> found.put(id, entry(id, key)));
     return found;
   }
 
@@ -63,16 +65,23 @@ final class EtcdJobs implements JobStore {
         EtcdKeys.step(
             List.of(EtcdKeys.writtenIn(key, expected)),
             EtcdKeys.put(key, ByteString.copyFromUtf8(JobJson.write(record)), EtcdKeys.NO_LEASE));
-    long revision = all(batches.change(Map.of(record.id(), step))).getOrDefault(record.id(), 0L);
+    long revision =
+        all(List.of(record.id()), batches.change(Map.of(record.id(), step)))
+            .getOrDefault(record.id(), 0L);
+    compaction.written(key, revision);
     return revision == 0 ? Optional.empty() : Optional.of(Long.toString(revision));
   }
 
-  private static <T> Map<String, T> all(EtcdBatches.Results<T> results) throws LeaseException {
+  private <T> Map<String, T> all(Collection<String> ids, EtcdBatches.Results<T> results)
+      throws LeaseException {
     LeaseException failure = results.failure();
-    if (EtcdFailure.has(failure, Status.Code.PERMISSION_DENIED) && results.byName().isEmpty()) {
-      throw LeaseException.permanent(
-          "etcd refuses the keys of jobs; let the user read and write the keys below " + PREFIX,
-          failure);
+    if (EtcdFailure.has(failure, Status.Code.PERMISSION_DENIED)) {
+      String key = PREFIX + ids.stream().filter(batches::isRefused).findFirst().orElse("*");
+      String refusal =
+          "etcd refuses the key " + key + "; let the user read and write the keys below " + PREFIX;
+      throw results.byName().isEmpty()
+          ? LeaseException.permanent(refusal, failure)
+          : new LeaseException(refusal, failure);
     }
     return results.all();
   }

@@ -112,7 +112,11 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
 
   /** Reads the leader's key in an earlier revision. A compacted one fails its whole transaction. */
   TxnRequest leaderIn(long revision) {
-    RangeRequest.Builder read = RangeRequest.newBuilder().setKey(leader).setRevision(revision);
+    return readIn(leader, revision);
+  }
+
+  static TxnRequest readIn(ByteString key, long revision) {
+    RangeRequest.Builder read = RangeRequest.newBuilder().setKey(key).setRevision(revision);
     return TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(read)).build();
   }
 

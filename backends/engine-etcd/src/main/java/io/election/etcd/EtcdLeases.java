@@ -86,7 +86,8 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
     this.reservations = new Reservations(clock);
     this.holdings = new EtcdHoldings(etcd, batches, reservations);
     this.marks = new EtcdMarks(etcd, clock);
-    this.jobs = new EtcdJobs(new EtcdBatches(etcd, clock, ttl.multipliedBy(2)));
+    this.jobs =
+        new EtcdJobs(new EtcdBatches(etcd, clock, ttl.multipliedBy(2)), new CompactionCheck(etcd));
     this.restores = new EtcdRestores(clock, ttl);
     this.outages = new Outages(clock);
     outages.useTtl(ttl);

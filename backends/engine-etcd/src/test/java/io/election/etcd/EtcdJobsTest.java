@@ -2,6 +2,7 @@ package io.election.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
@@ -146,6 +147,22 @@ class EtcdJobsTest extends JobStoreContract {
             .matches(thrown -> thrown.isPermanent() == failure.equals(denied));
       }
       assertThat(leases.trouble()).isEmpty();
+    }
+  }
+
+  @Test
+  void refusalNamesItsKey() throws LeaseException {
+    Etcd.Reply denied = etcd.ask(List.of(EtcdKeys.of("secret").leaderIn(0))).get(0);
+    try (FaultyEtcd faulty = new FaultyEtcd(cluster())) {
+      JobStore store = store(faulty);
+      faulty.onReply = (request, reply) -> request.toString().contains("billing") ? denied : reply;
+
+      assertThat(store.write(JobRecord.of("audit", "daily"), JobStore.NO_VERSION)).isPresent();
+      assertThatThrownBy(() -> store.read(List.of("audit", "billing")))
+          .hasMessageContaining("/election/job/billing");
+      assertThatThrownBy(() -> store.write(RECORD, JobStore.NO_VERSION))
+          .hasMessageContaining("/election/job/billing");
+      assertThat(store.read(List.of("audit"))).containsOnlyKeys("audit");
     }
   }
 }

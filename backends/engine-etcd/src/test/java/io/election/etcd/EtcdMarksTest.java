@@ -118,7 +118,7 @@ class EtcdMarksTest {
     clock.addAndGet(3);
     assertThat(ada.sinceUnmarkedLeader(name)).contains(Duration.ZERO);
     old.release(grants);
-    compact(lead(ada, ADA).get(0).token());
+    compact(servers, lead(ada, ADA).get(0).token());
     clock.addAndGet(7);
     assertThat(ada.sinceUnmarkedLeader(name)).contains(Duration.ofNanos(7));
   }
@@ -149,7 +149,7 @@ class EtcdMarksTest {
   @Test
   void compactedHistoryCountsAsMarked() throws Exception {
     old.release(lead(old, OLD));
-    compact(lead(ada, ADA).get(0).token());
+    compact(servers, lead(ada, ADA).get(0).token());
     assertThat(ada.sinceUnmarkedLeader(name)).isEmpty();
   }
 
@@ -159,7 +159,7 @@ class EtcdMarksTest {
     etcd.ask(Collections.nCopies(times, TxnRequest.newBuilder().addSuccess(put).build()));
   }
 
-  private static void compact(long revision) throws InterruptedException {
+  static void compact(EtcdServers servers, long revision) throws InterruptedException {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", servers.ports().get(0)).usePlaintext().build();
     try {
