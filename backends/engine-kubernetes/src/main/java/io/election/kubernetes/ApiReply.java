@@ -48,9 +48,9 @@ record ApiReply(int status, String retryAfter, String body) {
   }
 
   /** A new copy of the stored Lease in the body. Any other answer is a failure. */
-  ObjectNode lease(String namespace) throws LeaseException {
+  ObjectNode lease(String namespace, String object) throws LeaseException {
     if (!isSuccess()) {
-      throw new LeaseException(refusal(namespace), null);
+      throw new LeaseException(refusal(namespace, object), null);
     }
     ObjectNode lease = json();
     if (LeaseFormat.version(lease).isEmpty()) {
@@ -79,6 +79,15 @@ record ApiReply(int status, String retryAfter, String body) {
 
   /** One line that says why the request failed, with the server's own message. */
   String refusal(String namespace) {
+    return describe(namespace, "Lease objects");
+  }
+
+  /** The same for a request about one Lease, whose name a Role or a policy may have to allow. */
+  String refusal(String namespace, String object) {
+    return describe(namespace, "the Lease " + object);
+  }
+
+  private String describe(String namespace, String subject) {
     String message = message();
     String quoted = message.isEmpty() ? "" : ": " + message;
     if (status == HTTP_UNAUTHORIZED) {
@@ -101,13 +110,15 @@ record ApiReply(int status, String retryAfter, String body) {
     boolean lacksPermission =
         status == HTTP_FORBIDDEN
             && (message.isEmpty() || message.contains(" resource \"leases\" in API group "));
-    return "Kubernetes refuses to read or write Lease objects, with status "
+    return "Kubernetes refuses to read or write "
+        + subject
+        + ", with status "
         + status
         + quoted
         + (lacksPermission ? "; the service account needs get, create and update on leases" : "");
   }
 
-  /** Without the name of the Lease, so that one cause is logged once and not for each name. */
+  /** Without the name of the Lease, so that a failure of the whole server is logged once. */
   private String message() {
     String message = json().path("message").asText("");
     String line = LINE_BREAKS.matcher(message).replaceAll(" ").strip();

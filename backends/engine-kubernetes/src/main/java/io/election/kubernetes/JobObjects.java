@@ -81,9 +81,11 @@ final class JobObjects implements JobStore {
     if (names.size() <= GETS_AT_ONCE || requests.listAll(JOB + "=true", leases).isPresent()) {
       for (int from = 0; from < names.size(); from += GETS_AT_ONCE) {
         int to = Math.min(from + GETS_AT_ONCE, names.size());
-        for (ApiReply reply : requests.getAll(names.subList(from, to))) {
+        List<ApiReply> replies = requests.getAll(names.subList(from, to));
+        for (int index = from; index < to; index++) {
+          ApiReply reply = replies.get(index - from);
           if (reply.status() != HTTP_NOT_FOUND) {
-            leases.add(lease(reply));
+            leases.add(lease(names.get(index), reply));
           }
         }
       }
@@ -122,9 +124,9 @@ final class JobObjects implements JobStore {
     if (reply.status() == HTTP_CONFLICT || (reply.status() == HTTP_NOT_FOUND && !isNew)) {
       return Optional.empty();
     }
-    ObjectNode written = lease(reply);
+    ObjectNode written = lease(name, reply);
     if (LeaseFormat.version(written).equals(version) || !annotation(written).equals(json)) {
-      throw LeaseObjects.mutated();
+      throw LeaseObjects.mutated(name);
     }
     latest.put(name, written);
     return Optional.of(LeaseFormat.version(written));
@@ -138,20 +140,21 @@ final class JobObjects implements JobStore {
     probe.withObjectProperty("metadata").put("uid", "none");
     ApiReply reply = requests.update(name, probe.toString());
     if (reply.status() == HTTP_FORBIDDEN) {
-      throw refusal(reply);
+      throw refusal(name, reply);
     }
   }
 
-  private LeaseException refusal(ApiReply reply) {
+  private LeaseException refusal(String name, ApiReply reply) {
     return LeaseException.permanent(
-        reply.refusal(requests.namespace()) + "; allow a Lease named job.* for each job", null);
+        reply.refusal(requests.namespace(), name) + "; allow a Lease named job.* for each job",
+        null);
   }
 
-  private ObjectNode lease(ApiReply reply) throws LeaseException {
+  private ObjectNode lease(String name, ApiReply reply) throws LeaseException {
     if (REFUSALS.contains(reply.status())) {
-      throw refusal(reply);
+      throw refusal(name, reply);
     }
-    return reply.lease(requests.namespace());
+    return reply.lease(requests.namespace(), name);
   }
 
   private static String annotation(JsonNode lease) {

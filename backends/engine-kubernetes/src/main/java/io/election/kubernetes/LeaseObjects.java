@@ -163,19 +163,20 @@ public final class LeaseObjects implements LeaseRecords {
         || !Objects.equals(record.holder(), sent.holder())
         || record.token() != sent.token()
         || record.ttl().compareTo(sent.ttl()) < 0) {
-      throw mutated();
+      throw mutated(LeaseFormat.objectName(sent.name()));
     }
   }
 
-  static LeaseException mutated() {
+  static LeaseException mutated(String object) {
     return new LeaseException(
-        "Kubernetes did not store a Lease as it was sent; exempt our Lease objects from mutating"
-            + " admission",
+        "Kubernetes did not store the Lease "
+            + object
+            + " as it was sent; exempt our Lease objects from mutating admission",
         null);
   }
 
   private Snapshot snapshot(String name, ApiReply reply) throws LeaseException {
-    ObjectNode lease = reply.lease(requests.namespace());
+    ObjectNode lease = reply.lease(requests.namespace(), LeaseFormat.objectName(name));
     String version = LeaseFormat.version(lease);
     return new Snapshot(new Stored(LeaseFormat.record(name, lease), version), reply);
   }

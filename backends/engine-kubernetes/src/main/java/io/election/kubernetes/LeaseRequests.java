@@ -8,6 +8,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.lease.LeaseException;
+import io.election.api.log.QueuedLogger;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.utils.AsyncUtils;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
@@ -73,6 +75,7 @@ final class LeaseRequests implements AutoCloseable {
   private final Semaphore writes = new Semaphore(MOST_WRITES, true);
 
   private final AtomicReference<Pause> pause;
+  private final SlowAnswers slowAnswers;
 
   /** The time until which the server wants no request, and the failure that callers get. */
   private record Pause(long endNanos, String cause) {
@@ -97,6 +100,7 @@ final class LeaseRequests implements AutoCloseable {
             + namespace
             + "/leases";
     this.ttl = ttl;
+    this.slowAnswers = new SlowAnswers(ttl);
     this.clock = clock;
     this.pause = new AtomicReference<>(new Pause(clock.getAsLong(), ""));
     this.http = open(cluster, ttl, connections);
@@ -208,7 +212,10 @@ final class LeaseRequests implements AutoCloseable {
           permits.release();
           throw new LeaseException(wanted.cause(), null);
         }
-        sent.add(exchange(request.build()).whenComplete((reply, failure) -> ended(reply, permits)));
+        long sentNanos = clock.getAsLong();
+        sent.add(
+            exchange(request.build())
+                .whenComplete((reply, failure) -> ended(reply, sentNanos, permits)));
       }
       List<ApiReply> replies = new ArrayList<>();
       for (CompletableFuture<ApiReply> reply : sent) {
@@ -223,8 +230,13 @@ final class LeaseRequests implements AutoCloseable {
     }
   }
 
-  private void ended(@Nullable ApiReply reply, Semaphore permits) {
+  private void ended(@Nullable ApiReply reply, long sentNanos, Semaphore permits) {
     try {
+      if (reply != null) {
+        slowAnswers
+            .answered(sentNanos, clock.getAsLong())
+            .ifPresent(warning -> QueuedLogger.create().log(Level.WARNING, warning));
+      }
       Duration time = reply == null ? Duration.ZERO : reply.pause(Instant.now());
       if (reply != null && time.compareTo(Duration.ZERO) > 0) {
         pause.accumulateAndGet(

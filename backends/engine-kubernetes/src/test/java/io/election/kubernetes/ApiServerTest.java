@@ -54,7 +54,7 @@ class ApiServerTest extends LeaseBackendContract {
       server.refusal = 403;
       assertThatThrownBy(() -> leases.read(List.of("billing")))
           .hasMessage(
-              "Kubernetes refuses to read or write Lease objects, with status 403; the service"
+              "Kubernetes refuses to read or write the Lease billing, with status 403; the service"
                   + " account needs get, create and update on leases");
     }
   }

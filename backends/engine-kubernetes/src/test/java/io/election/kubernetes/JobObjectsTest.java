@@ -145,6 +145,7 @@ class JobObjectsTest extends JobStoreContract {
     server.forbidsUpdates = true;
     assertThatExceptionOfType(LeaseException.class)
         .isThrownBy(() -> newStore().write(RECORD, NO_VERSION))
+        .withMessageContaining("the Lease job.billing")
         .matches(LeaseException::isPermanent);
     assertThat(server.isEmpty()).isTrue();
   }

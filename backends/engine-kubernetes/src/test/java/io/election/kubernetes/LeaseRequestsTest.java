@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.lease.LeaseException;
+import io.election.fixtures.LogLines;
 import io.election.fixtures.servers.LocalHost;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -217,6 +218,26 @@ class LeaseRequestsTest {
       connection.getInputStream().transferTo(OutputStream.nullOutputStream());
     } catch (SocketException reset) {
       // A reset closes it, too.
+    }
+  }
+
+  @Test
+  void onlyLastingSlownessIsReportedAndOnlyOnce() throws LeaseException {
+    try (LeaseRequests requests = open(Client.JDK);
+        LogLines log = LogLines.open()) {
+      for (int minutes : List.of(9, 1, 5, 5, 1, 2, 2, 2, 2, 2, 2, 2)) {
+        server.onRequest = () -> clock.addAndGet(Duration.ofMinutes(minutes).toNanos());
+        requests.get("billing");
+      }
+      assertThat(log.told()).noneMatch(line -> line.contains("too slow"));
+
+      server.onRequest = () -> clock.addAndGet(PATIENT.toNanos() / 2);
+      for (int request = 0; request < 10; request++) {
+        requests.get("billing");
+      }
+      assertThat(log.told())
+          .filteredOn(line -> line.contains("election.client.ttl=1200s"))
+          .hasSize(1);
     }
   }
 }

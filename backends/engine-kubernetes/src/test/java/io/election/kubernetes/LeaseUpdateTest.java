@@ -147,7 +147,7 @@ class LeaseUpdateTest {
     leases.write(RECORD, NO_VERSION);
 
     assertThatThrownBy(() -> leases.write(RECORD, versionWritten()))
-        .hasMessageContaining("did not store a Lease as it was sent");
+        .hasMessageContaining("did not store the Lease billing as it was sent");
   }
 
   @Test
@@ -155,7 +155,7 @@ class LeaseUpdateTest {
     server.admission = lease -> lease.withObjectProperty("spec").put("leaseDurationSeconds", 1);
 
     assertThatThrownBy(() -> leases.write(RECORD, NO_VERSION))
-        .hasMessageContaining("did not store a Lease as it was sent");
+        .hasMessageContaining("did not store the Lease billing as it was sent");
   }
 
   @Test
