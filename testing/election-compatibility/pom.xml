@@ -14,11 +14,11 @@
   <description>Checks the stable classes and the defaults against the baseline, and runs applications that were compiled against releases.</description>
 
   <properties>
-    <slow.tests>ReleasedApplicationTest</slow.tests>
+    <slow.tests>HostVersionsTest,ReleasedApplicationTest</slow.tests>
     <!-- There are only tests: nothing that could be put into a repository. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <smoke.tests>${slow.tests}</smoke.tests>
+    <smoke.tests>ReleasedApplicationTest</smoke.tests>
   </properties>
 
   <dependencies>
@@ -103,6 +103,7 @@
         <configuration>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+            <maven.home>${maven.home}</maven.home>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -265,9 +265,9 @@ class AccessPolicy {
         .map(
             challenge -> {
               // A mechanism that would lead to a form of its own has no other header of use here.
-              if (challenge != null
-                  && WWW_AUTHENTICATE.equalsIgnoreCase(String.valueOf(challenge.headerName))) {
-                request.response().putHeader(WWW_AUTHENTICATE, challenge.headerContent);
+              if (challenge != null) {
+                Challenges.header(challenge, WWW_AUTHENTICATE)
+                    .ifPresent(value -> request.response().putHeader(WWW_AUTHENTICATE, value));
               }
               return refused;
             });
