@@ -27,7 +27,7 @@ class MembersTest {
 
   private final List<ConfigurableApplicationContext> members = new ArrayList<>();
 
-  private static List<String> addressKeys() throws IOException {
+  static List<String> addressKeys() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket first = new ServerSocket(0, 1, loopback);
         ServerSocket second = new ServerSocket(0, 1, loopback);

@@ -37,6 +37,12 @@ public sealed interface ClientEffect<E> {
   /** The client gives this name up for a while, because its renewals keep coming late. */
   record TooSlow<E>(E election) implements ClientEffect<E> {}
 
+  /** The client offers this name to others, because it cannot do its work. */
+  record Offered<E>(E election, String cause) implements ClientEffect<E> {}
+
+  /** Ask the server for the holder, and call {@link ClientStates#sawHolder} if there is one. */
+  record LookUp<E>(E election) implements ClientEffect<E> {}
+
   /** The client is closed and keeps no lease for any work: the session may end. */
   record Closed<E>() implements ClientEffect<E> {}
 }

@@ -1,6 +1,7 @@
 package io.election.client.participation;
 
 import io.election.api.LossReason;
+import io.election.api.internal.GivesWay.Obstacle;
 import io.election.tasks.Draining;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,15 +9,17 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a client stands for a name, shows a leadership, and releases the name (rules K1 to
- * K4, K15, R2 to R4). The session below it only acquires and renews leases.
+ * K4, K15, K16, R2 to R4). The session below it only acquires and renews leases.
  *
  * <p>The driver passes on the application's calls, and calls {@link #advance} after each of them,
  * after each input of the session, and at {@link #wakeUpAtNanos}. All times are nanoseconds of the
@@ -30,11 +33,18 @@ public final class ClientStates<E> {
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long AFTER_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** K16: a holder that has offered its name is back after one lease, well before the others. */
+  private static final int LEASES_ASIDE = 3;
+
+  private static final int LOOKS_IN_LEASE = 3;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Leases leases;
   private final long drainNanos;
   private final Predicate<E> hasRunningTask;
+  private final Function<E, Optional<Obstacle>> obstacles;
   private final Map<String, Seat> seats = new LinkedHashMap<>();
   private final Leases.Listener listener = new SessionListener();
   private List<ClientEffect<E>> effects = new ArrayList<>();
@@ -51,6 +61,8 @@ public final class ClientStates<E> {
     DRAINING,
     /** The name was given up, and the client stands again later. */
     RESTING,
+    /** The client cannot do the work, and stands only if the name stays free. */
+    ASIDE,
     /** The server has refused the name, and the client stands again later. */
     REFUSED
   }
@@ -68,6 +80,20 @@ public final class ClientStates<E> {
    * @param hasRunningTask whether a late renewal interrupts work of an election
    */
   public ClientStates(Leases leases, Duration drainTimeout, Predicate<E> hasRunningTask) {
+    this(leases, drainTimeout, hasRunningTask, election -> Optional.empty());
+  }
+
+  /**
+   * Also gives way in an election whose work the client cannot do (rule K16).
+   *
+   * @param obstacles is asked at each {@link #advance}
+   */
+  public ClientStates(
+      Leases leases,
+      Duration drainTimeout,
+      Predicate<E> hasRunningTask,
+      Function<E, Optional<Obstacle>> obstacles) {
+    this.obstacles = obstacles;
     this.hasRunningTask = hasRunningTask;
     this.leases = leases;
     this.drainNanos = TimeUnit.NANOSECONDS.convert(drainTimeout);
@@ -117,6 +143,15 @@ public final class ClientStates<E> {
     }
   }
 
+  /** The server has answered that this name is held with this token. */
+  public void sawHolder(String name, long token, long now) {
+    catchUp(now);
+    Seat seat = seats.get(name);
+    if (seat != null && seat.obstacle != null && seat.token != token) {
+      seat.sawOtherHolder();
+    }
+  }
+
   /** R3: leaves all elections at one instant, so that they have one deadline. */
   public void close(long now) {
     catchUp(now);
@@ -141,6 +176,7 @@ public final class ClientStates<E> {
   public List<ClientEffect<E>> advance(long now) {
     catchUp(now);
     seats.values().forEach(Seat::watchLease);
+    seats.values().forEach(Seat::watchObstacle);
     seats.values().stream().filter(seat -> now >= seat.dueNanos).toList().forEach(Seat::timeOut);
     if (isClosing && !isClosed && seats.values().stream().noneMatch(Seat::protectsWork)) {
       isClosed = true;
@@ -161,6 +197,7 @@ public final class ClientStates<E> {
     long next = NEVER;
     for (Seat seat : seats.values()) {
       next = Math.min(next, seat.dueNanos);
+      next = Math.min(next, seat.lookAtNanos);
       next = seat.isSilent() ? Math.min(next, seat.silentUntilNanos) : next;
     }
     return next;
@@ -177,7 +214,9 @@ public final class ClientStates<E> {
     Seat seat = seats.get(name);
     return seat != null
         && seat.election.equals(election)
-        && (seat.state == State.STANDING || seat.state == State.REFUSED);
+        && (seat.state == State.STANDING
+            || seat.state == State.REFUSED
+            || seat.state == State.ASIDE);
   }
 
   /** R4: whether the session must send nothing, since that would acknowledge a revocation. */
@@ -194,6 +233,11 @@ public final class ClientStates<E> {
       }
     }
     return elections;
+  }
+
+  /** One lease. A session may not know that length before its first answer. */
+  private long periodNanos() {
+    return Math.max(REST_NANOS, leases.leaseNanos());
   }
 
   private long after(long nanos) {
@@ -224,6 +268,10 @@ public final class ClientStates<E> {
     private long shownUntilNanos;
 
     private final LateRenewals lateRenewals = new LateRenewals();
+    private final Offers offers = new Offers();
+    private @Nullable Obstacle obstacle;
+    private long lookAtNanos = NEVER;
+    private long stoodAtNanos;
     private boolean isTooSlow;
     private boolean isHeld;
     private long token;
@@ -254,6 +302,7 @@ public final class ClientStates<E> {
 
     private void stand() {
       isTooSlow = false;
+      stoodAtNanos = nowNanos;
       become(State.STANDING, NEVER);
       leases.want(name, nowNanos);
     }
@@ -265,6 +314,9 @@ public final class ClientStates<E> {
         token = granted;
         shownUntilNanos = leases.leaseEndNanos(name);
         effects.add(new ClientEffect.Began<>(election, token));
+        if (obstacle != null) {
+          offers.declined(obstacle, periodNanos(), nowNanos);
+        }
       }
     }
 
@@ -286,6 +338,43 @@ public final class ClientStates<E> {
         effects.add(new ClientEffect.TooSlow<>(election));
         drain(LossReason.RESIGNED);
       }
+    }
+
+    /** K16: a leader offers the name, and any other client watches whether it has a holder. */
+    private void watchObstacle() {
+      Obstacle present = obstacles.apply(election).orElse(null);
+      boolean isNew = obstacle == null;
+      obstacle = present;
+      if (present == null) {
+        lookAtNanos = NEVER;
+        offers.recovered();
+        if (state == State.ASIDE) {
+          stand();
+        }
+      } else if (isNew || nowNanos >= lookAtNanos) {
+        lookAtNanos = after(periodNanos() / LOOKS_IN_LEASE);
+        if (state == State.LEADING && offers.make(periodNanos(), nowNanos)) {
+          effects.add(new ClientEffect.Offered<>(election, present.cause()));
+          drain(LossReason.RESIGNED);
+        } else if (state == State.STANDING && isNew) {
+          standAside();
+        } else if (state == State.STANDING || state == State.ASIDE) {
+          effects.add(new ClientEffect.LookUp<>(election));
+        }
+      }
+    }
+
+    private void sawOtherHolder() {
+      // Right after the client stood, the holder may be itself, with its grant still on the way.
+      if (state == State.ASIDE
+          || (state == State.STANDING && nowNanos - stoodAtNanos >= periodNanos())) {
+        standAside();
+      }
+    }
+
+    private void standAside() {
+      become(State.ASIDE, after(LEASES_ASIDE * periodNanos()));
+      leases.leave(name, nowNanos);
     }
 
     private void endLeadership(LossReason reason) {
@@ -359,6 +448,8 @@ public final class ClientStates<E> {
       E next = entered;
       if (next == null) {
         seats.remove(name);
+      } else if (next.equals(election) && obstacle != null) {
+        become(State.ASIDE, after(periodNanos()));
       } else if (next.equals(election)) {
         become(State.RESTING, after(isTooSlow ? leases.leaseNanos() : REST_NANOS));
       } else {

@@ -12,14 +12,15 @@ import java.util.function.BooleanSupplier;
  * hiccup. An unhealthy leader is better than none, so it leads on until another member can take
  * over, and an unhealthy node stands for election again if nobody leads.
  */
-final class HealthWatch implements AutoCloseable {
+public final class HealthWatch implements AutoCloseable {
 
-  static final int LOOKS_TO_STAND_ASIDE = 3;
-  static final int LOOKS_TO_COME_BACK = 10;
+  public static final int LOOKS_TO_STAND_ASIDE = 3;
+  public static final int LOOKS_TO_COME_BACK = 10;
 
   private final ElectionMonitor monitor;
   private final ElectionControl control;
   private final BooleanSupplier healthy;
+  private final String reason;
   private final RepeatedLook looks = new RepeatedLook("election-health", this::look);
 
   private boolean standsAside;
@@ -30,12 +31,19 @@ final class HealthWatch implements AutoCloseable {
    * @param healthy whether the application is at present; may block
    */
   HealthWatch(ElectionMonitor monitor, ElectionControl control, BooleanSupplier healthy) {
+    this(monitor, control, healthy, "election.resign-when-unhealthy");
+  }
+
+  /** The same for another reason than the key, which the log then names. */
+  public HealthWatch(
+      ElectionMonitor monitor, ElectionControl control, BooleanSupplier healthy, String reason) {
+    this.reason = reason;
     this.monitor = monitor;
     this.control = control;
     this.healthy = healthy;
   }
 
-  void start() {
+  public void start() {
     looks.start();
   }
 
@@ -57,7 +65,8 @@ final class HealthWatch implements AutoCloseable {
       }
     } else if (!standsAside && looksForAChange == LOOKS_TO_STAND_ASIDE) {
       NodeLog.warn(
-          "the application is not healthy: this node hands leadership over and does not stand for election (election.resign-when-unhealthy)");
+          "the application is not healthy: this node hands leadership over and does not stand for election (%s)",
+          reason);
       standsAside = true;
       looksForAChange = 0;
       wasPaused = status.paused();

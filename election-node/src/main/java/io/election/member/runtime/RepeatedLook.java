@@ -9,21 +9,21 @@ import java.util.concurrent.TimeUnit;
  * Runs a watcher's look once a second on a thread of its own. An executor would silently end the
  * watcher at its first exception; this logs the first of a series and goes on.
  */
-final class RepeatedLook implements AutoCloseable {
+public final class RepeatedLook implements AutoCloseable {
 
   private final String name;
   private final Runnable look;
   private final ScheduledExecutorService looks;
   private boolean isFailing;
 
-  RepeatedLook(String name, Runnable look) {
+  public RepeatedLook(String name, Runnable look) {
     this.name = name;
     this.look = look;
     this.looks = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory(name));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // It never fails, and close() ends it.
-  void start() {
+  public void start() {
     looks.scheduleWithFixedDelay(this::lookOnce, 1, 1, TimeUnit.SECONDS);
   }
 

@@ -5,11 +5,14 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
 import io.election.api.MembersControl;
+import io.election.api.Registration;
 import io.election.api.admin.AdminException;
+import io.election.api.internal.GivesWay;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.engine.loop.Container;
+import io.election.framework.admin.LeaderAdmin;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.Backends;
 import io.election.framework.internal.NodeHost;
@@ -20,16 +23,20 @@ import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.EngineMonitor;
+import io.election.member.runtime.RepeatedLook;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,12 +53,14 @@ public final class ElectionRuntime {
   private final String defaultName;
   private final CampaignChoice campaign;
   private final boolean isMember;
+  private final Optional<BooleanSupplier> healthCheck;
   private final RestartableElection election;
   private final RestartableElections elections;
   private final ElectionMonitor monitor;
   private volatile ElectionMonitor latestMonitor;
 
   // Guarded by this.
+  private final List<Registration> watches = new ArrayList<>();
   private boolean showsDefault;
   private @Nullable Participant participant;
   private @Nullable ShutdownDrain drain;
@@ -80,6 +89,10 @@ public final class ElectionRuntime {
     this.campaign =
         builder.isInProcess && written == CampaignChoice.AUTO ? CampaignChoice.ALWAYS : written;
     this.isMember = mode == Mode.MEMBER;
+    this.healthCheck =
+        builder.isInProcess
+            ? Optional.empty()
+            : HealthObstacle.check(openings.settings(), builder.healthCheck, isMember);
     elections.staysOut = campaign == CampaignChoice.NEVER;
     // Named elections need a leader among the members, whether it has work or not.
     if (isMember || campaign == CampaignChoice.ALWAYS) {
@@ -182,6 +195,7 @@ public final class ElectionRuntime {
       return false;
     }
     Participant opened = opening.get();
+    watchObstacles(opened);
     participant = opened;
     // Before any election can lead, or a job would run without its record.
     elections.jobs = opened.jobs();
@@ -200,6 +214,27 @@ public final class ElectionRuntime {
                   + ", and does not campaign until it has some");
     }
     return true;
+  }
+
+  private void watchObstacles(Participant opened) {
+    LeaderAdmin.OwnNode node = opened.leaders().node();
+    if (node != null) {
+      MemberObstacles obstacles = new MemberObstacles(node);
+      election.node = obstacles;
+      watches.add(obstacles::close);
+    }
+    if (healthCheck.isPresent()) {
+      HealthObstacle health = new HealthObstacle(healthCheck.get(), this::leasedElections);
+      RepeatedLook looks = new RepeatedLook("election-health-of-names", health::look);
+      looks.start();
+      watches.add(looks::close);
+    }
+  }
+
+  private Set<GivesWay> leasedElections() {
+    return Stream.concat(Stream.of(election), elections.entered().stream())
+        .flatMap(each -> each.leased().stream())
+        .collect(Collectors.toSet());
   }
 
   /** Shows the default election from now on. Only a {@linkplain Builder#host host} has to ask. */
@@ -231,6 +266,8 @@ public final class ElectionRuntime {
   }
 
   private synchronized void beginStop(Consumer<RestartableElection> waits) {
+    watches.forEach(Registration::close);
+    watches.clear();
     election.candidacy.enterBy(() -> {});
     List<RestartableElection> all = new ArrayList<>(elections.detach());
     all.add(election);
@@ -363,7 +400,7 @@ public final class ElectionRuntime {
       return this;
     }
 
-    /** Sets the check that a member asks under {@code election.resign-when-unhealthy}. */
+    /** Sets the check for {@code election.resign-when-unhealthy}. */
     public Builder healthCheck(BooleanSupplier healthy) {
       this.healthCheck = healthy;
       return this;

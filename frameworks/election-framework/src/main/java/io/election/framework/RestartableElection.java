@@ -7,6 +7,7 @@ import io.election.api.LeaderTask;
 import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Leadership;
 import io.election.api.Registration;
+import io.election.api.internal.GivesWay;
 import io.election.engine.loop.Container;
 import io.election.tasks.LeaderCalls;
 import java.time.Duration;
@@ -28,10 +29,13 @@ import org.jspecify.annotations.Nullable;
  * stops and starts again. So it remembers their tasks and listeners, and hands them to the real
  * election of each start.
  */
-final class RestartableElection implements Election, LeaderCalls.Awaited {
+final class RestartableElection implements Election, LeaderCalls.Awaited, GivesWay {
 
   /** Only that of the default election has an effect. */
   final Candidacy candidacy = new Candidacy();
+
+  /** Gives way for a real election that cannot do so itself: that of a member's node. */
+  volatile GivesWay node = obstacle -> () -> {};
 
   private final Container container;
 
@@ -168,6 +172,17 @@ final class RestartableElection implements Election, LeaderCalls.Awaited {
   public Registration subscribe(Consumer<? super ElectionEvent> listener) {
     candidacy.begin();
     return register(election -> election.subscribe(listener));
+  }
+
+  @Override
+  public Registration giveWay(Obstacle obstacle) {
+    return register(
+        election -> (election instanceof GivesWay leased ? leased : node).giveWay(obstacle));
+  }
+
+  /** Returns the real election if a client holds its leases. */
+  Optional<GivesWay> leased() {
+    return real instanceof GivesWay leased ? Optional.of(leased) : Optional.empty();
   }
 
   synchronized Registration register(Function<Election, Registration> register) {

@@ -91,6 +91,10 @@ class RestartableElections implements Elections, ReenterableElections {
     return election;
   }
 
+  synchronized List<RestartableElection> entered() {
+    return List.copyOf(entered.values());
+  }
+
   synchronized List<String> names() {
     return entered.keySet().stream().sorted().toList();
   }

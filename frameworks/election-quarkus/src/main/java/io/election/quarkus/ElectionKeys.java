@@ -129,7 +129,7 @@ public interface ElectionKeys {
   /**
    * {@code true}: after 3 s of failing health checks, the node hands over and does not campaign
    * until they have passed for 10 s. It keeps leading if nobody can take over, and campaigns if
-   * nobody leads for 10 s.
+   * nobody leads for 10 s. In a framework, a replica on any engine also offers its names to others.
    */
   @WithDefault("false")
   ConfigValue resignWhenUnhealthy();

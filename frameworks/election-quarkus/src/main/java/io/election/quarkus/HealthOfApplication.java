@@ -1,8 +1,12 @@
 package io.election.quarkus;
 
+import io.quarkus.runtime.StartupEvent;
 import io.smallrye.health.SmallRyeHealthReporter;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.Set;
@@ -23,13 +27,22 @@ class HealthOfApplication {
 
   private final ApplicationContainer application;
   private final Instance<SmallRyeHealthReporter> health;
+  private volatile boolean hasStarted;
 
   HealthOfApplication(ApplicationContainer application, Instance<SmallRyeHealthReporter> health) {
     this.application = application;
     this.health = health;
   }
 
+  /** The runtime may start before the beans that the checks need. */
+  void start(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent startup) {
+    hasStarted = true;
+  }
+
   boolean isUp() {
+    if (!hasStarted) {
+      return true;
+    }
     AtomicBoolean isUp = new AtomicBoolean();
     try {
       application.run(() -> isUp.set(areChecksUp()));

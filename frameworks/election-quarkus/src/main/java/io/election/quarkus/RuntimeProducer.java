@@ -56,10 +56,11 @@ class RuntimeProducer implements NodeHost {
   }
 
   @Produces
-  ElectionRuntime.Builder description(ApplicationContainer container) {
+  ElectionRuntime.Builder description(ApplicationContainer container, HealthOfApplication health) {
     return ElectionRuntime.builder(
             new ConfigKeys(config.unwrap(SmallRyeConfig.class)), KeyValues.applicationName(config))
         .host(this)
+        .healthCheck(health::isUp)
         .resources(
             extension.isResolvable() ? extension.get().resources() : ApplicationResources.NONE)
         .container(container)

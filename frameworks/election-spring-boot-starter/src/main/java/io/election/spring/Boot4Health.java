@@ -3,13 +3,16 @@ package io.election.spring;
 import io.election.api.ElectionMonitor;
 import io.election.framework.ElectionHealth;
 import io.election.spring.RuntimeHolder.ApplicationHealth;
+import java.util.HashMap;
+import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -32,6 +35,14 @@ class Boot4Health {
   @Bean
   @ConditionalOnMissingBean(name = "electionApplicationHealth")
   ApplicationHealth electionApplicationHealth(ObjectProvider<HealthEndpoint> endpoint) {
-    return () -> endpoint.stream().allMatch(all -> Status.UP.equals(all.health().getStatus()));
+    return () -> endpoint.stream().allMatch(all -> isUp(all.health()));
+  }
+
+  private static boolean isUp(HealthDescriptor health) {
+    Map<String, String> checks = new HashMap<>();
+    if (health instanceof CompositeHealthDescriptor all && all.getComponents() != null) {
+      all.getComponents().forEach((name, check) -> checks.put(name, check.getStatus().getCode()));
+    }
+    return ApplicationHealth.isUp(health.getStatus().getCode(), checks);
   }
 }

@@ -6,6 +6,8 @@ import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Leadership;
 import io.election.api.NotLeaderException;
 import io.election.api.Registration;
+import io.election.api.internal.GivesWay;
+import io.election.api.internal.GivesWay.Obstacle;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.tasks.GuardedCall;
@@ -51,6 +53,8 @@ final class LeaderConsumer implements LeaderTask {
   private volatile @Nullable Registration registration;
   private volatile @Nullable Leadership latest;
   private volatile boolean isTaskRunning;
+  private volatile boolean givesWay;
+  private volatile boolean isWithdrawn;
 
   /** Whether the container would run without Election. */
   private volatile boolean isWanted;
@@ -87,6 +91,7 @@ final class LeaderConsumer implements LeaderTask {
   }
 
   void withdraw() {
+    isWithdrawn = true;
     Optional.ofNullable(registration).ifPresent(Registration::close);
   }
 
@@ -94,16 +99,14 @@ final class LeaderConsumer implements LeaderTask {
   public void run(Leadership leadership) throws InterruptedException {
     try {
       start(leadership);
-      for (int stopped = 0;
-          stopped < LOOKS_UNTIL_HAND_OVER;
-          stopped = lifecycle.isRunning() ? 0 : stopped + 1) {
+      int stopped = 0;
+      while (true) {
         Thread.sleep(LOOK_MILLIS);
+        stopped = lifecycle.isRunning() || givesWay ? 0 : stopped + 1;
+        if (stopped == LOOKS_UNTIL_HAND_OVER) {
+          giveWay();
+        }
       }
-      isWanted = false;
-      throw new IllegalStateException(
-          "the container of "
-              + description
-              + " has stopped, so this replica offers the leadership to others until it is started again");
     } finally {
       // A broker's client refuses the calls of an interrupted thread.
       Thread.interrupted();
@@ -113,6 +116,35 @@ final class LeaderConsumer implements LeaderTask {
         isTaskRunning = false;
       }
     }
+  }
+
+  /** K16: other replicas come first until the application starts the container again. */
+  private void giveWay() {
+    isWanted = false;
+    String cause = "the container of " + description + " has stopped";
+    String line =
+        cause + ", so this replica offers the leadership to others until it is started again";
+    if (!(election.obtain() instanceof GivesWay ours)) {
+      // An election of the application's own can only resign.
+      throw new IllegalStateException(line);
+    }
+    LOG.log(Level.WARNING, line);
+    givesWay = true;
+    Registration obstacle = ours.giveWay(new Obstacle(cause, GivesWay.LONGEST_PAUSE));
+    DaemonThreads.named("election-consumer-watch", () -> awaitRestart(obstacle)).start();
+  }
+
+  private void awaitRestart(Registration obstacle) {
+    try (obstacle) {
+      while (!isWithdrawn && !lifecycle.isRunning() && !isWanted) {
+        Thread.sleep(LOOK_MILLIS);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } finally {
+      givesWay = false;
+    }
+    stopOnFollower();
   }
 
   private synchronized void start(Leadership leadership) {

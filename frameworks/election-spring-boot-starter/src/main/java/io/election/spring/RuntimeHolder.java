@@ -8,7 +8,10 @@ import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,14 @@ final class RuntimeHolder implements AutoCloseable {
   @FunctionalInterface
   interface ApplicationHealth {
     boolean isUp();
+
+    /** Judges Actuator's status codes. Our own check does not count. */
+    static boolean isUp(String overall, Map<String, String> checks) {
+      Map<String, String> others = new HashMap<>(checks);
+      return "DOWN".equals(others.remove("election"))
+          ? Collections.disjoint(others.values(), List.of("DOWN", "OUT_OF_SERVICE"))
+          : overall.equals("UP");
+    }
   }
 
   private final ConfigurableEnvironment environment;

@@ -3,6 +3,7 @@ package io.election.simulator;
 import static io.election.simulator.SimulatedGroup.SECOND;
 
 import io.election.api.Leader;
+import io.election.api.internal.GivesWay.Obstacle;
 import io.election.api.named.PartitionGroup;
 import io.election.client.participation.ClientEffect;
 import io.election.client.participation.ClientStates;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -52,6 +54,9 @@ final class SimulatedWorker implements Candidacies {
   /** How long each call waits for a connection. */
   long delayNanos;
 
+  /** The reason why it cannot do the work of its elections. */
+  Optional<Obstacle> obstacle = Optional.empty();
+
   private final SimulatedGroup world;
   private final WorkerLink link;
   private final ClientStates<Entry> states;
@@ -89,7 +94,8 @@ final class SimulatedWorker implements Candidacies {
         new ClientStates<>(
             link.session(),
             Duration.ofNanos(world.drainNanos),
-            entry -> !entry.name.startsWith(group.prefix()));
+            entry -> !entry.name.startsWith(group.prefix()),
+            entry -> obstacle);
     this.planner =
         new PartitionPlanner(group, world.ordinal, name, ttlNanos, 0, this, random, now());
   }
@@ -281,6 +287,15 @@ final class SimulatedWorker implements Candidacies {
         });
   }
 
+  private void lookUp(String election) {
+    link.list(
+        election,
+        list ->
+            Optional.ofNullable(list)
+                .map(found -> found.holders().get(election))
+                .ifPresent(holder -> states.sawHolder(election, holder.term(), now())));
+  }
+
   private boolean advance() {
     List<ClientEffect<Entry>> effects = states.advance(now());
     for (ClientEffect<Entry> effect : effects) {
@@ -299,6 +314,8 @@ final class SimulatedWorker implements Candidacies {
         world.agenda.after(
             group.partitionOf(election).isPresent() ? world.nanosToStop.getAsLong() : 0,
             () -> happen(() -> states.workStopped(election, ended.token(), now())));
+      } else if (effect instanceof ClientEffect.LookUp<Entry> look) {
+        lookUp(look.election().name);
       } else if (effect instanceof ClientEffect.Closed) {
         isDrained = true;
       }

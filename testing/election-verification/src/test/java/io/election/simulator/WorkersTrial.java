@@ -3,13 +3,18 @@ package io.election.simulator;
 import static io.election.simulator.SimulatedGroup.SECOND;
 import static io.election.simulator.invariant.Violation.require;
 
+import io.election.api.internal.GivesWay;
+import io.election.api.internal.GivesWay.Obstacle;
 import io.election.engine.Timings;
 import io.election.simulator.SimulatedGroup.Server;
 import io.election.simulator.invariant.Violation;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -17,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Workers hold their leases but cannot do their work (rules Q8 to Q12, K15, R3). */
+/** Workers hold their leases but cannot do their work (rules Q8 to Q12, K15, K16, R3). */
 public final class WorkersTrial {
 
   private static final long TTL = 5 * SECOND;
@@ -27,16 +32,19 @@ public final class WorkersTrial {
 
   static final Map<String, Consumer<WorkersTrial>> SCENARIOS =
       new TreeMap<>(
-          Map.of(
-              "sick", WorkersTrial::sickWorker,
-              "lone", WorkersTrial::loneWorker,
-              "common", WorkersTrial::commonFault,
-              "poison", WorkersTrial::poisonPartition,
-              "misplaced", WorkersTrial::partitionFailsOnOneWorker,
-              "crashing", WorkersTrial::crashingWorker,
-              "remainders", WorkersTrial::smallGroups,
-              "slow", WorkersTrial::slowConnection,
-              "shown", WorkersTrial::shortDrainTimeout));
+          Map.<String, Consumer<WorkersTrial>>ofEntries(
+              Map.entry("unfit", WorkersTrial::unfitLeader),
+              Map.entry("all-unfit", WorkersTrial::allUnfit),
+              Map.entry("flickering", WorkersTrial::flickeringFitness),
+              Map.entry("sick", WorkersTrial::sickWorker),
+              Map.entry("lone", WorkersTrial::loneWorker),
+              Map.entry("common", WorkersTrial::commonFault),
+              Map.entry("poison", WorkersTrial::poisonPartition),
+              Map.entry("misplaced", WorkersTrial::partitionFailsOnOneWorker),
+              Map.entry("crashing", WorkersTrial::crashingWorker),
+              Map.entry("remainders", WorkersTrial::smallGroups),
+              Map.entry("slow", WorkersTrial::slowConnection),
+              Map.entry("shown", WorkersTrial::shortDrainTimeout)));
 
   private final int seed;
   private final SplittableRandom random;
@@ -265,6 +273,100 @@ public final class WorkersTrial {
         "K15: the healthy client leads",
         expires ? MINUTE : 4 * MINUTE,
         () -> healthy.holds(BILLING));
+  }
+
+  /** Returns three candidates, of which the first leads. */
+  private List<SimulatedWorker> startCandidates() {
+    SimulatedWorker first = startCandidate();
+    await("it leads", MINUTE, () -> first.holds(BILLING));
+    List<SimulatedWorker> all = List.of(first, startCandidate(), startCandidate());
+    cluster.run(TTL + random.nextLong(TTL));
+    return all;
+  }
+
+  private static void obstruct(SimulatedWorker worker, Duration pause) {
+    worker.happen(() -> worker.obstacle = Optional.of(new Obstacle("it is unfit", pause)));
+  }
+
+  private static void recover(SimulatedWorker worker) {
+    worker.happen(() -> worker.obstacle = Optional.empty());
+  }
+
+  private List<SimulatedWorker> holders() {
+    List<SimulatedWorker> holders =
+        group.running().stream().filter(worker -> worker.holds(BILLING)).toList();
+    require(holders.size() <= 1, "%s hold one name", holders);
+    return holders;
+  }
+
+  private void unfitLeader() {
+    List<SimulatedWorker> all = startCandidates();
+    obstruct(all.get(1), Duration.ZERO);
+    obstruct(all.get(0), Duration.ZERO);
+    await("K16: the fit client leads", TTL, () -> all.get(2).holds(BILLING));
+    require(secondsWithout(1, () -> all.get(2).holds(BILLING)) == 0, "K16: it loses the name");
+
+    all.get(2).kill();
+    await("K16: an unfit client leads if no other is left", 5 * TTL, () -> !holders().isEmpty());
+    SimulatedWorker other = all.get(all.get(0).holds(BILLING) ? 1 : 0);
+    require(secondsWithout(2, () -> !other.holds(BILLING)) == 0, "K16: the name goes round");
+    recover(other);
+    await("K16: a client that has recovered leads", 3 * MINUTE, () -> other.holds(BILLING));
+  }
+
+  private void allUnfit() {
+    List<SimulatedWorker> all = startCandidates();
+    Duration pause = seed % 4 >= 2 ? GivesWay.LONGEST_PAUSE : Duration.ZERO;
+    all.forEach(worker -> obstruct(worker, pause));
+    int idle =
+        secondsWithout(
+            9,
+            () -> {
+              require(holders().stream().allMatch(all.get(0)::equals), "K16: the name goes round");
+              return !holders().isEmpty();
+            });
+    int offers = pause.isZero() ? 5 : 1;
+    require(idle <= 6 * offers, "K16: nobody leads for %d s", idle);
+    recover(all.get(2));
+    await("K16: a client that has recovered leads", 10 * MINUTE, () -> all.get(2).holds(BILLING));
+  }
+
+  /** Each client is unfit just while it leads; then fitness and connections change at random. */
+  private void flickeringFitness() {
+    List<SimulatedWorker> all = startCandidates();
+    Set<Long> tokens = new HashSet<>();
+    for (int second = 0; second < 300; second++) {
+      all.stream().filter(worker -> !worker.holds(BILLING)).forEach(WorkersTrial::recover);
+      for (SimulatedWorker holder : holders()) {
+        tokens.add(holder.token(BILLING));
+        obstruct(holder, Duration.ZERO);
+      }
+      cluster.run(SECOND);
+    }
+    require(tokens.size() <= 1 + 4 * all.size(), "K16: %d leaderships", tokens.size());
+
+    for (int step = 0; step < 60; step++) {
+      SimulatedWorker worker = all.get(random.nextInt(all.size()));
+      switch (random.nextInt(6)) {
+        case 0 -> worker.isCutOff = !worker.isCutOff;
+        case 1 ->
+            worker.happen(
+                () -> {
+                  worker.leave(BILLING);
+                  worker.enter(BILLING);
+                });
+        case 2 -> recover(worker);
+        default -> obstruct(worker, Duration.ZERO);
+      }
+      group.runUntil(() -> holders().size() > 1, random.nextLong(TTL));
+    }
+    all.forEach(worker -> worker.isCutOff = false);
+    await("K16: somebody leads", 6 * TTL, () -> !holders().isEmpty());
+    recover(all.get(0));
+    await(
+        "K16: a fit client leads",
+        11 * MINUTE,
+        () -> holders().stream().anyMatch(holder -> holder.obstacle.isEmpty()));
   }
 
   private void shortDrainTimeout() {

@@ -89,7 +89,9 @@ abstract class LeaseKeeper {
   LeaseKeeper(
       Leases session, Duration drainTimeout, Client client, LongSupplier clock, Executor asking) {
     this.session = session;
-    this.participation = new ClientStates<>(session, drainTimeout, LeasedElection::hasOwnTask);
+    this.participation =
+        new ClientStates<>(
+            session, drainTimeout, LeasedElection::hasOwnTask, LeasedElection::obstacle);
     this.client = client;
     this.clock = clock;
     this.asking = asking;
@@ -310,6 +312,8 @@ abstract class LeaseKeeper {
 
   private void findLeader(LeasedElection election) {
     Optional<Leader> leader = leaderOf(election.name());
+    leader.ifPresent(
+        holder -> step(now -> participation.sawHolder(election.name(), holder.term(), now)));
     execute(() -> election.heardOf(leader.orElse(null)));
   }
 
@@ -395,6 +399,15 @@ abstract class LeaseKeeper {
               + ElectionName.shown(slow.election().name())
               + " to other replicas, because its renewals keep coming too late; check the"
               + " connection to the server, or raise the ttl (election.client.ttl)");
+    } else if (effect instanceof ClientEffect.Offered<LeasedElection> offer) {
+      warn(
+          "offers "
+              + ElectionName.shown(offer.election().name())
+              + " to other replicas, because "
+              + offer.cause()
+              + "; it leads on if none takes over");
+    } else if (effect instanceof ClientEffect.LookUp<LeasedElection> look) {
+      lookUp(look.election());
     } else if (effect instanceof ClientEffect.Closed) {
       watched().forEach(LeasedElection::end);
       drained.complete(null);

@@ -13,6 +13,7 @@ import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.Registration;
 import io.election.api.Role;
+import io.election.api.internal.GivesWay;
 import io.election.api.named.Client;
 import io.election.api.named.Numbered;
 import io.election.tasks.ApplicationThreads;
@@ -22,6 +23,8 @@ import io.election.tasks.LeadershipView;
 import io.election.tasks.LeadershipView.Glance;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * keeper holds; what the application does because of that runs as it does at a node. Methods
  * without {@code public} are for the keeper's thread.
  */
-public final class LeasedElection implements Election, LeadershipView, LeaderCalls.Awaited {
+public final class LeasedElection
+    implements Election, LeadershipView, LeaderCalls.Awaited, GivesWay {
 
   /** For so long it is good enough to know who else leads. */
   private static final long KNOWLEDGE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -44,6 +48,9 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
   private final Client client;
   private final LeaseKeeper keeper;
   private final ApplicationWork work;
+
+  /** Of the keeper's thread alone. */
+  private final List<Obstacle> obstacles = new ArrayList<>();
 
   private volatile boolean isObserved;
   private volatile boolean isPartition;
@@ -131,6 +138,18 @@ public final class LeasedElection implements Election, LeadershipView, LeaderCal
   /** K15: whether a late renewal interrupts a task. A partition follows rule Q8 instead. */
   boolean hasOwnTask() {
     return !isPartition && work.hasUnfinishedTask();
+  }
+
+  @Override
+  public Registration giveWay(Obstacle obstacle) {
+    keeper.execute(() -> obstacles.add(obstacle));
+    return () -> keeper.execute(() -> obstacles.remove(obstacle));
+  }
+
+  Optional<Obstacle> obstacle() {
+    return obstacles.isEmpty()
+        ? Optional.empty()
+        : obstacles.stream().min(Comparator.comparing(Obstacle::shortestPause));
   }
 
   /** From now on it knows who leads before anybody asks. For any thread. */

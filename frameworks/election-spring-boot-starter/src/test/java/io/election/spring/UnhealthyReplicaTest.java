@@ -1,0 +1,97 @@
+package io.election.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.acme.Contexts;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.autoconfigure.health.HealthEndpointAutoConfiguration;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** {@code election.resign-when-unhealthy} on a database, with the health classes of Boot 3. */
+class UnhealthyReplicaTest {
+
+  @RegisterExtension final Contexts contexts = new Contexts();
+
+  private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+
+  @ImportAutoConfiguration({
+    AopAutoConfiguration.class,
+    ElectionAutoConfiguration.class,
+    HealthEndpointAutoConfiguration.class
+  })
+  static class Shop {
+    volatile Status mail = Status.UP;
+
+    @Bean
+    DataSource database(@Value("${url}") String url) {
+      return new DriverManagerDataSource(url);
+    }
+
+    @Bean
+    HealthIndicator mailHealthIndicator() {
+      return () -> Health.status(mail).build();
+    }
+  }
+
+  static class FailingElectionCheck {
+    @Bean
+    HealthIndicator electionHealthIndicator() {
+      return () -> Health.down().build();
+    }
+  }
+
+  private ConfigurableApplicationContext replica(Class<?>... beans) {
+    return contexts.start(
+        List.of(beans),
+        "url=" + url,
+        "election.engine=jdbc",
+        "election.resign-when-unhealthy=true");
+  }
+
+  private static List<Election> elections(ConfigurableApplicationContext replica) {
+    return List.of(
+        replica.getBean(Election.class), replica.getBean(Elections.class).election("reports"));
+  }
+
+  private static void awaitLeads(List<Election> elections) throws InterruptedException {
+    for (Election election : elections) {
+      assertThat(election.awaitLeadership(Contexts.PATIENCE)).isPresent();
+    }
+  }
+
+  @Test
+  void healthyReplicaTakesAllNames() throws InterruptedException {
+    var first = replica(Shop.class);
+    awaitLeads(elections(first));
+    List<Election> ofSecond = elections(replica(Shop.class));
+    assertThat(ofSecond).noneMatch(Election::isLeader);
+
+    first.getBean(Shop.class).mail = Status.DOWN;
+
+    awaitLeads(ofSecond);
+  }
+
+  @Test
+  void ourOwnCheckDoesNotCount() {
+    var replica = replica(Shop.class, FailingElectionCheck.class);
+    var health = replica.getBean(RuntimeHolder.ApplicationHealth.class);
+    assertThat(health.isUp()).isTrue();
+
+    replica.getBean(Shop.class).mail = Status.OUT_OF_SERVICE;
+    assertThat(health.isUp()).isFalse();
+  }
+}
