@@ -44,6 +44,31 @@ tests:
         alertname: ElectionTwoLeaders
         exp_alerts: []
 
+  - name: One of an application's names has no leader
+    interval: 5s
+    input_series:
+      - series: 'election_name_has_leader{job="shop", instance="a", name="billing"}'
+        values: "1x6 0x40"
+      - series: 'election_name_has_leader{job="shop", instance="a", name="reports"}'
+        values: "0x47"
+      - series: 'election_name_has_leader{job="shop", instance="b", name="reports"}'
+        values: "1x47"
+    alert_rule_test:
+      - eval_time: 150s
+        alertname: ElectionNameWithoutLeader
+        exp_alerts: []
+      - eval_time: 160s
+        alertname: ElectionNoLeader
+        exp_alerts: []
+      - eval_time: 160s
+        alertname: ElectionNameWithoutLeader
+        exp_alerts:
+          - exp_labels: {job: shop, name: billing, severity: critical}
+            exp_annotations:
+              summary: Nobody leads billing in shop
+              description: The jobs and tasks of this name do not run. The replicas' logs say why.
+              runbook: docs/howto/monitor.md#electionnamewithoutleader
+
   - name: Two of three are down
     interval: 5s
     input_series:

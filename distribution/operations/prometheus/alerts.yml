@@ -85,6 +85,17 @@ groups:
 
       # Named elections
 
+      - alert: ElectionNameWithoutLeader
+        # The replicas of the application report this.
+        expr: max by (job, name) (election_name_has_leader) == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Nobody leads {{ $labels.name }} in {{ $labels.job }}"
+          description: "The jobs and tasks of this name do not run. The replicas' logs say why."
+          runbook: docs/howto/monitor.md#electionnamewithoutleader
+
       - alert: ElectionNameDisputed
         expr: sum by (job) (increase(election_named_conflicts_total[10m])) > 0
         labels:

@@ -110,6 +110,21 @@ class ScriptedApplicationIT extends ScriptedDashboard {
   }
 
   @Test
+  void headlineJudgesTheNamesIfTheDefaultElectionIsUnused() {
+    String overview =
+        OVERVIEW.replace(
+            "[{\"name\":\"orders\",",
+            "[{\"name\":\"orders\",\"state\":\"FREE\",\"inUse\":false},{\"name\":\"reports\",");
+    show(overview);
+    assertThat(page.headline()).isEqualTo("web-1 leads reports");
+    assertThat(page.elections()).doesNotContain("orders");
+
+    replica.answers(
+        "/overview", 200, overview.replaceFirst("\"HELD\",\"holder\":\\{.*}", "\"FREE\""));
+    awaitText(page::headline, "Nobody leads reports");
+  }
+
+  @Test
   void changesNothingFromInsideAFrame() {
     replica.answers("/overview", 200, OVERVIEW);
     browser.get(replica.url() + "/frame");

@@ -27,6 +27,7 @@ class PrometheusRulesIT {
       List.of(
           "election_leader",
           "election_has_leader",
+          "election_name_has_leader",
           "election_term",
           "election_lease_remaining_seconds",
           "election_transitions_total",

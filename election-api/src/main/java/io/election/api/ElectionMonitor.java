@@ -40,4 +40,12 @@ public interface ElectionMonitor {
   default List<String> warnings() {
     return List.of();
   }
+
+  /**
+   * False if this replica has only named elections or partitions, so that nobody need lead this
+   * one.
+   */
+  default boolean isInUse() {
+    return true;
+  }
 }

@@ -12,6 +12,11 @@ public interface ElectionAdmin {
   /** Reads the present state. A server that fails is listed in {@link Overview#problems}. */
   Overview overview();
 
+  /** See {@link io.election.api.ElectionMonitor#isInUse}. */
+  default boolean usesDefaultElection() {
+    return true;
+  }
+
   /**
    * Begins no further run of a job. A present run goes on, and the firings during the pause are not
    * caught up.

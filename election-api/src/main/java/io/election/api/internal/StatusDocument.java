@@ -58,6 +58,9 @@ public final class StatusDocument {
     if (monitor.isDraining() && !status.isLeader()) {
       json.put("draining", true);
     }
+    if (!monitor.isInUse()) {
+      json.put("inUse", false);
+    }
     List<String> warnings = monitor.warnings();
     return warnings.isEmpty() ? json.toJson() : json.put("warnings", warnings).toJson();
   }

@@ -1,5 +1,6 @@
 package io.election.member.metrics;
 
+import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
 import io.election.api.Partitions;
@@ -8,6 +9,7 @@ import io.election.api.transport.PeerTransport;
 import io.election.engine.driver.ElectionMeter;
 import io.election.engine.driver.NamedTally;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /** What is measured of one node: nothing, unless the application has Micrometer. */
@@ -64,6 +66,15 @@ public interface Instruments extends AutoCloseable {
      * runs.
      */
     default void showReplica(ElectionMonitor monitor) {}
+
+    /**
+     * Shows the two gauges of a replica's leader only if its election is {@linkplain
+     * ElectionMonitor#isInUse in use}.
+     */
+    default void showDefaultElection(ElectionMonitor monitor) {}
+
+    /** Shows whether these named elections have a leader, in place of those shown before. */
+    default void showNames(Map<String, Election> names) {}
 
     /**
      * Shows how many firings of a cron job were missed (rule J3), as long as the application runs.

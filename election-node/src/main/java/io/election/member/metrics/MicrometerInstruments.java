@@ -1,5 +1,6 @@
 package io.election.member.metrics;
 
+import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
 import io.election.api.Partitions;
@@ -14,6 +15,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -95,6 +97,16 @@ public class MicrometerInstruments implements Instruments {
       @Override
       public void showReplica(ElectionMonitor monitor) {
         StateMeters.register(new NodeMeters(registry, monitor.status().nodeId()), monitor);
+      }
+
+      @Override
+      public void showDefaultElection(ElectionMonitor monitor) {
+        StateMeters.followUse(registry, monitor);
+      }
+
+      @Override
+      public void showNames(Map<String, Election> names) {
+        StateMeters.registerNames(registry, names);
       }
     };
   }

@@ -1,22 +1,56 @@
 package io.election.member.metrics;
 
+import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.log.LogQueue;
 import io.election.engine.driver.NamedTally;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** What a node is at the instant at which somebody looks. */
 final class StateMeters {
 
   private StateMeters() {}
 
-  /** Registers what every engine can say. */
-  static void register(NodeMeters meters, ElectionMonitor monitor) {
+  static void registerNames(MeterRegistry registry, Map<String, Election> names) {
+    String metric = "election.name.has.leader";
+    Map<String, Election> added = new HashMap<>(names);
+    for (Gauge shown : registry.find(metric).gauges()) {
+      if (added.remove(shown.getId().getTag("name")) == null) {
+        registry.remove(shown);
+      }
+    }
+    added.forEach(
+        (name, election) ->
+            Gauge.builder(metric, () -> number(election.leader().isPresent()))
+                .description("1 while this replica knows a leader of the name, else 0")
+                .tag("name", name)
+                .register(registry));
+  }
+
+  static void followUse(MeterRegistry registry, ElectionMonitor monitor) {
+    int id = monitor.status().nodeId();
+    List<Gauge> shown =
+        Stream.of("election.leader", "election.has.leader")
+            .flatMap(name -> registry.find(name).tag("node", String.valueOf(id)).gauges().stream())
+            .toList();
+    if (!monitor.isInUse()) {
+      shown.forEach(registry::remove);
+    } else if (shown.isEmpty()) {
+      registerLeader(new NodeMeters(registry, id), monitor);
+    }
+  }
+
+  private static void registerLeader(NodeMeters meters, ElectionMonitor monitor) {
     meters.gauge(
         "election.leader",
         "1 while this node leads with a valid lease, else 0",
@@ -27,6 +61,13 @@ final class StateMeters {
         "1 while this node leads, or follows a leader that it hears, else 0",
         Tags.empty(),
         () -> number(hasLeader(monitor.status())));
+  }
+
+  /** Registers what every engine can say. */
+  static void register(NodeMeters meters, ElectionMonitor monitor) {
+    if (monitor.isInUse()) {
+      registerLeader(meters, monitor);
+    }
     meters.gauge(
         "election.term",
         "The term of this node, as it is on disk",

@@ -27,6 +27,9 @@ public final class Candidacy {
               .map(type -> Pattern.quote(type.getName()) + "\\b")
               .collect(Collectors.joining("|")));
 
+  /** Runs after the first use. */
+  volatile Runnable onUse = () -> {};
+
   private volatile boolean isUsed;
 
   // Guarded by this.
@@ -80,7 +83,7 @@ public final class Candidacy {
   /** Returns the monitor for health, metrics and status, whose calls are no use. */
   public static ElectionMonitor passive(ElectionMonitor monitor) {
     return monitor instanceof RuntimeMonitor ours
-        ? new RuntimeMonitor(ours.latest(), () -> {})
+        ? new RuntimeMonitor(ours.latest(), () -> {}, ours.inUse())
         : monitor;
   }
 
@@ -90,6 +93,7 @@ public final class Candidacy {
         entry.run();
         isUsed = true;
       }
+      onUse.run();
     }
   }
 

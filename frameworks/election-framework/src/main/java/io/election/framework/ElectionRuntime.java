@@ -56,6 +56,7 @@ public final class ElectionRuntime {
   private final Optional<BooleanSupplier> healthCheck;
   private final RestartableElection election;
   private final RestartableElections elections;
+  private final UsedElections used;
   private final ElectionMonitor monitor;
   private volatile ElectionMonitor latestMonitor;
 
@@ -105,9 +106,12 @@ public final class ElectionRuntime {
             builder.application,
             0,
             new RestartableElection(builder.container));
-    this.monitor = new RuntimeMonitor(() -> latestMonitor, election.candidacy::begin);
-    // A member registers its meters itself.
-    this.metrics = mode == Mode.MEMBER ? () -> Instruments.Factory.NONE : builder.metrics;
+    this.used = new UsedElections(defaultName, election, elections);
+    election.candidacy.onUse = used::refresh;
+    elections.onChange = used::refresh;
+    this.monitor =
+        new RuntimeMonitor(() -> latestMonitor, election.candidacy::begin, used::hasDefault);
+    this.metrics = builder.metrics;
   }
 
   /**
@@ -155,6 +159,11 @@ public final class ElectionRuntime {
     return found;
   }
 
+  /** Returns the elections that need a leader. */
+  public UsedElections used() {
+    return used;
+  }
+
   /** Returns the monitor of the default election. */
   public ElectionMonitor monitor() {
     return monitor;
@@ -185,8 +194,13 @@ public final class ElectionRuntime {
     if (open() && earlier == null) {
       // Not under the lock: the framework may take its own locks to find the metrics.
       Instruments.Factory meters = metrics.get();
-      meters.showReplica(Candidacy.passive(monitor));
-      elections.observePartitions(meters::showPartitions);
+      used.observeNames(meters::showNames);
+      // A member registers the other meters itself.
+      if (!isMember) {
+        meters.showReplica(Candidacy.passive(monitor));
+        elections.observePartitions(meters::showPartitions);
+        used.observeDefault(() -> meters.showDefaultElection(Candidacy.passive(monitor)));
+      }
     }
   }
 
@@ -322,7 +336,7 @@ public final class ElectionRuntime {
 
   synchronized Optional<RuntimeAdmin.Running> running() {
     return Optional.ofNullable(participant)
-        .map(present -> new RuntimeAdmin.Running(present, elections));
+        .map(present -> new RuntimeAdmin.Running(present, elections, used));
   }
 
   /** Describes a runtime. Not safe for use by several threads. */

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The named elections that beans hold. Each start enters all of them again. */
@@ -31,6 +32,9 @@ class RestartableElections implements Elections, ReenterableElections {
 
   /** Whether names are only watched, and no group is joined. */
   volatile boolean staysOut;
+
+  /** Runs after a name or a group was entered or left. */
+  volatile Runnable onChange = () -> {};
 
   private final Container container;
 
@@ -84,6 +88,7 @@ class RestartableElections implements Elections, ReenterableElections {
         election.stopWaiting();
       }
       entered.put(name, election);
+      onChange.run();
       for (Consumer<Election> follower : followers.getOrDefault(name, List.of())) {
         follower.accept(election);
       }
@@ -93,6 +98,12 @@ class RestartableElections implements Elections, ReenterableElections {
 
   synchronized List<RestartableElection> entered() {
     return List.copyOf(entered.values());
+  }
+
+  synchronized Map<String, Election> first(int most) {
+    return entered.entrySet().stream()
+        .limit(most)
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   synchronized List<String> names() {
@@ -125,6 +136,7 @@ class RestartableElections implements Elections, ReenterableElections {
     RestartableElection left = entered.remove(name);
     if (left != null) {
       left.stopWaiting();
+      onChange.run();
       if (real != null) {
         real.get().leave(name);
       }
@@ -157,6 +169,7 @@ class RestartableElections implements Elections, ReenterableElections {
         opened.attach(real.get());
       }
       groups.put(name, opened);
+      onChange.run();
       told = List.copyOf(observers);
     }
     told.forEach(observer -> observer.accept(opened));
@@ -165,6 +178,7 @@ class RestartableElections implements Elections, ReenterableElections {
 
   private synchronized void forget(RestartablePartitions closed) {
     groups.remove(closed.name(), closed);
+    onChange.run();
   }
 
   @Override

@@ -33,7 +33,7 @@ final class RuntimeAdmin implements ElectionAdmin {
   private final Supplier<Optional<Running>> running;
   private final List<JobGuards> guards;
 
-  record Running(Participant participant, RestartableElections named) {
+  record Running(Participant participant, RestartableElections named, UsedElections used) {
     List<String> names() {
       return Stream.concat(Stream.of(participant.leaders().defaultName()), named.names().stream())
           .distinct()
@@ -68,6 +68,11 @@ final class RuntimeAdmin implements ElectionAdmin {
         present.named().groups().stream().map(RuntimeAdmin::describe).toList(),
         jobs,
         problems);
+  }
+
+  @Override
+  public boolean usesDefaultElection() {
+    return require(running.get()).used().hasDefault();
   }
 
   private static List<Overview.Name> elections(Running present, List<String> problems) {

@@ -6,10 +6,12 @@ import io.election.api.ElectionStatus;
 import io.election.api.Engine;
 import io.election.api.work.ShownLease;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The monitor that beans hold: it asks that of the latest start. */
-record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse) implements ElectionMonitor {
+record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse, BooleanSupplier inUse)
+    implements ElectionMonitor {
 
   @Override
   public ElectionStatus status() {
@@ -41,5 +43,10 @@ record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse) implemen
   @Override
   public List<String> warnings() {
     return latest.get().warnings();
+  }
+
+  @Override
+  public boolean isInUse() {
+    return inUse.getAsBoolean();
   }
 }

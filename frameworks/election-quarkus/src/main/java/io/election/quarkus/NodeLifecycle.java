@@ -79,7 +79,11 @@ class NodeLifecycle {
       // Any other client stays out of the default election, which its login may not allow.
       ElectionMonitor replica = monitor.get();
       if (measures.isResolvable()) {
-        measures.get().showReplica(replica);
+        Measures.Factory meters = measures.get();
+        meters.showReplica(replica);
+        beans
+            .used()
+            .ifPresent(used -> used.observeDefault(() -> meters.showDefaultElection(replica)));
       }
       if (isUsed.test("")) {
         publishEvents("", LOG::warn);

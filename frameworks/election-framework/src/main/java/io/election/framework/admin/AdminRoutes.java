@@ -74,7 +74,10 @@ public final class AdminRoutes {
       if (cached == null
           || cached.actions() != done
           || System.nanoTime() - cached.atNanos() > FRESH_NANOS) {
-        Answer answer = Answer.of(OverviewJson.of(admin.overview(), changeHint, Instant.now()));
+        Answer answer =
+            Answer.of(
+                OverviewJson.of(
+                    admin.overview(), admin.usesDefaultElection(), changeHint, Instant.now()));
         cached = new Cached(answer, System.nanoTime(), done);
       }
       return cached.answer();

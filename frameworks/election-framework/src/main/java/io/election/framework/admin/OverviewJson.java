@@ -16,7 +16,12 @@ final class OverviewJson {
 
   private OverviewJson() {}
 
-  static JsonValue of(Overview overview, @Nullable String changeHint, Instant now) {
+  static JsonValue of(
+      Overview overview, boolean usesDefault, @Nullable String changeHint, Instant now) {
+    List<JsonValue> elections =
+        overview.elections().stream()
+            .map(each -> election(each, usesDefault || !each.name().equals(overview.application())))
+            .toList();
     return JsonValue.object(
         "application", overview.application(),
         "replica", overview.replica(),
@@ -27,12 +32,12 @@ final class OverviewJson {
         "mayChange", changeHint == null,
         "changeHint", changeHint,
         "problems", overview.problems(),
-        "elections", overview.elections().stream().map(OverviewJson::election).toList(),
+        "elections", elections,
         "partitions", overview.partitions().stream().map(OverviewJson::group).toList(),
         "jobs", overview.jobs().stream().map(OverviewJson::job).toList());
   }
 
-  private static JsonValue election(Overview.Name election) {
+  private static JsonValue election(Overview.Name election, boolean isInUse) {
     Leader holder = election.holder();
     String ifNotHeld = election.isKnown() ? "FREE" : "UNKNOWN";
     return JsonValue.object(
@@ -47,7 +52,9 @@ final class OverviewJson {
         "mayTransfer",
         election.mayTransfer(),
         "mayRelease",
-        election.mayRelease());
+        election.mayRelease(),
+        "inUse",
+        isInUse);
   }
 
   /** A token is text, since JavaScript would round it. */

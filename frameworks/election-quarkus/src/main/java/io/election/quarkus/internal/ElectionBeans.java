@@ -8,6 +8,7 @@ import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
+import io.election.framework.UsedElections;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
@@ -25,6 +26,7 @@ import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.inject.Singleton;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
 /** Connects the beans of a Quarkus application to the runtime that all frameworks share. */
@@ -52,6 +54,11 @@ public class ElectionBeans {
   /** Returns the runtime, and starts it at the first call. */
   public synchronized ElectionRuntime runtime() {
     return application.runtime();
+  }
+
+  /** Returns the elections that need a leader, if a bean has needed the runtime. */
+  public Optional<UsedElections> used() {
+    return application.existing().map(ElectionRuntime::used);
   }
 
   /** Returns whether the application has replaced the default election, as its tests may. */

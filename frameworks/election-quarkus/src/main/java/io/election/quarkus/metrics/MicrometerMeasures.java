@@ -1,5 +1,6 @@
 package io.election.quarkus.metrics;
 
+import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
 import io.election.api.Partitions;
@@ -11,6 +12,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -76,6 +78,20 @@ class MicrometerMeasures implements Measures.Factory {
   public void showReplica(ElectionMonitor monitor) {
     if (registries.isResolvable()) {
       MicrometerInstruments.factory(registries.get()).showReplica(monitor);
+    }
+  }
+
+  @Override
+  public void showDefaultElection(ElectionMonitor monitor) {
+    if (registries.isResolvable()) {
+      MicrometerInstruments.factory(registries.get()).showDefaultElection(monitor);
+    }
+  }
+
+  @Override
+  public void showNames(Map<String, Election> names) {
+    if (registries.isResolvable()) {
+      MicrometerInstruments.factory(registries.get()).showNames(names);
     }
   }
 }

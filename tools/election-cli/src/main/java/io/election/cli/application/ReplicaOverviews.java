@@ -18,12 +18,16 @@ import io.election.client.internal.http.NodeJson;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /** The output of {@code election status} for the replicas of an application. */
 public final class ReplicaOverviews {
@@ -63,38 +67,68 @@ public final class ReplicaOverviews {
         .put("url", url.toString())
         .setAll(JacksonTrees.required(JacksonTrees.of(replica.overview())));
     String name = replica.overview().get("replica").text();
-    boolean leads = holder(replica).equals(name);
+    boolean leads = judged(replica).stream().anyMatch(election -> holder(election).equals(name));
     table.add(null, url.getRawAuthority(), name, leads ? "leader" : "follower");
     replica.list("problems").forEach(problem -> problems.add(name + ": " + problem.text()));
   }
 
-  private static JsonValue defaultElection(AskedReplica replica) {
-    return replica.list("elections").stream().findFirst().orElseGet(JsonValue::object);
+  /** Replicas up to 0.3.0 do not say whether they use the default election. */
+  private static List<JsonValue> judged(AskedReplica replica) {
+    List<JsonValue> all = replica.list("elections");
+    JsonValue first = all.stream().findFirst().orElseGet(JsonValue::object);
+    return Boolean.FALSE.equals(first.get("inUse").scalar())
+        ? all.subList(1, all.size())
+        : List.of(first);
   }
 
-  private static String holder(AskedReplica replica) {
-    return defaultElection(replica).get("holder").get("name").text();
+  private static String holder(JsonValue election) {
+    return election.get("holder").get("name").text();
   }
 
-  private static long token(AskedReplica replica) {
-    return holder(replica).isEmpty() ? 0 : NodeJson.numberOrZero(defaultElection(replica), "token");
+  private static long token(JsonValue election) {
+    return holder(election).isEmpty() ? 0 : NodeJson.numberOrZero(election, "token");
+  }
+
+  private static long highestToken(AskedReplica replica) {
+    return judged(replica).stream().mapToLong(ReplicaOverviews::token).max().orElse(0);
+  }
+
+  /** Each judged election, as the replica with its latest token sees it. */
+  private Collection<JsonValue> elections() {
+    Map<String, JsonValue> byName = new LinkedHashMap<>();
+    replicas.stream()
+        .flatMap(replica -> judged(replica).stream())
+        .forEach(
+            election ->
+                byName.merge(
+                    election.get("name").text(),
+                    election,
+                    BinaryOperator.maxBy(Comparator.comparingLong(ReplicaOverviews::token))));
+    return byName.values();
+  }
+
+  /** Returns whether each election in use has a leader, as an exit code. */
+  public ExitCode verdict() {
+    return elections().stream().anyMatch(election -> holder(election).isEmpty())
+        ? ExitCode.NO_LEADER
+        : ExitCode.DONE;
+  }
+
+  private String headline(JsonValue election) {
+    String name = election.get("name").text();
+    return holder(election).isEmpty()
+        ? paint(Ink.RED, name + " has no known leader")
+        : paint(Ink.GREEN, holder(election) + " leads " + name + " with token " + token(election));
   }
 
   public ExitCode print(PrintWriter out, boolean asJson) {
     AskedReplica latest =
-        Collections.max(replicas, Comparator.comparingLong(ReplicaOverviews::token));
+        Collections.max(replicas, Comparator.comparingLong(ReplicaOverviews::highestToken));
     JsonValue overview = latest.overview();
-    String application = overview.get("application").text();
-    boolean isLed = !holder(latest).isEmpty();
     if (asJson) {
       out.println(TerminalText.json(json.toPrettyString()));
     } else {
-      out.println(
-          isLed
-              ? paint(
-                  Ink.GREEN,
-                  holder(latest) + " leads " + application + " with token " + token(latest))
-              : paint(Ink.RED, application + " has no known leader"));
+      elections().forEach(election -> out.println(headline(election)));
       out.println(
           TerminalText.printable(
               "engine "
@@ -110,7 +144,7 @@ public final class ReplicaOverviews {
       }
     }
     out.flush();
-    return isLed ? ExitCode.DONE : ExitCode.NO_LEADER;
+    return verdict();
   }
 
   private String paint(Ink ink, String text) {

@@ -26,7 +26,11 @@ record ReplicaTable(Survey survey) {
     lines.add(
         leader()
             .map(text -> palette.paint(Ink.GREEN, TerminalText.printable(text)))
-            .orElseGet(() -> palette.paint(Ink.RED, "nobody leads")));
+            .orElseGet(
+                () ->
+                    isUnused()
+                        ? "the application uses only named elections; election.control=read shows their leaders"
+                        : palette.paint(Ink.RED, "nobody leads")));
     answers().map(ReplicaTable::engine).distinct().map(TerminalText::printable).forEach(lines::add);
     lines.add("");
     TextTable table =
@@ -44,6 +48,18 @@ record ReplicaTable(Survey survey) {
         .filter(answer -> !leaderOf(answer).isEmpty())
         .max(Comparator.comparingLong(answer -> answer.status().term()))
         .map(answer -> leaderOf(answer) + " leads with token " + answer.status().term());
+  }
+
+  /** Whether the replicas that answer all say that they do not use the default election. */
+  boolean isUnused() {
+    return answers().findAny().isPresent()
+        && answers().noneMatch(answer -> answer.json().path("inUse").asBoolean(true));
+  }
+
+  /** Whether somebody leads, or nobody need lead and a replica reaches its server. */
+  boolean isFine() {
+    return leader().isPresent()
+        || (isUnused() && answers().anyMatch(answer -> answer.status().impediment() == null));
   }
 
   private Stream<Answered> answers() {

@@ -63,6 +63,10 @@ public final class StatusCommand implements Callable<Integer> {
         return replicas.get().print(out, asJson).number();
       }
     }
+    Optional<ReplicaOverviews> named = namedElections(survey, nodes);
+    if (named.isPresent() && !asJson) {
+      return named.get().print(out, false).number();
+    }
     if (asJson) {
       out.println(TerminalText.json(json(survey)));
     } else if (survey.otherEngine().isPresent()) {
@@ -71,7 +75,18 @@ public final class StatusCommand implements Callable<Integer> {
       new StatusTable(Palette.ofStandardOutput()).render(survey).forEach(out::println);
     }
     out.flush();
-    return verdict(survey).number();
+    return named.map(ReplicaOverviews::verdict).orElseGet(() -> verdict(survey)).number();
+  }
+
+  /** Asks for the overviews if no replica uses the default election. They are off by default. */
+  private Optional<ReplicaOverviews> namedElections(Survey survey, List<URI> nodes) {
+    try {
+      return new ReplicaTable(survey).isUnused()
+          ? ReplicaOverviews.of(nodes, login.access(nodes))
+          : Optional.empty();
+    } catch (CommandFailure notShown) {
+      return Optional.empty();
+    }
   }
 
   private static String json(Survey survey) throws JsonProcessingException {
@@ -90,7 +105,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private static ExitCode verdict(Survey survey) {
     if (survey.otherEngine().isPresent()) {
-      return new ReplicaTable(survey).leader().isPresent() ? ExitCode.DONE : ExitCode.NO_LEADER;
+      return new ReplicaTable(survey).isFine() ? ExitCode.DONE : ExitCode.NO_LEADER;
     }
     CommandFailure.requireAnswer(survey);
     return survey.leader().isPresent() || survey.followerOfOther().isPresent()

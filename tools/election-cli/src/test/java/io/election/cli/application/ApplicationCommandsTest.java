@@ -119,6 +119,44 @@ class ApplicationCommandsTest {
     assertThat(run("jobs").err()).contains("exposure.include=election");
   }
 
+  private static String withNamedJobsOnly(String overview) {
+    return overview.replace(
+        "[{\"name\":\"orders\",",
+        "[{\"name\":\"orders\",\"state\":\"FREE\",\"inUse\":false},{\"name\":\"reports\",");
+  }
+
+  @Test
+  void statusJudgesTheNamesIfTheDefaultElectionIsUnused() {
+    shows(withNamedJobsOnly(OVERVIEW));
+    assertThat(run("status").exitCode()).isZero();
+    assertThat(run("status").out()).startsWith("web-1 leads reports with token 7");
+
+    shows(
+        withNamedJobsOnly(OVERVIEW)
+            .replace("\"HELD\",\"holder\":{\"name\":\"web-1\"}", "\"FREE\""));
+    assertThat(run("status").exitCode()).isEqualTo(4);
+    assertThat(run("status").out()).startsWith("reports has no known leader");
+  }
+
+  @Test
+  void statusOfAQuarkusReplicaWithNamedJobsOnly() {
+    replica.answers(
+        "/election",
+        200,
+"""
+{"clusterId":"orders","nodeId":0,"role":"FOLLOWER","term":0,"isLeader":false,"paused":false,
+ "leaseRemainingMs":0,"storage":"jdbc","engine":"jdbc","members":[],"inUse":false}
+""");
+    replica.answers("/actuator/election/overview", 404, "");
+    replica.answers("/election/overview", 403, "{}");
+    assertThat(run("status").exitCode()).isZero();
+    assertThat(run("status").out()).contains("election.control=read");
+
+    replica.answers("/election/overview", 200, withNamedJobsOnly(OVERVIEW));
+    assertThat(run("status").out()).startsWith("web-1 leads reports");
+    assertThat(run("status --json").out()).contains("clusterId");
+  }
+
   @Test
   void statusAndElectionsShowTheHolders() {
     Ran status = run("status");

@@ -89,20 +89,38 @@ function headline() {
   if (failure !== null) {
     return ['bad', login.missing ?? `${overview === null ? 'The replica' : shown(overview.replica)} does not answer`];
   }
-  const { holder, state } = overview.elections[0] ?? {};
+  const { holder, state, inUse } = overview.elections[0] ?? {};
+  if (inUse === false) {
+    return headlineOfNames(overview.elections.slice(1));
+  }
   if (holder) {
     return ['good', `${shown(holder.name)} leads`];
   }
   return state === 'FREE' ? ['wait', `Nobody leads ${shown(overview.application)}`] : ['bad', 'The leader is unknown'];
 }
 
+function headlineOfNames(elections) {
+  const [free, ...others] = elections.filter(({ state }) => state === 'FREE');
+  if (free) {
+    return ['wait', `Nobody leads ${shown(free.name)}${others.length > 0 ? ` and ${others.length} more` : ''}`];
+  }
+  if (overview.elections.some(({ state }) => state === 'UNKNOWN')) {
+    return ['bad', 'A leader is unknown'];
+  }
+  if (elections.length === 0) {
+    return overview.groups.some(({ owners }) => owners.includes(null)) ? ['wait', 'A partition has no owner'] : ['good', 'Every partition has an owner'];
+  }
+  return ['good', elections.length === 1 ? `${shown(elections[0].holder.name)} leads ${shown(elections[0].name)}` : 'Every election has a leader'];
+}
+
 /** @param {boolean} isStale */
 function drawNames(isStale) {
-  const { elections, replica } = overview;
+  const { replica } = overview;
+  const elections = overview.elections.filter(({ inUse, holder }) => inUse !== false || holder);
   const found = elections.filter(({ name }) => name.startsWith(search.value)).sort((one, other) => naturally(one.name, other.name));
   const rows = found.slice(0, MOST_NAMES).map((row) => ({ ...row, mayTransfer: row.mayTransfer && row.holder?.name !== replica }));
   names.show(rows, isStale);
-  find('#elections').hidden = false;
+  find('#elections').hidden = elections.length === 0;
   find('#elections').dataset.stale = String(isStale);
   search.hidden = elections.length <= MOST_NAMES && search.value === '';
   const part = rows.length < elections.length ? `${rows.length} of ` : '';

@@ -109,6 +109,7 @@ public class ClientLifecycle {
     Elections elections = StartRefused.translate(beans::runtime).elections();
     if (measures.isResolvable()) {
       elections.observePartitions(group -> measures.get().showPartitions(group));
+      beans.runtime().used().observeNames(measures.get()::showNames);
     }
     return elections;
   }
