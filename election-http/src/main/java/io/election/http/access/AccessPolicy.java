@@ -102,6 +102,11 @@ class AccessPolicy {
               + " it leads: "
               + CONFIGURE_A_USER);
 
+  private static final Problem NO_LOGIN_ON_THIS_PORT =
+      new Problem(
+          403,
+          "this needs a login, but nobody can log in on the management port; build the application with quarkus.management.auth.enabled=true");
+
   private final Config config;
   private final ElectionMonitor monitor;
   private final IdentityProviderManager identities;
@@ -260,6 +265,9 @@ class AccessPolicy {
       return Uni.createFrom().item(refused);
     }
     HttpAuthenticator authenticator = request.get(HttpAuthenticator.class.getName());
+    if (authenticator == null) {
+      return Uni.createFrom().item(Optional.of(NO_LOGIN_ON_THIS_PORT));
+    }
     return authenticator
         .getChallenge(request)
         .map(

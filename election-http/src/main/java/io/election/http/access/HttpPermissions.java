@@ -57,7 +57,7 @@ class HttpPermissions {
    *
    * @throws IllegalStateException if they are to be protected and nobody can log in there
    */
-  void add(@Observes ManagementInterface management) {
+  void add(@Observes ManagementInterface management, RouteGuard guard) {
     if (!node.isHere() || !isOn(AccessPolicy.PROTECT_READS)) {
       return;
     }
@@ -71,7 +71,11 @@ class HttpPermissions {
     URI root = URI.create("/").resolve(directory(value("quarkus.management.root-path", "q")));
     for (String path : below(root)) {
       // After those that find out who asks, and before what answers.
-      management.router().route(path).order(-1).handler(this::letReadersPass);
+      management
+          .router()
+          .route(path)
+          .order(-1)
+          .handler(request -> guard.checkLogin(Demand.READ, request));
     }
   }
 
@@ -146,22 +150,7 @@ class HttpPermissions {
   /** Answers, and never says whether the request may go on: it is at its end. */
   private static Uni<HttpSecurityPolicy.CheckResult> answer(
       RoutingContext request, Problem problem) {
-    end(request, problem);
+    RouteGuard.end(request, problem);
     return Uni.createFrom().nothing();
-  }
-
-  private void letReadersPass(RoutingContext request) {
-    policy
-        .get()
-        .refuse(Demand.READ, request)
-        .subscribe()
-        .with(
-            refused -> refused.ifPresentOrElse(problem -> end(request, problem), request::next),
-            request::fail);
-  }
-
-  private static void end(RoutingContext request, Problem problem) {
-    request.request().resume();
-    problem.end(request);
   }
 }

@@ -38,6 +38,8 @@ final class KeyTable {
                   entry("election.warm-up", "true"),
                   entry("election.dashboard", "false"),
                   entry("election.control", "auto"),
+                  entry("election.control-interface", ""),
+                  entry("election.application-name", ""),
                   entry("election.token-floor", "0"),
                   entry("election.timeout.min", "500ms"),
                   entry("election.timeout.max", "1s"),

@@ -208,4 +208,11 @@ public final class ClientKeys {
       throw new StartRefusedException(unusable, "%s%s", prefix, unusable.getMessage());
     }
   }
+
+  /** Returns {@code election.application-name}, or else the name that the framework gives. */
+  public static String applicationName(Settings settings, String ofFramework) {
+    return settings
+        .optional("election.application-name", name -> ElectionName.check(electionOf(name)))
+        .orElse(ofFramework);
+  }
 }

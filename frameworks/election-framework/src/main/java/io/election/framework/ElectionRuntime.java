@@ -120,7 +120,7 @@ public final class ElectionRuntime {
    * @param application names the default election, unless the replicas are members
    */
   public static Builder builder(KeySource keys, String application) {
-    return new Builder(keys, application);
+    return new Builder(keys, ClientKeys.applicationName(Settings.unchecked(keys), application));
   }
 
   /** Returns the default election: that between the replicas of this application. */

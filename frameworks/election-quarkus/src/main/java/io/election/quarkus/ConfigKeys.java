@@ -1,6 +1,8 @@
 package io.election.quarkus;
 
 import io.election.member.keys.KeySource;
+import io.election.member.keys.Settings;
+import io.election.member.keys.StartRefusedException;
 import io.smallrye.config.DefaultValuesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import java.util.Collection;
@@ -19,12 +21,29 @@ record ConfigKeys(SmallRyeConfig config) implements KeySource {
 
   @Override
   public @Nullable String value(String key) {
-    return config.getConfigValue(key).getValue();
+    return isOfApplication(key) ? null : config.getConfigValue(key).getValue();
   }
 
   @Override
   public @Nullable String rawValue(String key) {
-    return config.getConfigValue(key).getRawValue();
+    return isOfApplication(key) ? null : config.getConfigValue(key).getRawValue();
+  }
+
+  /**
+   * On a backend, also one that tests replace, {@code node.id} may be the application's own key.
+   */
+  private boolean isOfApplication(String key) {
+    if (!key.equals("node.id")
+        || (value(KeyValues.REPLACED_ENGINE) == null
+            && Settings.unchecked(this).otherEngine().isEmpty())) {
+      return false;
+    }
+    try {
+      String written = String.valueOf(config.getConfigValue(key).getValue());
+      return Settings.unchecked(KeySource.of(Map.of(key, written))).nodeId().isEmpty();
+    } catch (StartRefusedException noId) {
+      return true;
+    }
   }
 
   @Override

@@ -167,6 +167,21 @@ public interface ElectionKeys {
   ConfigValue control();
 
   /**
+   * The Quarkus interface that serves the page, the overview and the actions of jobs: {@code main}
+   * or {@code management}. If it is not set, the main one does, with a warning if there is a
+   * management interface.
+   */
+  // Spring: unused
+  ConfigValue controlInterface();
+
+  /**
+   * In a framework, the name of the default election and the prefix of its jobs' ids; by default
+   * the application's name. Set it to keep two deployments of one image apart on one server. Named
+   * elections stay shared.
+   */
+  ConfigValue applicationName();
+
+  /**
    * All later fencing tokens are higher than this number. Set it when you change the engine. Nodes
    * raise their term to it, up to 2130706432.
    */

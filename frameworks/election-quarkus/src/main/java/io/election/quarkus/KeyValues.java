@@ -30,6 +30,9 @@ public final class KeyValues {
   /** The engine that is nobody else's: nodes decide. */
   public static final String RAFT = Engine.RAFT.name();
 
+  /** The key that holds the engine of production while a node replaces it in tests or dev mode. */
+  public static final String REPLACED_ENGINE = "io.election.replaced-engine";
+
   private KeyValues() {}
 
   /**
@@ -90,8 +93,10 @@ public final class KeyValues {
    * decides it: several applications may share its server.
    */
   static String applicationName(Config config) {
+    String built =
+        config.getOptionalValue("quarkus.application.name", String.class).orElse("application");
     return ClientKeys.electionOf(
-        config.getOptionalValue("quarkus.application.name", String.class).orElse("application"));
+        StartRefused.translate(() -> ClientKeys.applicationName(unchecked(config), built)));
   }
 
   /**

@@ -81,13 +81,15 @@ class NodeLifecycle {
       if (measures.isResolvable()) {
         Measures.Factory meters = measures.get();
         meters.showReplica(replica);
-        beans
-            .used()
-            .ifPresent(used -> used.observeDefault(() -> meters.showDefaultElection(replica)));
+        beans.withUsedElections(
+            used -> used.observeDefault(() -> meters.showDefaultElection(replica)));
       }
       if (isUsed.test("")) {
         publishEvents("", LOG::warn);
       }
+    }
+    if (measures.isResolvable()) {
+      beans.withUsedElections(used -> used.observeNames(measures.get()::showNames));
     }
     elections
         .handlesStream()

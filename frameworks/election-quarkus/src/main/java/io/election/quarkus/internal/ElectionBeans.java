@@ -25,8 +25,10 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.inject.Singleton;
 import java.lang.reflect.Method;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 
 /** Connects the beans of a Quarkus application to the runtime that all frameworks share. */
@@ -37,6 +39,7 @@ public class ElectionBeans {
   private final Config config;
   private final Instance<Election> elections;
   private final Instance<Elections> named;
+  private final Queue<Consumer<UsedElections>> waiting = new ArrayDeque<>();
 
   ElectionBeans(
       Instance<ElectionRuntime.Builder> description,
@@ -53,12 +56,19 @@ public class ElectionBeans {
 
   /** Returns the runtime, and starts it at the first call. */
   public synchronized ElectionRuntime runtime() {
-    return application.runtime();
+    ElectionRuntime runtime = application.runtime();
+    while (!waiting.isEmpty()) {
+      waiting.remove().accept(runtime.used());
+    }
+    return runtime;
   }
 
-  /** Returns the elections that need a leader, if a bean has needed the runtime. */
-  public Optional<UsedElections> used() {
-    return application.existing().map(ElectionRuntime::used);
+  /** Passes on the elections that need a leader, now or when a bean first needs the runtime. */
+  public synchronized void withUsedElections(Consumer<UsedElections> action) {
+    application
+        .existing()
+        .map(ElectionRuntime::used)
+        .ifPresentOrElse(action, () -> waiting.add(action));
   }
 
   /** Returns whether the application has replaced the default election, as its tests may. */

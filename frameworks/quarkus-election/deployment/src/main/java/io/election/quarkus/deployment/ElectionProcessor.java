@@ -4,6 +4,7 @@ import io.election.api.NotLeaderException;
 import io.election.quarkus.runtime.AdminResource;
 import io.election.quarkus.runtime.DashboardRoute;
 import io.election.quarkus.runtime.DevUiState;
+import io.election.quarkus.runtime.ManagementRoutes;
 import io.election.quarkus.runtime.NotLeaderMapper;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.CustomScopeAnnotationsBuildItem;
@@ -50,7 +51,7 @@ class ElectionProcessor {
   @BuildStep
   AdditionalBeanBuildItem dashboard() {
     return AdditionalBeanBuildItem.builder()
-        .addBeanClasses(DashboardRoute.class, AdminResource.class)
+        .addBeanClasses(DashboardRoute.class, AdminResource.class, ManagementRoutes.class)
         .setDefaultScope(DotName.createSimple(Singleton.class))
         .setUnremovable()
         .build();

@@ -24,6 +24,7 @@ class EngineOfProductionTest {
           .withApplicationRoot(classes -> classes.addClass(Production.class))
           .overrideConfigKey("election.engine", "production")
           .overrideConfigKey("election.client.ttl", "1m")
+          .overrideConfigKey("node.id", "of-the-application")
           // A stall must not end the leadership of the lone node.
           .overrideConfigKey("election.timeout.min", "1m")
           .overrideConfigKey("election.timeout.max", "2m")

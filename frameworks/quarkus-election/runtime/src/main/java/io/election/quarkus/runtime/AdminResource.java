@@ -33,10 +33,15 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class AdminResource {
 
+  private static final Problem MOVED =
+      new Problem(404, "jobs are on the management port (election.control-interface)");
+
+  private final boolean isMoved;
   private final ControlAccess access;
   private final AdminRoutes routes;
 
   AdminResource(Config config, ElectionAdmin admin) {
+    this.isMoved = ManagementRoutes.areChosen(config);
     this.access = ControlAccess.of(config);
     this.routes =
         new AdminRoutes(
@@ -51,6 +56,10 @@ public class AdminResource {
   @Path("/overview")
   @Takes(value = Demand.READ, inEveryMode = true)
   public Response overview() {
+    return isMoved ? MOVED.toResponse() : read();
+  }
+
+  Response read() {
     return access == ControlAccess.NONE
         ? new Problem(403, "jobs are not shown; allow that with election.control=read").toResponse()
         : response(routes.overview());
@@ -62,6 +71,10 @@ public class AdminResource {
   @Consumes(MediaType.WILDCARD)
   @Takes(value = Demand.STEER, inEveryMode = true)
   public Response act(@Context RoutingContext request, byte @Nullable [] body) {
+    return isMoved ? MOVED.toResponse() : change(request, body);
+  }
+
+  Response change(RoutingContext request, byte @Nullable [] body) {
     if (new Caller(request.request()).isOtherSite()) {
       return new Problem(403, "only this application's own page may send actions").toResponse();
     } else if (body != null && body.length > Json.MAX_BYTES) {

@@ -109,7 +109,6 @@ public class ClientLifecycle {
     Elections elections = StartRefused.translate(beans::runtime).elections();
     if (measures.isResolvable()) {
       elections.observePartitions(group -> measures.get().showPartitions(group));
-      beans.runtime().used().observeNames(measures.get()::showNames);
     }
     return elections;
   }

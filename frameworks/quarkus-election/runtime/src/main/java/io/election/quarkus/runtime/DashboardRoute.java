@@ -30,7 +30,8 @@ public class DashboardRoute {
 
   void install(@Observes Router router, NodePresence node) {
     String base = belowRoot(Endpoints.prefix()) + "/";
-    boolean showsJobs = ControlAccess.of(config) != ControlAccess.NONE;
+    boolean showsJobs =
+        ControlAccess.of(config) != ControlAccess.NONE && !ManagementRoutes.areChosen(config);
     if (showsJobs) {
       Dashboard.install(router, base + PAGE_OF_JOBS, DashboardFile::ofApplication);
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class EngineOfTests implements ConfigSourceFactory {
 
   /** Has the name of the engine that was replaced. */
-  static final String REPLACED = "io.election.replaced-engine";
+  static final String REPLACED = KeyValues.REPLACED_ENGINE;
 
   private static final String ENGINE = "election.engine";
   private static final String STORE = "election.schedule.store";
