@@ -232,11 +232,9 @@ final class LeaseRequests implements AutoCloseable {
 
   private void ended(@Nullable ApiReply reply, long sentNanos, Semaphore permits) {
     try {
-      if (reply != null) {
-        slowAnswers
-            .answered(sentNanos, clock.getAsLong())
-            .ifPresent(warning -> QueuedLogger.create().log(Level.WARNING, warning));
-      }
+      slowAnswers
+          .ended(sentNanos, clock.getAsLong())
+          .ifPresent(warning -> QueuedLogger.create().log(Level.WARNING, warning));
       Duration time = reply == null ? Duration.ZERO : reply.pause(Instant.now());
       if (reply != null && time.compareTo(Duration.ZERO) > 0) {
         pause.accumulateAndGet(

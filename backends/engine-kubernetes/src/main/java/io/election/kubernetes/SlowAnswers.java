@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Notices an API server that answers, but too slowly for the ttl. Safe for use by any thread. */
+/** Notices an API server that is too slow for the ttl. Safe for use by any thread. */
 final class SlowAnswers {
 
   /** The lease duration of Kubernetes' own controllers. */
@@ -22,8 +22,11 @@ final class SlowAnswers {
     this.ttl = ttl;
   }
 
-  /** Returns a warning the first time that all answers have been slow for a ttl. */
-  synchronized Optional<String> answered(long sentNanos, long nowNanos) {
+  /**
+   * Returns a warning the first time that all requests have been slow for a ttl. One that timed out
+   * counts too, since a new connection takes several round trips.
+   */
+  synchronized Optional<String> ended(long sentNanos, long nowNanos) {
     Duration time = Duration.ofNanos(nowNanos - sentNanos);
     if (time.multipliedBy(ANSWERS_IN_TTL).compareTo(ttl) <= 0) {
       slowSinceNanos = OptionalLong.empty();
@@ -34,7 +37,7 @@ final class SlowAnswers {
       return Optional.of(
           String.format(
               Locale.ROOT,
-              "Kubernetes takes %d ms to answer, which is too slow for a ttl of %d ms; set election.client.ttl=%ds or more",
+              "requests to Kubernetes take %d ms, which is too slow for a ttl of %d ms; unless it is down, set election.client.ttl=%ds or more",
               time.toMillis(),
               ttl.toMillis(),
               Math.max(USUAL_TTL_SECONDS, 2 * ttl.toSeconds())));
