@@ -29,7 +29,7 @@ record ReplicaTable(Survey survey) {
             .orElseGet(
                 () ->
                     isUnused()
-                        ? "the application uses only named elections; election.control=read shows their leaders"
+                        ? "the application uses only named elections; for their leaders, set election.control=read and ask the port that serves its jobs"
                         : palette.paint(Ink.RED, "nobody leads")));
     answers().map(ReplicaTable::engine).distinct().map(TerminalText::printable).forEach(lines::add);
     lines.add("");
