@@ -102,6 +102,11 @@ class AccessPolicy {
               + " it leads: "
               + CONFIGURE_A_USER);
 
+  private static final Problem NO_LOGIN_ON_THIS_PORT =
+      new Problem(
+          403,
+          "this needs a login, but nobody can log in on the management port; build the application with quarkus.management.auth.enabled=true");
+
   private final Config config;
   private final ElectionMonitor monitor;
   private final IdentityProviderManager identities;
@@ -260,14 +265,17 @@ class AccessPolicy {
       return Uni.createFrom().item(refused);
     }
     HttpAuthenticator authenticator = request.get(HttpAuthenticator.class.getName());
+    if (authenticator == null) {
+      return Uni.createFrom().item(Optional.of(NO_LOGIN_ON_THIS_PORT));
+    }
     return authenticator
         .getChallenge(request)
         .map(
             challenge -> {
               // A mechanism that would lead to a form of its own has no other header of use here.
-              if (challenge != null
-                  && WWW_AUTHENTICATE.equalsIgnoreCase(String.valueOf(challenge.headerName))) {
-                request.response().putHeader(WWW_AUTHENTICATE, challenge.headerContent);
+              if (challenge != null) {
+                Challenges.header(challenge, WWW_AUTHENTICATE)
+                    .ifPresent(value -> request.response().putHeader(WWW_AUTHENTICATE, value));
               }
               return refused;
             });

@@ -129,7 +129,7 @@ public interface ElectionKeys {
   /**
    * {@code true}: after 3 s of failing health checks, the node hands over and does not campaign
    * until they have passed for 10 s. It keeps leading if nobody can take over, and campaigns if
-   * nobody leads for 10 s.
+   * nobody leads for 10 s. In a framework, a replica on any engine also offers its names to others.
    */
   @WithDefault("false")
   ConfigValue resignWhenUnhealthy();
@@ -165,6 +165,21 @@ public interface ElectionKeys {
   // Spring: unused
   @WithDefault("auto")
   ConfigValue control();
+
+  /**
+   * The Quarkus interface that serves the page, the overview and the actions of jobs: {@code main}
+   * or {@code management}. If it is not set, the main one does, with a warning if there is a
+   * management interface.
+   */
+  // Spring: unused
+  ConfigValue controlInterface();
+
+  /**
+   * In a framework, the name of the default election and the prefix of its jobs' ids; by default
+   * the application's name. Set it to keep two deployments of one image apart on one server. Named
+   * elections stay shared.
+   */
+  ConfigValue applicationName();
 
   /**
    * All later fencing tokens are higher than this number. Set it when you change the engine. Nodes

@@ -79,11 +79,17 @@ class NodeLifecycle {
       // Any other client stays out of the default election, which its login may not allow.
       ElectionMonitor replica = monitor.get();
       if (measures.isResolvable()) {
-        measures.get().showReplica(replica);
+        Measures.Factory meters = measures.get();
+        meters.showReplica(replica);
+        beans.withUsedElections(
+            used -> used.observeDefault(() -> meters.showDefaultElection(replica)));
       }
       if (isUsed.test("")) {
         publishEvents("", LOG::warn);
       }
+    }
+    if (measures.isResolvable()) {
+      beans.withUsedElections(used -> used.observeNames(measures.get()::showNames));
     }
     elections
         .handlesStream()
