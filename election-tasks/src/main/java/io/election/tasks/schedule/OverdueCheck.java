@@ -24,6 +24,7 @@ final class OverdueCheck {
 
   private @Nullable Instant awaited;
   private long awaitedSinceNanos;
+  private long runSeenNanos;
   private Duration allowance = Duration.ZERO;
 
   OverdueCheck(JobSpec spec, JobRunner runner, JobView view, FiringPlan plan, JobTime now) {
@@ -61,11 +62,13 @@ final class OverdueCheck {
       // On the monotonic clock, so that a start or a jump of the wall clock raises no alarm.
       awaited = isOwed ? due : null;
       awaitedSinceNanos = now.nanos();
-      allowance = Duration.ZERO;
     }
     if (record != null && record.run() != null) {
-      // It stays after the run, or the job would be overdue for the moment until its next claim.
       allowance = usualLength(record);
+      runSeenNanos = now.nanos();
+    } else if (now.hasPassed(failOver, runSeenNanos)) {
+      // Not at once, or the job would be overdue for the moment between its run and the next claim.
+      allowance = Duration.ZERO;
     }
     return now.hasPassed(patience.plus(allowance), awaitedSinceNanos)
         ? "is overdue since "
