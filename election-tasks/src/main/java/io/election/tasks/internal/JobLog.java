@@ -48,15 +48,14 @@ final class JobLog {
               + ", since its previous run had not ended; further skips within ten minutes are not logged");
     } else if (event instanceof JobEvent.Inherited state) {
       warn.accept(
-          "takes over the last due time "
-              + (state.isPaused() ? "and the pause " : "")
-              + "of "
+          "takes over the state of "
               + state.from().stream()
                   .map(
                       record ->
                           record.id() + (record.run() == null ? "" : " (whose run has not ended)"))
                   .collect(Collectors.joining(" and "))
-              + ", since the beans or schedules of its method have changed");
+              + ", since the beans or schedules of its method have changed"
+              + (state.isPaused() ? "; it is paused" : ""));
     } else if (event instanceof JobEvent.Stopped run) {
       warn.accept(
           "abandons its run of "
@@ -120,9 +119,10 @@ final class JobLog {
   }
 
   static String drainReason(JobSpec job) {
-    return (job.schedule().countsFromStart()
-            ? "the run of "
-            : "the run, or election.schedule.max-clock-skew after the start of ")
-        + job.method();
+    return "the job "
+        + job.method()
+        + (job.schedule().countsFromStart()
+            ? ""
+            : " (at least for election.schedule.max-clock-skew)");
   }
 }

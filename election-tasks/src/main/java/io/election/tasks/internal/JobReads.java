@@ -104,7 +104,11 @@ final class JobReads {
       FormerRecords former = FormerRecords.NONE;
       if (call.getValue().leads() && FormerRecords.areNeeded(spec, entry)) {
         ids = ids == null ? unlessRefused(store::ids, Set.of()) : ids;
-        former = former(call.getKey(), entry != null, FormerRecords.candidates(spec, ids));
+        former =
+            former(
+                call.getKey(),
+                entry != null,
+                FormerRecords.candidates(spec, call.getKey().bean, ids));
       }
       answers.put(
           call.getKey(),

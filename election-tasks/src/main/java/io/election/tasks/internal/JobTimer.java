@@ -17,6 +17,11 @@ public interface JobTimer {
     return this;
   }
 
+  /** Returns the name that the id has while the class has several beans (rule J18). */
+  default String bean() {
+    return "";
+  }
+
   /** Hears once that the job runs without a record. */
   default void lacksRecord() {}
 

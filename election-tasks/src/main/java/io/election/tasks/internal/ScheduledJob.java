@@ -46,6 +46,7 @@ public final class ScheduledJob implements AutoCloseable {
   private static final Duration LOOK_AHEAD = Duration.ofSeconds(3);
 
   final Object method;
+  final String bean;
 
   private final JobSet set;
   private final JobSpec declared;
@@ -91,6 +92,7 @@ public final class ScheduledJob implements AutoCloseable {
     this.source = election;
     this.timer = timer;
     this.method = timer.method();
+    this.bean = timer.bean();
     this.listener = listener;
     this.log = new JobLog(set.platform);
     this.lock = sibling == null ? new MethodLock() : sibling.lock;
@@ -248,7 +250,13 @@ public final class ScheduledJob implements AutoCloseable {
           Level.INFO,
           "this engine has none; to use the application's database, set election.schedule.store=jdbc");
     }
-    ask(JobMachine::refusal).ifPresent(cause -> set.reportNoStore(Level.WARNING, cause));
+    ask(JobMachine::refusal)
+        .ifPresent(
+            cause ->
+                set.reportNoStore(
+                    Level.WARNING,
+                    cause
+                        + (set.settings.requiresStore() ? "" : "; until then, no pause applies")));
     if (!ask(JobMachine::usesRecord) && !hasLackedRecord.getAndSet(true)) {
       log.ignoresOptions(declared, timer.overlaps());
       timer.lacksRecord();

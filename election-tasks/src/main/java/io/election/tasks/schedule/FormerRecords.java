@@ -35,8 +35,12 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
             && !found.record().schedule().equals(job.scheduleText()));
   }
 
-  /** Returns the stored ids that differ from a job's only by a bean's name or a number. */
-  public static List<String> candidates(JobSpec job, Set<String> stored) {
+  /**
+   * Returns the stored ids that differ from a job's only by a bean's name or a number.
+   *
+   * @param bean the name that the job's id would have beside other beans
+   */
+  public static List<String> candidates(JobSpec job, String bean, Set<String> stored) {
     String base = job.baseId();
     String own = words(job.qualifier());
     // The plain id is known even where the store cannot be listed.
@@ -44,7 +48,7 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
     for (String id : stored) {
       if (id.startsWith(base) && id.startsWith("/", base.length())) {
         String other = words(id.substring(base.length() + 1));
-        if (own.endsWith(other) || other.endsWith(own)) {
+        if (own.endsWith(other) || other.equals(" " + bean + own)) {
           ids.add(id);
         }
       }
@@ -91,7 +95,7 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
     return new FormerRecords(present.isEmpty() ? replaced : present, unused);
   }
 
-  /** Returns a job's record with every pause, and with the latest claim and its plan. */
+  /** Returns a job's record with their pauses, and with the latest claim and its plan. */
   JobRecord passOnTo(JobRecord own, Instant now) {
     JobRecord latest =
         Collections.max(
@@ -111,7 +115,7 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
         null,
         source.run() == null ? source.result() : null,
         source.lastSuccess(),
-        (own.paused() && (!isReplaced(own) || isReplaced(latest)))
+        (own.paused() && (source.equals(own) || isReplaced(latest)))
             || records.stream().anyMatch(JobRecord::paused),
         own.runRequested() || source.runRequested());
   }

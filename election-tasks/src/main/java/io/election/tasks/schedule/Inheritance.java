@@ -49,11 +49,15 @@ final class Inheritance {
   }
 
   JobRecord applyTo(JobRecord own, JobTime now, Consumer<JobEvent> reasons) {
-    if (former.records().isEmpty()) {
+    if (!isPending()) {
       return own;
     }
     JobRecord heir = former.passOnTo(own, now.wall());
     reasons.accept(new JobEvent.Inherited(former.records(), heir.paused()));
     return heir;
+  }
+
+  boolean isPending() {
+    return !former.records().isEmpty();
   }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobActions {
 
-  private static final String REPLACED = "has another id since a deployment; use that one";
+  private static final String REPLACED =
+      "was replaced in a deployment; the overview lists its method under the present id";
 
   private JobActions() {}
 

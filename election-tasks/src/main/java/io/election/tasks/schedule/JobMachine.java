@@ -53,6 +53,7 @@ public final class JobMachine {
   private final MethodLock method;
   private final Consumer<JobEvent> events;
   private final UnrecordedPolicy unrecorded;
+  private final Set<JobRequest> recordedRuns = new HashSet<>();
   private final Set<JobRequest> unrecordedRuns = new HashSet<>();
 
   /** Null while the job has no store. */
@@ -69,12 +70,14 @@ public final class JobMachine {
   private Instant fired = Instant.MIN;
   private Instant unobservedDue = Instant.MIN;
   private @Nullable Long demandedNanos;
+  private long begunNanos;
   private long reservedToken = CronJob.NO_TOKEN;
   private long reservedUntilNanos;
   private boolean isReserved;
   private boolean isStopping;
   private boolean isClosed;
   private boolean hasLackedLeader;
+  private long problemSeenNanos;
   private Optional<String> problem = Optional.empty();
 
   /**
@@ -175,7 +178,19 @@ public final class JobMachine {
     if (followsTimer() && unrecorded.catchUp(untilNextNanos)) {
       return Optional.of(new JobRequest(JobRequest.Origin.CATCH_UP, now.wall(), null));
     }
-    return usesRecord() ? admit(JobRequest.onDemand()) : Optional.empty();
+    return usesRecord() ? admit(demand()) : Optional.empty();
+  }
+
+  /** A frequent job follows its timer, but that may wait for an abandoned run that hangs. */
+  private JobRequest demand() {
+    boolean replacesTimer =
+        schedule.isFrequent()
+            && !recordedRuns.isEmpty()
+            && !isRunning()
+            && now.hasPassed(FiringPlan.ON_TIME, begunNanos);
+    return replacesTimer
+        ? new JobRequest(JobRequest.Origin.RECORD, now.wall(), null)
+        : JobRequest.onDemand();
   }
 
   private Optional<JobRequest> admit(JobRequest request) {
@@ -248,9 +263,13 @@ public final class JobMachine {
     if (event instanceof JobEvent.Refused refused) {
       notClaimed(refused);
       return;
-    } else if (event instanceof JobEvent.Started && !reservation().isZero()) {
+    } else if (event instanceof JobEvent.Started run) {
+      recordedRuns.add(run.request());
+      begunNanos = now.nanos();
       reservedUntilNanos = now.nanos() + reservation().toNanos();
-      events.accept(new JobEvent.Reserve(reservation()));
+      if (!reservation().isZero()) {
+        events.accept(new JobEvent.Reserve(reservation()));
+      }
     }
     events.accept(event);
   }
@@ -289,6 +308,7 @@ public final class JobMachine {
       }
     } else if (recorded != null) {
       recorded.end(request, outcome, error);
+      recordedRuns.remove(request);
     }
     if (outcome == Outcome.FAILED) {
       events.accept(new JobEvent.Failed());
@@ -299,7 +319,9 @@ public final class JobMachine {
   public boolean demands() {
     boolean isOwed =
         (followsTimer() && unrecorded.wantsFiring())
-            || (usesRecord() && unrecordedRuns.isEmpty() && recorded().wantsFiring(fired));
+            || (usesRecord()
+                && unrecordedRuns.isEmpty()
+                && recorded().wantsFiring(demand(), fired));
     if (isOwed
         && demandedNanos != null
         && !now.hasPassed(followsTimer() ? FiringPlan.ON_TIME : REPEAT_DEMAND, demandedNanos)) {
@@ -453,6 +475,9 @@ public final class JobMachine {
 
   /** The store has shown a record of any job, so no job runs without its own from now on. */
   public void foundStore() {
+    if (refusal != null) {
+      recorded().foundStore();
+    }
     refusal = null;
     undecided = null;
   }
@@ -474,8 +499,14 @@ public final class JobMachine {
       events.accept(new JobEvent.LacksLeader());
     }
     Optional<String> found = Optional.ofNullable(recorded().problem());
-    if (!found.equals(problem)) {
+    if (found.equals(problem)) {
+      problemSeenNanos = now.nanos();
+    } else if (found.isEmpty()
+        || problem.isEmpty()
+        || now.hasPassed(FiringPlan.ON_TIME, problemSeenNanos)) {
+      // Another cause has to last, since the cause changes for a moment before each late run.
       problem = found;
+      problemSeenNanos = now.nanos();
       events.accept(new JobEvent.Problem(found));
     }
   }

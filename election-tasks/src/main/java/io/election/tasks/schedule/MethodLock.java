@@ -1,9 +1,11 @@
 package io.election.tasks.schedule;
 
+import io.election.api.lease.JobRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Lets the schedules of one method and bean run one at a time, in the order in which they came to
@@ -32,6 +34,10 @@ public final class MethodLock {
   /** Until then a predecessor's run may be unknown, or a record that another schedule inherits. */
   boolean isReadUnder(long token) {
     return !isShared() || jobs.stream().allMatch(job -> job.isReadUnder(token));
+  }
+
+  Stream<RecordedPolicy> withScheduleOf(JobRecord record) {
+    return jobs.stream().filter(job -> job.isScheduleOf(record));
   }
 
   boolean isHeldAgainst(RecordedPolicy job) {

@@ -1,6 +1,7 @@
 package io.election.tasks.schedule;
 
 import io.election.api.lease.JobRecord;
+import io.election.api.lease.JobRecord.Claim;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -18,6 +19,7 @@ final class OverdueCheck {
   private final FiringPlan plan;
   private final Duration failOver;
   private final Duration patience;
+  private final long startNanos;
 
   /** Stands in for the next due time while no leader has created the record. */
   private final @Nullable Instant firstDue;
@@ -31,6 +33,7 @@ final class OverdueCheck {
     this.spec = spec;
     this.view = view;
     this.plan = plan;
+    this.startNanos = now.nanos();
     this.failOver = runner.ttl().multipliedBy(PATIENCE_IN_TTLS);
     this.patience = failOver.plus(spec.schedule().warmUp()).plus(spec.schedule().maxDelay());
     this.firstDue = plan.create(now).nextDue();
@@ -52,7 +55,7 @@ final class OverdueCheck {
           + FiringPlan.lastDue(record)
           + ", since that time is claimed already; correct the clocks, and delete the record to reset it";
     }
-    Instant due = record == null ? firstDue : record.nextDue();
+    Instant due = record == null ? firstDue : owedSince(record);
     boolean isOwed =
         due != null
             && due.isBefore(now.wall())
@@ -66,7 +69,7 @@ final class OverdueCheck {
     if (record != null && record.run() != null) {
       allowance = usualLength(record);
       runSeenNanos = now.nanos();
-    } else if (now.hasPassed(failOver, runSeenNanos)) {
+    } else if (now.hasPassed(FiringPlan.ON_TIME.plus(FiringPlan.ON_TIME), runSeenNanos)) {
       // Not at once, or the job would be overdue for the moment between its run and the next claim.
       allowance = Duration.ZERO;
     }
@@ -78,10 +81,21 @@ final class OverdueCheck {
         : null;
   }
 
+  private @Nullable Instant owedSince(JobRecord record) {
+    Claim claim = record.claim();
+    return claim != null
+            && record.run() == null
+            && Retries.isUndecided(record.result())
+            && claim.attempt() <= spec.retries()
+        ? claim.due()
+        : record.nextDue();
+  }
+
   /** A leader that has the job creates its record at once, long before the first firing. */
   boolean lacksLeader(JobTime now) {
     return view.record() == null
         && view.damage() == null
+        && now.hasPassed(failOver, startNanos)
         && view.isConfirmedSince(view.seenNanos() + failOver.toNanos())
         && plan.unmarkedUntil(now).isBefore(now.wall().minus(failOver));
   }

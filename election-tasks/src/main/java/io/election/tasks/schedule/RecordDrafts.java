@@ -23,12 +23,19 @@ record RecordDrafts(
     JobView view,
     FiringPlan plan,
     Retries retries,
-    Inheritance inheritance) {
+    Inheritance inheritance,
+    MethodLock method) {
 
   /** Returns the stored record, with all that this replica has still to write about past runs. */
   JobRecord present(JobState state, JobTime now, Consumer<JobEvent> reasons) {
     JobRecord record = Objects.requireNonNullElseGet(view.record(), () -> plan.create(now));
     if (!(state instanceof Leased leased)) {
+      if (record.run() == null
+          && !plan.isScheduleOf(record)
+          && method.withScheduleOf(record).findAny().isPresent()) {
+        // J18: its past is that of another schedule, which now has another number.
+        record = plan.create(now).withFlags(record.paused(), false);
+      }
       return record.run() == null
           ? retries.decide(inheritance.applyTo(record, now, reasons), now)
           : record;

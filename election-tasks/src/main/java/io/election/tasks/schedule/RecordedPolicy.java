@@ -33,7 +33,7 @@ final class RecordedPolicy {
   private final Readiness readiness;
   private final FiringPlan plan;
   private final Retries retries;
-  private final OverdueCheck overdue;
+
   private final Fencing fencing;
   private final RecordDrafts drafts;
   private final Inheritance inheritance = new Inheritance();
@@ -48,6 +48,7 @@ final class RecordedPolicy {
 
   private long waitsSinceNanos;
   private JobTime now;
+  private OverdueCheck overdue;
   private long token = CronJob.NO_TOKEN;
   private long coveredToken = CronJob.NO_TOKEN;
   private long readToken = CronJob.NO_TOKEN;
@@ -65,7 +66,7 @@ final class RecordedPolicy {
     this.plan = new FiringPlan(spec, readiness, start);
     this.retries = new Retries(spec.retries());
     this.overdue = new OverdueCheck(spec, runner, view, plan, start);
-    this.drafts = new RecordDrafts(spec, runner, view, plan, retries, inheritance);
+    this.drafts = new RecordDrafts(spec, runner, view, plan, retries, inheritance, method);
     this.fencing = new Fencing(runner, start);
   }
 
@@ -104,6 +105,15 @@ final class RecordedPolicy {
 
   @Nullable JobRecord record() {
     return view.record();
+  }
+
+  boolean isScheduleOf(JobRecord record) {
+    return plan.isScheduleOf(record);
+  }
+
+  /** Returns whether it has state to inherit, and no record of its own yet. */
+  boolean isAboutToInherit() {
+    return view.record() == null && inheritance.isPending();
   }
 
   boolean isRunning() {
@@ -145,12 +155,17 @@ final class RecordedPolicy {
   }
 
   private @Nullable String obstacle() {
-    if (leads() && isCurrent() && !method.isReadUnder(token)) {
-      return "the record of another schedule of its method cannot be read";
+    if (leads() && isCurrent() && awaitsSibling()) {
+      return "the record of another schedule of its method cannot be read or created";
     }
     return method.isHeldAgainst(this)
         ? "a run of another schedule of its method has not ended"
         : unfenced() == null ? null : fencing.failure();
+  }
+
+  /** The job was not late while it ran without a store. */
+  void foundStore() {
+    overdue = new OverdueCheck(spec, runner, view, plan, now);
   }
 
   boolean lacksLeader() {
@@ -164,8 +179,8 @@ final class RecordedPolicy {
    *
    * @param fired the due time of the latest firing of its own timer
    */
-  boolean wantsFiring(Instant fired) {
-    if (!spec.firesOnDemand() || !isCurrent() || !admits(JobRequest.onDemand())) {
+  boolean wantsFiring(JobRequest demand, Instant fired) {
+    if (!spec.firesOnDemand() || !isCurrent() || !admits(demand)) {
       return false;
     }
     Instant next = nextDue();
@@ -194,10 +209,7 @@ final class RecordedPolicy {
             || (isRunning() && isExclusive());
     if (!leads() || isTaken) {
       return false;
-    } else if (!isCurrent()
-        || runOfOther() != null
-        || !method.isReadUnder(token)
-        || unfenced() != null) {
+    } else if (!isCurrent() || runOfOther() != null || awaitsSibling() || unfenced() != null) {
       // A firing that can be caught up does not keep a scheduler's thread waiting.
       return request.due != null
           && (!canBeCaughtUp()
@@ -206,6 +218,15 @@ final class RecordedPolicy {
     return view.damage() == null
         && owedDue(request) != null
         && (method.admits(this, now) || (request.due != null && !canBeCaughtUp()));
+  }
+
+  /** J18: a record stays as it is until the schedule that has left it has taken its state. */
+  private boolean awaitsSibling() {
+    JobRecord record = view.record();
+    return !method.isReadUnder(token)
+        || (record != null
+            && !isScheduleOf(record)
+            && method.withScheduleOf(record).anyMatch(RecordedPolicy::isAboutToInherit));
   }
 
   private boolean canBeCaughtUp() {
@@ -385,7 +406,7 @@ final class RecordedPolicy {
 
   /** J4: a firing runs only after its claim is stored. */
   private @Nullable JobRecord claimOrPlan() {
-    if (!method.isReadUnder(token)) {
+    if (awaitsSibling()) {
       leaveToCatchUp();
       return null;
     }
@@ -450,7 +471,7 @@ final class RecordedPolicy {
       FormerRecords found,
       Optional<Duration> sinceUnmarked) {
     sinceUnmarked.ifPresent(since -> plan.sawUnmarkedLeader(now.nanos() - since.toNanos()));
-    if (call.changes() != changes) {
+    if (call.changes() != changes || (token > 0 && !call.leads())) {
       return;
     }
     inheritance.see(entry != null, found);

@@ -212,6 +212,11 @@ final class GuardedTask implements SchedulingAwareRunnable {
     private volatile boolean hasBegun;
 
     @Override
+    public String bean() {
+      return Objects.requireNonNull(method).bean();
+    }
+
+    @Override
     public Object method() {
       return Objects.requireNonNull(method);
     }

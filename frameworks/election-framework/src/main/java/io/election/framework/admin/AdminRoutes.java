@@ -122,7 +122,7 @@ public final class AdminRoutes {
       }
       case "abandon" -> {
         admin.abandon(name, field(request, "run"));
-        return "the run of job " + name + " is abandoned; the next run does not wait for its end";
+        return "the run of job " + name + " is abandoned; the next run may overlap it";
       }
       case "transfer" -> {
         String target = field(request, "to");

@@ -191,4 +191,23 @@ class AbandonedRunTest extends JobStage {
     assertThat(attempts()).containsExactly(1);
     assertThat(store.record(ID).result().outcome()).isEqualTo(Outcome.SUCCEEDED);
   }
+
+  @Test
+  void frequentJobGoesOnWhileItsTimerWaitsForAnAbandonedRun() {
+    JobReplica only = replica(JobPlan.rate("job", 500));
+    nextRun(HOUR);
+    only.timers.get(0).isStuck = true;
+    abandon();
+    pass(MINUTE);
+    assertThat(job.runs).hasSizeBetween(40, 60);
+  }
+
+  @Test
+  void retryThatWaitsIsOverdue() {
+    replica(HOURLY.retrying()).freeThreads = 1;
+    nextRun(HOUR);
+    abandon();
+    pass(20_000);
+    assertLogged("is overdue since 1970-01-01T00:00:10Z");
+  }
 }

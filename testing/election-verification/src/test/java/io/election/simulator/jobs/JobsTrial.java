@@ -131,9 +131,11 @@ public final class JobsTrial {
       if (plan.spec().schedule().isShared() && !plan.isRunOnce()) {
         ledger.requireAccounted(plan.period(), 10_000, FAULTS_END);
       }
+      // On a shared thread, both the timer and a demand of the other job may be ahead in the queue.
+      int runsAhead = scenario == JobScenario.EVERYTHING ? 3 : plans.size();
       long slack = scenario == JobScenario.SLOW ? 6_000 : 2_000;
       world.require(
-          END - ledger.lastBegan() < plan.period() + plans.size() * longestRun + slack,
+          END - ledger.lastBegan() < plan.period() + runsAhead * longestRun + slack,
           "Live: the job has stopped");
     }
   }
@@ -179,7 +181,7 @@ public final class JobsTrial {
         continue;
       }
       if (scenario == JobScenario.STARVED) {
-        long waited = world.now - Math.max(ledger.lastBegan(), replica.steadySince) - period;
+        long waited = world.now - Math.max(lastClaimed(), replica.steadySince) - period;
         world.require(
             waited < 4 * JobWorld.TTL || replica.timers.get(0).job.problem().isPresent(),
             "an overdue job is not reported");
@@ -193,6 +195,11 @@ public final class JobsTrial {
         checkPrompt(replica, ledger);
       }
     }
+  }
+
+  private long lastClaimed() {
+    JobRecord record = world.store.record("shop/job");
+    return record == null || record.claim() == null ? 0 : record.claim().started().toEpochMilli();
   }
 
   private void checkPrompt(JobReplica leader, JobLedger ledger) {

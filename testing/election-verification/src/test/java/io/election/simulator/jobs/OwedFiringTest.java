@@ -146,12 +146,13 @@ class OwedFiringTest extends JobStage {
     store.edit(ID, JobActions::pause);
     deploy(plan.as("job", "eu"), plan.as("job", "us"));
     pass(MINUTE);
-    assertLogged("job shop/job/us takes over the last due time and the pause of shop/job,");
+    assertLogged("job shop/job/us takes over the state of shop/job,");
     for (String id : List.of("shop/job/eu", "shop/job/us")) {
       assertThat(store.record(id).paused()).isTrue();
       store.edit(id, record -> JobActions.resume(record, null, Instant.EPOCH));
     }
     pass(MINUTE);
+    store.edit("shop/job/us", JobActions::pause);
     deploy(plan);
     pass(MINUTE);
     assertThat(job.runs).hasSize(1);
@@ -170,6 +171,25 @@ class OwedFiringTest extends JobStage {
     pass(MINUTE);
     assertThat(job.runs).hasSize(1);
     assertThat(store.record(ID).paused()).isTrue();
+  }
+
+  @Test
+  void scheduleInFrontTakesNoPastAndLeavesNoPause() {
+    JobPlan plan = JobPlan.cron("job", 5_000);
+    JobReplica first = replica(plan);
+    pass(11_000);
+    first.stop();
+    pass(30_000);
+    replica(JobPlan.cron("second", 20_000).as("job", ""), plan.as("job", "2"));
+    pass(20_000);
+    assertThat(world.ledger("second").runs)
+        .singleElement()
+        .matches(run -> run.due == MINUTE && run.call.previousDue().isEmpty());
+
+    store.edit(ID, JobActions::pause);
+    deploy(plan);
+    pass(MINUTE);
+    assertThat(dueTimes()).doesNotHaveDuplicates().contains(40_000L, 2 * MINUTE);
   }
 
   @Test

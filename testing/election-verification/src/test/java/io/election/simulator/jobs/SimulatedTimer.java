@@ -21,6 +21,9 @@ final class SimulatedTimer implements JobTimer {
   /** Null for {@code runOnce}, which has a job for each firing. */
   final ScheduledJob job;
 
+  /** Spring's timer does not fire while a run that it has begun goes on. */
+  boolean isStuck;
+
   private final JobReplica replica;
   private final SimulatedProcess process;
   private final JobLedger ledger;
@@ -57,6 +60,10 @@ final class SimulatedTimer implements JobTimer {
   }
 
   private void fire(Runnable free) {
+    if (isStuck) {
+      free.run();
+      return;
+    }
     Instant fired =
         plan.spec().schedule().countsFromStart() ? process.wall() : Instant.ofEpochMilli(due);
     arm(next(Math.max(process.millis(), fired.toEpochMilli())));
@@ -76,6 +83,11 @@ final class SimulatedTimer implements JobTimer {
   @Override
   public Instant nextFiring() {
     return Instant.ofEpochMilli(due);
+  }
+
+  @Override
+  public String bean() {
+    return "eu";
   }
 
   @Override

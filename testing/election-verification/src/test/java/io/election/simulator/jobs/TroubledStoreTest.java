@@ -36,6 +36,8 @@ class TroubledStoreTest extends JobStage {
     replica(HOURLY, JobPlan.rate("second", HOUR)).refusedUntil = 20_000;
     pass(2 * MINUTE);
     assertLogged("the job store exists now");
+    assertThat(world.log)
+        .noneMatch(line -> line.contains("overdue") || line.contains("does not run"));
     assertThat(world.ledgers.values()).allMatch(ledger -> ledger.runs.size() == 1);
   }
 
