@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.engine.Founding;
 import io.election.simulator.invariant.Violation;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The limit of rule C11. A list names no directory for a member that missed the founding, so that
@@ -21,13 +25,19 @@ class UnlistedDirectoryTest {
   private final SplittableRandom random = new SplittableRandom(1);
   private final SimulatedCluster cluster =
       new SimulatedCluster(
-          Setting.drawn(random).ofSize(3).preferring(List.of(1, 1, 1)),
+          Setting.drawn(random).ofSize(4).preferring(List.of(1, 1, 1, 1)),
           random.split(),
           Onlookers.judging());
   private final Operator operator = new Operator(cluster);
   private final SimulatedNode first = cluster.node(1);
   private final SimulatedNode second = cluster.node(2);
   private final SimulatedNode third = cluster.node(3);
+  private final SimulatedNode spare = cluster.node(4);
+
+  @BeforeEach
+  void listThreeMembers() {
+    cluster.nodes().forEach(node -> node.list(node == spare ? Set.of() : Set.of(1, 2, 3)));
+  }
 
   @Test
   void aMemberThatMissedTheFoundingCompletesAMajority() {
@@ -70,11 +80,86 @@ class UnlistedDirectoryTest {
   }
 
   @Test
-  void randomFaultsStayWithinTheLimit() {
+  void noTermRepeatsAfterMembersInit() {
+    operator.init();
+    runOnly(first, second);
+    voteWithoutTheFirstAndLoseTheVote();
+    runOnly(first, third);
+
+    assertThat(cluster.leader()).isEmpty();
+
+    runOnly(first, second, third);
+    operator.awaitAllMembers(Operator.listOf(second).birth());
+  }
+
+  @Test
+  void aReplacedMemberAndALostDirectoryCanElectASecondLeader() {
+    assertThatThrownBy(this::replaceTheFirstAndBringItBackBesideALostDirectory)
+        .isInstanceOf(Violation.class)
+        .hasMessageContaining("both lead");
+  }
+
+  @Test
+  void theyElectNoSecondLeaderAfterMembersInit() {
+    operator.init();
+    replaceTheFirstAndBringItBackBesideALostDirectory();
+
+    assertThat(cluster.nodes())
+        .filteredOn(SimulatedNode::isLeader)
+        .singleElement()
+        .isIn(second, spare);
+  }
+
+  @Test
+  void aFounderThatLostItsDirectoryCanFoundAgainWithTheLateMember() {
+    assertThatThrownBy(this::emptyTheSecondAndRunItWithTheThird)
+        .isInstanceOf(Violation.class)
+        .hasMessageContaining("both lead in term");
+  }
+
+  @Test
+  void itFoundsNothingAfterMembersInit() {
+    operator.init();
+    emptyTheSecondAndRunItWithTheThird();
+    second.initCluster();
+    operator.waitTimeouts(TIMEOUTS);
+
+    assertThat(cluster.leader()).isEmpty();
+
+    first.start();
+    operator.awaitAllMembers(Operator.listOf(first).birth());
+  }
+
+  /** This seed repeated a term when it lost any directory of a cluster that had founded itself. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void randomFaultsBreakNoInvariant(boolean usesInit) {
     Trial.Outcome outcome =
-        new ForgetfulNodesTrial().run(new SplittableRandom(10767993777355L), Onlookers.judging());
+        new ForgetfulNodesTrial()
+            .run(new SplittableRandom(10767993777355L), Onlookers.judging(), () -> usesInit);
 
     assertThat(outcome.leaderships()).isPositive();
+  }
+
+  private void replaceTheFirstAndBringItBackBesideALostDirectory() {
+    runOnly(first, second);
+    runOnly(second, third);
+    long birth = Operator.listOf(second).birth();
+    operator.add(birth, spare.id());
+    operator.remove(birth, first.id());
+    operator.awaitAllMembers(birth);
+    operator.empty(third);
+    operator.cutOff(List.of(first, third));
+    operator.waitTimeouts(TIMEOUTS);
+    first.start();
+    third.start();
+    operator.waitTimeouts(TIMEOUTS);
+  }
+
+  private void emptyTheSecondAndRunItWithTheThird() {
+    runOnly(first, second);
+    operator.empty(second);
+    runOnly(second, third);
   }
 
   private void voteWithoutTheFirstAndLoseTheVote() {

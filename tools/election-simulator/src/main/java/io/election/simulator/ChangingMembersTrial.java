@@ -36,7 +36,15 @@ public final class ChangingMembersTrial implements Trial {
 
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
-    return run(Setting.drawn(random), SimulatedCluster::start, random, onlookers);
+    return run(Setting.drawn(random), cluster -> found(cluster, random), random, onlookers);
+  }
+
+  private static void found(SimulatedCluster cluster, SplittableRandom random) {
+    if (random.nextBoolean()) {
+      new Operator(cluster).init();
+    } else {
+      cluster.start();
+    }
   }
 
   /** The same trial on this kind of cluster, started in this way. */

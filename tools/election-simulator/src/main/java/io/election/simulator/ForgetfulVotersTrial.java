@@ -17,6 +17,9 @@ public final class ForgetfulVotersTrial implements Trial {
     Setting setting = Setting.drawn(random).ofSize(3);
     SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
     MemoryFaults memory = new MemoryFaults(cluster, random.split());
+    if (random.nextBoolean()) {
+      new Operator(cluster).init();
+    }
     cluster.start();
     memory.begin();
     Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);

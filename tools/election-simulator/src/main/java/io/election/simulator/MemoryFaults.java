@@ -4,6 +4,7 @@ import io.election.api.Configuration;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.store.PersistentState;
+import io.election.engine.Founding;
 import io.election.engine.View;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +18,9 @@ import java.util.SplittableRandom;
  * <p><b>How far this goes.</b> A directory that is lost never votes again: the leader takes its
  * successor in as a new member (rule C11). So any may be lost, as long as a majority of every list
  * that somebody goes by is there, with one that may lead; a majority of lost directories is a new
- * cluster. A list that names no directory for a member accepts any, so a directory that has been in
- * a term is lost only after every list with that member names one.
+ * cluster. A list that names no directory for a member accepts any. So in a cluster that founded
+ * itself, a directory that has been in a term is lost only after every list with that member names
+ * one. A cluster that {@code members init} founded gets no such allowance.
  *
  * <p>An older copy of the same directory keeps its promises, since all have the same length and
  * each started node is quiet for that long (rules D8, D10), but not its votes. Peers tell it of the
@@ -116,7 +118,8 @@ final class MemoryFaults {
 
   private boolean acceptsSecondVote(Configuration list, SimulatedNode lost) {
     boolean hasBeenInATerm = lost.disk().content().term() > 0 || isForgetful(lost);
-    return hasBeenInATerm
+    return lost.founding != Founding.ON_INIT
+        && hasBeenInATerm
         && list.members().stream()
             .anyMatch(member -> member.id() == lost.id() && member.directory() == null);
   }

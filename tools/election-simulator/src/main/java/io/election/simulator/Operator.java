@@ -4,6 +4,7 @@ import io.election.api.Configuration;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.MembersChange;
+import io.election.engine.Founding;
 import io.election.engine.View;
 import io.election.simulator.invariant.Violation;
 import java.util.Collection;
@@ -66,6 +67,24 @@ final class Operator {
   SimulatedNode awaitLeader(long birth) {
     await(() -> leaderOf(birth).isPresent(), "V1: the cluster that has to go on has no leader");
     return leaderOf(birth).orElseThrow();
+  }
+
+  /**
+   * Starts all nodes with {@code election.bootstrap=false}, and runs {@code members init} on the
+   * first. Returns as soon as that node has stored the list, which the others may not have yet.
+   */
+  void init() {
+    cluster.nodes().forEach(node -> node.foundClusters(Founding.ON_INIT));
+    cluster.start();
+    SimulatedNode asked = cluster.node(1);
+    asked.initCluster();
+    long endNanos =
+        cluster.agenda().now()
+            + ChaosTrial.TIMEOUTS_TO_CONVERGE * cluster.setting().timeoutMaxNanos();
+    while (asked.disk().content().configuration().birth() == 0) {
+      Violation.require(cluster.agenda().now() < endNanos, "B3: members init founds no cluster");
+      cluster.run(cluster.setting().timeoutMaxNanos() / 1_000);
+    }
   }
 
   /** Waits for the first leader, and returns the birth of its cluster. */
