@@ -1111,7 +1111,7 @@ components:
           description: True while the leader waits for its work to end before it hands over. Left out otherwise.
         warnings:
           type: array
-          description: Settings of this node that are a risk, each with its remedy. Left out if there are none.
+          description: Settings and states that are a risk, each with its remedy. Left out if there are none.
           items: {type: string}
         members:
           type: array

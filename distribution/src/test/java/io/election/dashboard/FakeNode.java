@@ -58,6 +58,8 @@ final class FakeNode {
   private boolean paused;
   private boolean learns;
   private boolean drains;
+  private volatile @Nullable String warning;
+  private volatile boolean failsStatus;
   private @Nullable String impediment;
   private boolean outOfReach;
   private long stoppedNanos;
@@ -147,6 +149,15 @@ final class FakeNode {
     paused = now;
   }
 
+  void warn(@Nullable String text) {
+    warning = text;
+  }
+
+  /** While set, requests for the status end without an answer. */
+  void failStatus(boolean fails) {
+    failsStatus = fails;
+  }
+
   /** It counts for nothing yet. */
   void learn() {
     learns = true;
@@ -178,6 +189,9 @@ final class FakeNode {
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
+      if (failsStatus && exchange.getRequestURI().getPath().equals("/election")) {
+        return;
+      }
       String path = exchange.getRequestURI().getPath();
       if (cluster.isOpen()) {
         exchange.getResponseHeaders().add("Access-Control-Allow-Origin", "*");
@@ -253,6 +267,9 @@ final class FakeNode {
               .put("storage", "file")
               .put("version", "0.3.0")
               .putNull("impediment");
+      if (warning != null) {
+        json.putArray("warnings").add(warning);
+      }
       if (drains) {
         json.put("draining", true);
       }

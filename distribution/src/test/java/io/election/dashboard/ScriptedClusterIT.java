@@ -168,6 +168,29 @@ class ScriptedClusterIT extends ScriptedDashboard {
   }
 
   @Test
+  void showsTheWarningOfAnyNodeWhileItApplies() {
+    open();
+
+    cluster.node(2).warn("node 5 has never joined");
+    page.await("the warning", page::notices, "Node 5 has never joined."::equals);
+
+    cluster.node(2).warn(null);
+    page.await("no warning", page::notices, String::isEmpty);
+  }
+
+  @Test
+  void takesTheHistoryFromALeaderThatAnswersLate() {
+    open();
+    cluster.node(3).failStatus(true);
+    cluster.kill(1);
+    page.await("a follower", page::notices, text -> text.matches("(?s).*uses node [245].*"));
+
+    cluster.node(3).failStatus(false);
+
+    page.await("the leader", page::notices, text -> text.contains("uses node 3"));
+  }
+
+  @Test
   void saysThatAMinorityCannotElect() {
     open();
 
@@ -202,11 +225,10 @@ class ScriptedClusterIT extends ScriptedDashboard {
         "the notice",
         page::notices,
         text -> text.startsWith("Node 1, which served this page, does not answer."));
-    // The page takes a follower if the leader's answer is late at that moment, and stays with it.
     page.await(
-        "one surviving node in the notice, its link and the history",
+        "the leader in the notice, its link and the history",
         () -> page.notices() + "\n" + page.text("#history-source"),
-        text -> text.matches("(?s).*uses node ([2-5]).*it from node \\1\nAs seen by node \\1.*"));
+        text -> text.matches("(?s).*uses node 3.*it from node 3\nAs seen by node 3.*"));
     assertThat(page.run("return window.shifts.filter((value) => value > 0.001)"))
         .isEqualTo(List.of());
 

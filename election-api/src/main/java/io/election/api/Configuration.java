@@ -110,6 +110,16 @@ public record Configuration(
     return members.stream().filter(member -> member.id() == id).findFirst();
   }
 
+  /**
+   * The voting members of a founded cluster that have never joined it, as far as this list knows.
+   * It accepts any data directory for them (rule B5).
+   */
+  public List<Member> neverJoined() {
+    return members.stream()
+        .filter(member -> birth != 0 && member.votes() && member.directory() == null)
+        .toList();
+  }
+
   /** The ids of the members, in words. */
   public String idsInWords() {
     return members.stream()

@@ -36,7 +36,7 @@ public interface ElectionMonitor {
     return Engine.RAFT;
   }
 
-  /** Settings of this node that work today but are a risk, one line each, with the remedy. */
+  /** Settings and states that work today but are a risk, one line each, with the remedy. */
   default List<String> warnings() {
     return List.of();
   }

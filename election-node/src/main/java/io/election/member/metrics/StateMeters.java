@@ -57,6 +57,11 @@ final class StateMeters {
       LongSupplier missingTasks) {
     register(meters, monitor);
     peers.forEach(peer -> register(meters, peer.id(), monitor));
+    meters.gauge(
+        "election.members.unjoined",
+        "Voters that have never joined; above 0, one lost data directory could cause two leaders",
+        Tags.empty(),
+        () -> monitor.status().configuration().neverJoined().size());
     meters.count(
         "election.listener.failures",
         "How often a listener or a task of the leader threw, or hung",

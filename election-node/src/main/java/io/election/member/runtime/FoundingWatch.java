@@ -8,16 +8,24 @@ import io.election.api.Member;
 import io.election.api.work.ShownLease;
 import io.election.engine.Founding;
 import io.election.engine.Quorum;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Warns while the files of a node could found a second cluster (rule B4). */
+/** Warns while a lost data directory could cause a second leader (rules B4, B5). */
 final class FoundingWatch implements ElectionMonitor {
+
+  /** Members that are started together join within this time, which needs no warning. */
+  private static final Duration TIME_TO_JOIN = Duration.ofSeconds(10);
 
   private final ElectionMonitor node;
   private final NodeConfiguration configuration;
-  private final AtomicBoolean isLogged = new AtomicBoolean();
+  private List<String> logged = List.of();
+
+  /** The node's uptime when it first missed a member; null while it misses none. */
+  private volatile @Nullable Duration missingSince;
 
   FoundingWatch(ElectionMonitor node, NodeConfiguration configuration) {
     this.node = node;
@@ -33,20 +41,51 @@ final class FoundingWatch implements ElectionMonitor {
         && Quorum.majorityOf(files.size()) - others < Quorum.majorityOf(voters.size());
   }
 
-  /** Logs the warning when it begins to apply. */
-  void look() {
-    List<String> warnings = warnings();
-    if (!isLogged.getAndSet(!warnings.isEmpty())) {
-      warnings.forEach(warning -> NodeLog.warn("%s", warning));
+  /** Logs each warning when it begins to apply. */
+  synchronized void look(ElectionStatus status) {
+    if (status.configuration().neverJoined().isEmpty()) {
+      missingSince = null;
+    } else if (missingSince == null) {
+      missingSince = status.uptime();
     }
+    List<String> warnings = warnings(status);
+    warnings.stream()
+        .filter(warning -> !logged.contains(warning))
+        .forEach(warning -> NodeLog.warn("%s", warning));
+    logged = warnings;
   }
 
   @Override
   public List<String> warnings() {
+    return warnings(node.status());
+  }
+
+  private List<String> warnings(ElectionStatus status) {
+    return Stream.concat(
+            ofMissingMembers(status).stream(), ofFiles(status.configuration()).stream())
+        .toList();
+  }
+
+  private List<String> ofMissingMembers(ElectionStatus status) {
+    Duration since = missingSince;
+    if (since == null || status.uptime().minus(since).compareTo(TIME_TO_JOIN) < 0) {
+      return List.of();
+    }
+    return status.configuration().neverJoined().stream()
+        .map(
+            member ->
+                String.format(
+                    Locale.ROOT,
+                    "node %d has never joined, so one lost data directory could cause two leaders; start it or remove it while all other members run",
+                    member.id()))
+        .toList();
+  }
+
+  private List<String> ofFiles(Configuration onRecord) {
     if (configuration.founding() != Founding.AFTER_LISTENING || configuration.joins()) {
       return List.of();
     }
-    Configuration onRecord = node.status().configuration();
+
     if (!couldFoundAnother(configuration.members(), onRecord)) {
       return List.of();
     }

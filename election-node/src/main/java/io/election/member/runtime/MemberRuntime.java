@@ -66,6 +66,7 @@ public final class MemberRuntime implements AutoCloseable {
   private final @Nullable EngineWarmUp warmUp;
   private final PeerWatch monitor;
   private final FoundingWatch founding;
+  private final RepeatedLook looks = new RepeatedLook("election-peers", this::lookAtPeers);
   private final NodeConfiguration configuration;
   private final MemberIdentities identities;
   private final Optional<Reloading<SSLContext>> tls;
@@ -234,11 +235,11 @@ public final class MemberRuntime implements AutoCloseable {
 
   public void start() {
     isStarted = true;
-    founding.look();
+    founding.look(loop.monitor().status());
     loop.election()
         .subscribe(
             event -> {
-              founding.look();
+              founding.look(loop.monitor().status());
               if (event instanceof MembersChanged changed) {
                 transport.membersChanged(changed.configuration().members());
               }
@@ -250,10 +251,15 @@ public final class MemberRuntime implements AutoCloseable {
       loop.expectColdStart();
     }
     loop.start();
-    monitor.start();
+    looks.start();
     if (warmUp != null) {
       warmUp.start();
     }
+  }
+
+  private void lookAtPeers() {
+    monitor.look();
+    founding.look(loop.monitor().status());
   }
 
   /**
@@ -393,7 +399,7 @@ public final class MemberRuntime implements AutoCloseable {
     if (warmUp != null) {
       warmUp.close();
     }
-    monitor.close();
+    looks.close();
     try {
       loop.close();
     } finally {

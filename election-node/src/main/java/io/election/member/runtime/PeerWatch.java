@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * leader does not count as reachable whom it hears but does not reach. The log says each cause
  * once. An election, or a member that is started again, takes a moment; that is no news.
  */
-final class PeerWatch implements ElectionMonitor, AutoCloseable {
+final class PeerWatch implements ElectionMonitor {
 
   private static final Duration SHORTEST_PATIENCE = Duration.ofSeconds(5);
 
@@ -36,7 +36,6 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   private final Duration patience;
   private final FailedCampaigns campaigns;
   private final Set<String> toldCauses = new HashSet<>();
-  private final RepeatedLook looks = new RepeatedLook("election-peers", this::look);
 
   /** The node's uptime when a majority was first missed; null while it hears one. */
   private @Nullable Duration missingSince;
@@ -59,10 +58,6 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
     this.patience =
         threeElections.compareTo(SHORTEST_PATIENCE) > 0 ? threeElections : SHORTEST_PATIENCE;
     this.campaigns = new FailedCampaigns(troubles, patience);
-  }
-
-  void start() {
-    looks.start();
   }
 
   void look() {
@@ -195,10 +190,5 @@ final class PeerWatch implements ElectionMonitor, AutoCloseable {
   @Override
   public List<ElectionEvent> history() {
     return node.history();
-  }
-
-  @Override
-  public void close() {
-    looks.close();
   }
 }

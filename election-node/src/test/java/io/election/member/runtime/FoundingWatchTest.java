@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Configuration;
 import io.election.api.Member;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,17 @@ class FoundingWatchTest {
     Configuration onRecord = new Configuration(7, 3, 2, true, members(voters));
 
     assertThat(FoundingWatch.couldFoundAnother(members(files), onRecord)).isEqualTo(warns);
+  }
+
+  @Test
+  void onlyAVoterOfAFoundedClusterCountsAsNeverJoined() {
+    List<Member> files = members("123");
+    List<Member> listed =
+        List.of(files.get(0).on(5), files.get(1), files.get(2).learningToBe(Member.Kind.VOTER));
+
+    assertThat(new Configuration(7, 1, 0, true, listed).neverJoined())
+        .containsExactly(files.get(1));
+    assertThat(Configuration.first(files).neverJoined()).isEmpty();
   }
 
   private static List<Member> members(String digits) {

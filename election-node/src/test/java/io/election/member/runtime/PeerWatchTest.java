@@ -127,7 +127,6 @@ class PeerWatchTest {
   @AfterEach
   void close() {
     log.close();
-    watch.close();
   }
 
   private void failed(int peer, Throwable failure) {

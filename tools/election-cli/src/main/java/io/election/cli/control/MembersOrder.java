@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -68,6 +69,8 @@ abstract class MembersOrder implements Callable<Integer> {
 
   /** One for the whole command: it remembers the members when the given ones are removed. */
   private @Nullable ClusterClient cluster;
+
+  private final Set<Integer> warnedOf = new HashSet<>();
 
   abstract void execute() throws NodeException, InterruptedException;
 
@@ -260,7 +263,8 @@ abstract class MembersOrder implements Callable<Integer> {
                 .filter(known -> member.address().equals(known.address()))
                 .filter(known -> kind.equals(known.kind()) || kind.equals(known.becomes()))
                 .isPresent();
-    if (isAdded.test(awaitLeader().status())) {
+    NodeStatus before = awaitLeader().status();
+    if (isAdded.test(before)) {
       say("node %d at %s is a member already", member.id(), member.address());
     } else {
       change(isAdded, leader -> leader.node().addMember(member.id(), member.address(), kind));
@@ -268,6 +272,7 @@ abstract class MembersOrder implements Callable<Integer> {
       if (!waits || kind.equals("LEARNER")) {
         checkPresence(member, "election members remove " + member.id() + " undoes this");
       }
+      warnOfOldLists(before, before.nodeId());
     }
     if (waits && !kind.equals("LEARNER")) {
       awaitKind(member.id(), kind);
@@ -315,6 +320,7 @@ abstract class MembersOrder implements Callable<Integer> {
               "node %d does not answer, so it cannot be told; if it is gone for good, add --even-if-unreachable",
               id));
     }
+    NodeStatus before = awaitLeader().status();
     change(
         status -> status.member(id).isEmpty(),
         leader -> {
@@ -325,7 +331,24 @@ abstract class MembersOrder implements Callable<Integer> {
           }
           leader.node().removeMember(id);
         });
-    say("node %d was removed; %s", id, majority(awaitLeader().status()));
+    NodeStatus after = awaitLeader().status();
+    warnOfOldLists(before, after.nodeId());
+    say("node %d was removed; %s", id, majority(after));
+  }
+
+  /**
+   * B5: a voter that misses a change keeps its list, and the leader cannot know which one that is.
+   */
+  private void warnOfOldLists(NodeStatus status, int leader) {
+    for (NodeStatus.Member member : status.members()) {
+      if (member.id() != leader
+          && isSilentVoter(member.id(), status)
+          && warnedOf.add(member.id())) {
+        hint(
+            "warning: node %d missed this change. Unless members init founded the cluster, or that node ran after all first members had joined, it and one lost data directory could elect a second leader; start it now if it stays a member, and otherwise empty its directory and set election.bootstrap=false on all nodes",
+            member.id());
+      }
+    }
   }
 
   private boolean staysSilent(int id) throws NodeException, InterruptedException {

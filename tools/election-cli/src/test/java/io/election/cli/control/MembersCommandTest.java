@@ -79,6 +79,29 @@ class MembersCommandTest {
   }
 
   @Test
+  void addAndRemoveWarnOnlyOfAVoterThatMissesTheChange() throws Exception {
+    String status = ScriptedNodes.leading(1, 9);
+    ScriptedNode node =
+        nodes
+            .node()
+            .says(status)
+            .answers("/election/members", 200, CHANGED)
+            .answers("/election/members/2", 200, CHANGED);
+    String[] add = {"members", "add", "4", moved, "--no-wait", "--url", node.url()};
+    String[] remove = {"members", "remove", "2", "--even-if-unreachable", "--url", node.url()};
+
+    assertThat(Ran.election(add).err()).containsOnlyOnce("warning: node 2 missed this change");
+    assertThat(Ran.election(remove).err())
+        .hasLineCount(1)
+        .contains("node 2 missed this change", "a second leader", "empty its directory");
+
+    node.says(status.replace("\"reachable\":false", "\"reachable\":true"));
+
+    assertThat(Ran.election(add).err()).doesNotContain("missed this change");
+    assertThat(Ran.election(remove).err()).isEmpty();
+  }
+
+  @Test
   void aChangeWaitsForTheOneBefore() throws Exception {
     ScriptedNode node =
         nodes

@@ -153,6 +153,7 @@ function ownWords({ status, answeredAt }, now) {
     // Why it takes no part in elections; a node of an earlier version does not say.
     impediment: status.impediment?.detail ?? null,
     impedimentKind: status.impediment?.kind ?? null,
+    warnings: status.warnings ?? [],
     follows: status.role === 'FOLLOWER' ? status.leaderId : null,
     leads: status.isLeader,
     // Elected, but no majority has answered it yet.

@@ -31,6 +31,8 @@ const ring = new Ring(at('ring'), new Motion(at('motion')), choose);
 const members = new Members(at('rows'), choose);
 const history = new HistoryList(at('history'), at('history-source'), sightings, historyOf);
 const notices = new Notices(at('notices'));
+/** The leader whose answer was missing when a follower became the source of the history; else null. */
+let lateLeader = null;
 const page = new Page();
 let present = cluster.view(performance.now());
 let moment = present;
@@ -127,10 +129,12 @@ function draw() {
 /** Takes the history from the node that served this page; when that falls silent, from the leader or any other. */
 function listen() {
   const direct = present.members.filter(({ sight }) => sight === 'direct').map(({ id }) => id);
-  if (direct.length === 0 || direct.includes(feed.nodeId)) {
+  const isLeaderBack = direct.includes(lateLeader) && present.leader?.id === lateLeader;
+  if (direct.length === 0 || (direct.includes(feed.nodeId) && !isLeaderBack)) {
     return;
   }
   const next = [connections.servedBy, present.leader?.id].find((id) => direct.includes(id)) ?? direct[0];
+  lateLeader = next === connections.servedBy ? null : present.members.find(({ id }) => id === next).follows;
   feed.follow(next, baseOf(next));
 }
 

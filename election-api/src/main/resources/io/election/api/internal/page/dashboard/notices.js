@@ -1,6 +1,6 @@
 import { sentence, write } from './words.js';
 
-/** Says what is unusual about this page's own connections, below everything, where it moves nothing. */
+/** Shows the nodes' warnings and what is unusual about this page's connections, below everything, where it moves nothing. */
 export class Notices {
   #place;
   #shown = null;
@@ -21,6 +21,7 @@ export class Notices {
       (refusal === null ? null : { text: sentence(refusal) }) ??
       lostServer(view, served, historyOf, base) ??
       stranger(view, servedBy) ??
+      risk(view) ??
       unreachedMembers(view, served);
     const key = notice && `${notice.text} ${notice.link?.href}`;
     if (key !== this.#shown) {
@@ -44,6 +45,11 @@ function stranger({ strangers }, servedBy) {
   return strangers.includes(servedBy)
     ? { text: `Node ${servedBy}, which served this page, is not a member of this cluster.` }
     : null;
+}
+
+function risk({ members }) {
+  const [warning] = members.flatMap(({ warnings = [] }) => warnings);
+  return warning === undefined ? null : { text: sentence(warning) };
 }
 
 function unreachedMembers(view, served) {
