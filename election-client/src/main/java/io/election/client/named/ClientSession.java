@@ -46,7 +46,8 @@ public final class ClientSession implements Leases {
   /** What the application wants, by name. */
   private final Map<String, Desire> desires = new TreeMap<>();
 
-  private final Mail mail = new Mail();
+  private final Reassertion reassertion = new Reassertion();
+  private final Mail mail = new Mail(reassertion::mostOperations);
   private List<Change> changes = new ArrayList<>();
 
   /** The losses among the changes that the leader has demanded. */
@@ -62,6 +63,15 @@ public final class ClientSession implements Leases {
   private long leaseEndNanos;
   private long notBeforeNanos = Long.MIN_VALUE;
   private int underWay;
+
+  /** N29: the incarnation whose repeated attach is under way; 0 if none is. */
+  private long repeating;
+
+  /**
+   * N29: whether a repeated attach may have begun another incarnation, which knows of all held
+   * names.
+   */
+  private boolean mayBeAttachedElsewhere;
 
   /**
    * A request, and when it was written: what its answer is worth counts from then (rule N2).
@@ -161,15 +171,34 @@ public final class ClientSession implements Leases {
   /** What is to be sent now; null if nothing is. It is sent once. */
   public @Nullable Sent next(long nowNanos) {
     lapse(nowNanos);
+    if (nowNanos >= repeatAtNanos()) {
+      underWay++;
+      repeating = incarnation;
+      mayBeAttachedElsewhere = true;
+      return new Sent(attach(), nowNanos);
+    }
     if (nowNanos < notBeforeNanos || !hasRequest()) {
       return null;
     }
     underWay++;
     return new Sent(
         incarnation == 0
-            ? new NamedRequest.Attach(id, attaches, ttlMillis, client, 0, List.of(), heldNames())
+            ? attach()
             : mail.write(id, incarnation, waitMillis(), hold -> holds(hold, nowNanos)),
         nowNanos);
+  }
+
+  /**
+   * A repetition reports all held names too, since it may reach a leader that knows none of them.
+   */
+  private NamedRequest attach() {
+    return new NamedRequest.Attach(id, attaches, ttlMillis, client, 0, List.of(), heldNames());
+  }
+
+  private long repeatAtNanos() {
+    return repeating == 0 && underWay < MOST_UNDER_WAY
+        ? Math.max(reassertion.repeatAtNanos(), notBeforeNanos)
+        : Long.MAX_VALUE;
   }
 
   /**
@@ -184,7 +213,7 @@ public final class ClientSession implements Leases {
 
   /** When {@link #next} is to be asked again, whatever arrives until then. */
   public long wakeUpAtNanos() {
-    long lapse = Long.MAX_VALUE;
+    long lapse = repeatAtNanos();
     for (Desire desire : desires.values()) {
       lapse = desire.hold == null ? lapse : Math.min(lapse, leaseEnd(desire));
     }
@@ -196,14 +225,25 @@ public final class ClientSession implements Leases {
   }
 
   private boolean hasRequest() {
-    return underWay == 0 || (underWay < MOST_UNDER_WAY && incarnation != 0 && mail.hasNews());
+    if (incarnation == 0) {
+      return underWay == 0;
+    }
+    return underWay == (repeating == 0 ? 0 : 1) || (underWay < MOST_UNDER_WAY && mail.hasNews());
   }
 
   /** There was no answer in time, and there will be none. */
   public void failed(Sent sent, long nowNanos) {
     underWay--;
-    mail.mayBeLost();
+    mustBeSentAgain(sent);
     pause(nowNanos);
+  }
+
+  private void mustBeSentAgain(Sent sent) {
+    if (sent.request() instanceof NamedRequest.Attach) {
+      repeating = 0;
+    } else {
+      mail.mayBeLost();
+    }
   }
 
   /**
@@ -212,7 +252,7 @@ public final class ClientSession implements Leases {
    */
   public void forbidden(Sent sent, String name, String reason, long nowNanos) {
     underWay--;
-    mail.mayBeLost();
+    mustBeSentAgain(sent);
     Desire desire = desires.get(name);
     if (desire != null && desire.hold != null) {
       leave(name, nowNanos);
@@ -233,23 +273,47 @@ public final class ClientSession implements Leases {
     lapse(nowNanos);
     underWay--;
     if (response instanceof NamedResponse.Refused refusal) {
-      mail.mayBeLost();
       refused(sent.request(), refusal, nowNanos);
+      mustBeSentAgain(sent);
     } else if (sent.request() instanceof NamedRequest.Attach attach
         && response instanceof NamedResponse.Attached attached) {
-      if (incarnation == 0 && attach.number() == attaches) {
-        extend(sent.sentAtNanos() + attached.extensionMillis() * 1_000_000);
-        begin(attached, sent.sentAtNanos(), nowNanos);
-        letOthersAttach(attached, sent.sentAtNanos(), nowNanos);
+      if (attach.number() == attaches && isOfUse(attached)) {
+        attached(sent, attached, nowNanos);
       }
+      repeating = 0;
     } else if (sent.request() instanceof NamedRequest.KeepAlive keepAlive
         && response instanceof NamedResponse.KeptAlive news) {
       // N6: what is said of another life counts for nothing.
       if (keepAlive.incarnation() == incarnation) {
         renew(sent.sentAtNanos());
         lapse(nowNanos);
+        reassertion.pageAnswered(nowNanos - sent.sentAtNanos());
         take(news, nowNanos);
       }
+    }
+  }
+
+  /** N6: an incarnation that has ended stays so, even if a late answer names it. */
+  private boolean isOfUse(NamedResponse.Attached attached) {
+    if (incarnation == 0) {
+      return attached.incarnation() != repeating;
+    }
+    return mayBeAttachedElsewhere;
+  }
+
+  /** N29: an answer with another incarnation is a new attach. */
+  private void attached(Sent sent, NamedResponse.Attached attached, long nowNanos) {
+    boolean isNew = attached.incarnation() != incarnation;
+    if (isNew) {
+      leaveIncarnation();
+    }
+    extend(sent.sentAtNanos() + attached.extensionMillis() * 1_000_000);
+    reassertion.extended(attached, sent.sentAtNanos());
+    if (isNew) {
+      begin(attached, sent.sentAtNanos(), nowNanos);
+      letOthersAttach(attached, sent.sentAtNanos(), nowNanos);
+    } else {
+      renew(sent.sentAtNanos());
     }
   }
 
@@ -257,9 +321,14 @@ public final class ClientSession implements Leases {
     boolean isPresent =
         request instanceof NamedRequest.KeepAlive keepAlive
             ? keepAlive.incarnation() == incarnation
-            : incarnation == 0;
+            : incarnation == 0 && repeating == 0;
     if (isPresent && refusal.reason() == Reason.SESSION_ENDED) {
-      end();
+      if (mayBeAttachedElsewhere) {
+        // A higher number would replace that incarnation, and get no extension (rule N26).
+        leaveIncarnation();
+      } else {
+        end();
+      }
     } else {
       if (isPresent && refusal.reason() == Reason.LIMIT) {
         mail.takeBackWishes(wish -> true).forEach(wish -> giveUp(wish, refusal.detail()));
@@ -307,6 +376,7 @@ public final class ClientSession implements Leases {
     leaseNanos = attached.leaseMillis() * 1_000_000;
     leaseEndNanos = Long.MIN_VALUE;
     renew(sentAtNanos);
+    reassertion.begin(heldNames());
     mail.clear();
     for (Desire desire : desires.values()) {
       mail.add(
@@ -319,12 +389,18 @@ public final class ClientSession implements Leases {
 
   /** This life is over. What it leads it goes on leading as long as its lease was worth. */
   private void end() {
+    leaveIncarnation();
+    attaches++;
+  }
+
+  private void leaveIncarnation() {
     for (Desire desire : desires.values()) {
       desire.endNanos = leaseEnd(desire);
       desire.life = 0;
     }
     incarnation = 0;
-    attaches++;
+    mayBeAttachedElsewhere = false;
+    reassertion.end();
     mail.clear();
   }
 
@@ -338,10 +414,15 @@ public final class ClientSession implements Leases {
       // The leader may still count on this life: with another one it knows that nothing is led.
       end();
     }
+    boolean isAnyPending = false;
     for (Desire desire : desires.values()) {
       if (desire.hold != null && nowNanos >= leaseEnd(desire)) {
         lose(desire, desire.hold, nowNanos);
       }
+      isAnyPending |= desire.hold != null && desire.life != incarnation;
+    }
+    if (!isAnyPending) {
+      reassertion.end();
     }
   }
 
@@ -383,6 +464,9 @@ public final class ClientSession implements Leases {
 
   /** N11: taken only if the wish is still open. */
   private void granted(Hold hold) {
+    // N29: the wait is over, and no attach with the present number has reported this name.
+    reassertion.end();
+    mayBeAttachedElsewhere = false;
     Desire desire = desires.get(hold.name());
     if (desire != null && desire.hold == null && desire.wish == hold.wish()) {
       desire.hold = hold;

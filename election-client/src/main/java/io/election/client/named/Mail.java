@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /** What one life of a session has said and heard: all of it in order, each once (rule N7). */
@@ -24,10 +25,15 @@ final class Mail {
   /** What is not known to be applied. */
   private final List<Operation> operations = new ArrayList<>();
 
+  private final IntSupplier mostOperations;
   private long applied;
   private long written;
   private long taken;
   private long acknowledged;
+
+  Mail(IntSupplier mostOperations) {
+    this.mostOperations = mostOperations;
+  }
 
   void clear() {
     operations.clear();
@@ -62,7 +68,7 @@ final class Mail {
   private int pageSize() {
     int size = 0;
     int length = 0;
-    while (size < Math.min(operations.size(), NamedRequest.MOST_OPERATIONS)) {
+    while (size < Math.min(operations.size(), mostOperations.getAsInt())) {
       length += longestText(operations.get(size));
       if (length > LONGEST_PAGE) {
         break;

@@ -212,7 +212,7 @@ class ClientSessionTest {
         answeredAt * MILLI);
 
     assertThat(Math.max(client.wakeUpAtNanos(), answeredAt * MILLI)).isEqualTo(reassertsAt * MILLI);
-    assertThat(operations(next(reassertsAt))).hasSize(names);
+    assertThat(client.next(reassertsAt * MILLI)).isNotNull();
   }
 
   @Test

@@ -7,6 +7,9 @@ package io.election.engine.named;
  */
 final class GracePeriod {
 
+  /** The wait blocks all grants, so it grows by at most this many of the longest ttls. */
+  static final int SPARE_TTLS = 3;
+
   /** All leases of earlier leaders have expired by then. */
   private final long earliestEndNanos;
 

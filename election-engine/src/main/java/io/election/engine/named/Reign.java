@@ -60,7 +60,7 @@ final class Reign {
     long longestNanos = mandate.inheritedLeaseCapMillis() * 1_000_000;
     long toldNanos = table == null ? longestNanos : settings.atLeastNanos(table.inheritingNanos());
     // N27: an heir does not prolong the wait, or hand-overs could do so without end.
-    long spareNanos = table == null ? longestNanos : 0;
+    long spareNanos = table == null ? GracePeriod.SPARE_TTLS * longestNanos : 0;
     this.grace = new GracePeriod(nowNanos + Math.min(longestNanos, toldNanos), spareNanos);
     this.unread = table == null ? new TreeMap<>() : table.sessions();
     this.aheadNanos = table == null ? 0 : nowNanos - table.atNanos();

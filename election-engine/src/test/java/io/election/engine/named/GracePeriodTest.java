@@ -102,12 +102,14 @@ class GracePeriodTest {
   }
 
   @Test
-  void waitDoublesAtMost() {
-    attach(2, 2);
-    leader.after(2_000);
+  void waitLastsFourTtlsAtMost() {
+    for (int repetition = 0; repetition < 4; repetition++) {
+      assertThat(attach(2, 2).extensionMillis()).isEqualTo(2_700);
+      leader.after(2_000);
+    }
 
     assertThat(attach(2, 2).extensionMillis()).isEqualTo(1_800);
-    assertWaitsUntil(6_000);
+    assertWaitsUntil(12_000);
   }
 
   @Test

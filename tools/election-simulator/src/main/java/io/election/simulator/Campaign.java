@@ -45,6 +45,7 @@ public final class Campaign {
             new NamedElectionsTrial(),
             new DrainingClientsTrial(),
             new ExtendedLeasesTrial(),
+            new SlowLeaderTrial(),
             new TunedNamesTrial(),
             new LeaderFindingTrial()),
         "./election simulate seed --named-elections");

@@ -1,5 +1,6 @@
 package io.election.simulator;
 
+import io.election.engine.Input;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -11,6 +12,9 @@ import java.util.stream.IntStream;
  */
 final class Chaos {
 
+  /** In one of so many seeds, every process starts with the probation of rule L6. */
+  private static final int COLD_ONE_IN = 4;
+
   private final SimulatedCluster cluster;
   private final SplittableRandom random;
   private final Fate fate;
@@ -18,6 +22,7 @@ final class Chaos {
   private final ClockFaults clocks;
   private final List<Fault> mix = new ArrayList<>();
   private final long usualPauseNanos;
+  private final boolean startsCold;
 
   /** Something that goes wrong. */
   interface Fault {
@@ -75,6 +80,7 @@ final class Chaos {
         .forEach(
             fault -> IntStream.rangeClosed(0, random.nextInt(8)).forEach(weight -> mix.add(fault)));
     usualPauseNanos = (long) (cluster.setting().timeoutMaxNanos() * random.nextDouble(0.1, 2));
+    startsCold = usualPauseNanos % COLD_ONE_IN == 0;
     processes.drawCrashes();
     operators.drawWork();
   }
@@ -97,6 +103,12 @@ final class Chaos {
             share(0.8),
             (long) (cluster.setting().timeoutMaxNanos() * random.nextDouble(0.2, 3)));
     clocks.drawClockRates();
+    if (startsCold) {
+      for (SimulatedNode node : cluster.nodes()) {
+        node.startsCold = true;
+        node.step(new Input.StartedCold());
+      }
+    }
     strikeLater();
   }
 

@@ -67,7 +67,7 @@ final class ClientWitness {
     clients.add(client);
   }
 
-  /** I6 does not apply if only some nodes are members, or if a node shortens the ttl. */
+  /** I6 does not apply if only some nodes are members. */
   void ignoreCap() {
     checksCap = false;
   }
@@ -140,18 +140,17 @@ final class ClientWitness {
           other,
           name);
     }
+    long ttlMillis = client.grantedTtlMillis(name);
     long covering =
         cluster.nodes().stream()
-            .filter(
-                node ->
-                    node.disk().content().configuration().leaseCapMillis() >= client.ttlMillis())
+            .filter(node -> node.disk().content().configuration().leaseCapMillis() >= ttlMillis)
             .count();
     require(
         !checksCap || 2 * covering > cluster.nodes().size(),
         "I6: %s leads %s with a ttl of %d ms, and only %d members know of so long a one",
         client,
         name,
-        client.ttlMillis(),
+        ttlMillis,
         covering);
   }
 

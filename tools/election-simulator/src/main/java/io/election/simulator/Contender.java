@@ -8,4 +8,9 @@ interface Contender {
 
   /** How long it keeps what it leads while nothing is heard of it. */
   long ttlMillis();
+
+  /** The ttl that its present lease of this name proves to be granted; a leader may shorten it. */
+  default long grantedTtlMillis(String name) {
+    return ttlMillis();
+  }
 }

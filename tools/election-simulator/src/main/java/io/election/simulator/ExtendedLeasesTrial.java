@@ -72,7 +72,7 @@ final class ExtendedLeasesTrial implements Trial {
           });
       // The first leader caps the ttl, and later ones may raise the cap.
       cluster.node(1).longestTtl = Duration.ofMillis(TTL_MILLIS);
-      witness.ignoreCap();
+
       cluster.start();
       Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
       cluster.leader().orElseThrow().steer(control -> control.transfer(1));
@@ -105,7 +105,7 @@ final class ExtendedLeasesTrial implements Trial {
       crashLeader();
       boolean hasEnded = random.nextBoolean();
       cluster.run(hasEnded ? TTL * 11 / 10 : 0);
-      for (int i = 0; i < 9; i++) {
+      for (int i = 0; i < 17; i++) {
         ask(new Attach(new UUID(0, i), 1, TTL_MILLIS, new Client("", ""), 0, List.of(), 1));
         cluster.run(TTL / 4);
         if (hasEnded) {
@@ -116,7 +116,7 @@ final class ExtendedLeasesTrial implements Trial {
         }
       }
       cluster.run(TTL / 4);
-      requireNoWait("N27: the wait lasts longer than twice the longest lease");
+      requireNoWait("N27: the wait lasts longer than four times the longest lease");
     }
 
     /** N21: the loss is on a late page of the new incarnation's events. */
@@ -156,7 +156,7 @@ final class ExtendedLeasesTrial implements Trial {
         holder.isDown = true;
         cluster.agenda().after(random.nextLong(TTL * 3 / 4), () -> holder.isDown = false);
         holder.attachDelayNanos = random.nextInt(3) == 0 ? random.nextLong(TTL / 2) : 0;
-        holder.reassertDelayNanos = random.nextBoolean() ? random.nextLong(2 * TTL) : 0;
+        holder.reassertDelayNanos = random.nextBoolean() ? random.nextLong(5 * TTL) : 0;
         holder.mostOperations = 1 + random.nextInt(2);
       }
       for (int i = random.nextInt(4); i > 0; i--) {
@@ -168,7 +168,7 @@ final class ExtendedLeasesTrial implements Trial {
         cluster.run(random.nextLong(TTL / 4));
       }
       crashLeader();
-      cluster.run(4 * TTL);
+      cluster.run(6 * TTL);
     }
 
     private void strike(SimulatedClient holder) {
@@ -261,6 +261,7 @@ final class ExtendedLeasesTrial implements Trial {
         client =
             new SimulatedClient(++clients, ttlMillis, cluster, network, witness, random.split());
         client.useLine(() -> this);
+        client.mayBeShortened = ttlMillis > TTL_MILLIS;
         witness.watch(client);
         promises.watch(client);
       }

@@ -39,6 +39,9 @@ final class SimulatedClient implements Contender {
   /** False for a client of version 0.2.0, which does not know rule N26. */
   boolean extendsLeases = true;
 
+  /** Whether some leaders grant less than the ttl that it asks for. */
+  boolean mayBeShortened;
+
   private final SimulatedCluster cluster;
   private final ClientNetwork network;
   private final ClientWitness witness;
@@ -131,6 +134,14 @@ final class SimulatedClient implements Contender {
   @Override
   public long ttlMillis() {
     return ttlMillis;
+  }
+
+  @Override
+  public long grantedTtlMillis(String name) {
+    if (!mayBeShortened) {
+      return ttlMillis;
+    }
+    return (long) (leaseLeft(name) / 1e6 / (1 - cluster.setting().timings().maxClockDrift()));
   }
 
   /** The rest of its lease of this name, in nanoseconds; 0 if it has none. */

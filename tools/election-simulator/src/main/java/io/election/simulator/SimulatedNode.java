@@ -63,8 +63,14 @@ public final class SimulatedNode {
   /** The {@code election.named.max-ttl} of its next process. */
   Duration longestTtl = Duration.ofSeconds(15);
 
+  /** The limits of its next process. */
+  NamedSettings.Limits limits = LIMITS;
+
   /** False for a node of version 0.2.0, which does not know rule N26. */
   boolean extendsLeases = true;
+
+  /** Whether its next processes begin with the probation of rule L6, as those with a warm-up do. */
+  boolean startsCold;
 
   boolean standsStill;
   Founding founding = Founding.AFTER_LISTENING;
@@ -177,7 +183,7 @@ public final class SimulatedNode {
 
   /** How it holds named elections. */
   NamedSettings named() {
-    return new NamedSettings(longestTtl, timings.maxClockDrift(), List.of(), LIMITS);
+    return new NamedSettings(longestTtl, timings.maxClockDrift(), List.of(), limits);
   }
 
   /** Its next process has these timings. */
@@ -299,6 +305,9 @@ public final class SimulatedNode {
     process = started;
     watcher.started(this);
     started.driver().start();
+    if (startsCold) {
+      step(new Input.StartedCold());
+    }
   }
 
   /** Whether this is its process, or one of those that are gone. */

@@ -40,6 +40,9 @@ public final class SessionKeeper extends LeaseKeeper {
   private volatile Predicate<Throwable> isLoginRefused = failure -> false;
   private volatile @Nullable String trouble;
 
+  /** The answer to a repeated attach is no news (rule N29). */
+  private long loggedIncarnation;
+
   /** Guarded by itself. */
   private final ClientSession session;
 
@@ -237,7 +240,9 @@ public final class SessionKeeper extends LeaseKeeper {
                 && refused.reason() == NamedResponse.Reason.NOT_LEADING
             ? refused.detail()
             : null;
-    if (response instanceof NamedResponse.Attached attached) {
+    if (response instanceof NamedResponse.Attached attached
+        && attached.incarnation() != loggedIncarnation) {
+      loggedIncarnation = attached.incarnation();
       warnIfShortened(attached.leaseMillis());
       leaseNanos = Math.min(attached.leaseMillis() * 1_000_000, ttlNanos);
       hasNoTrouble();
