@@ -92,6 +92,12 @@ springApplication() {
   export JDK_JAVA_OPTIONS="$JDK_JAVA_OPTIONS -Dh2.bindAddress=127.0.0.1"
 }
 
+# The same with a web server and no database, on the oldest supported Spring Boot.
+springWebApplication() {
+  springApplication
+  sed -z -i 's#<version>4[.0-9]*<#<version>3.5.16<#; s#starter-jdbc#starter-web#; s#<dependency>\s*<groupId>com.h2database<.*</dependency>##' pom.xml
+}
+
 # Of two replicas of that application only the first prints this line, and the second after the first has stopped.
 handsOver() {
   java -jar target/*.jar --server.port=0 >first.txt 2>&1 &
