@@ -101,6 +101,8 @@ final class SimulatedScript implements Contender {
         cluster.node(asked),
         new NamedRequest.Resignation(name, id, instance, random.nextBoolean() ? ++number : 0),
         ttlMillis * 1_000_000);
+    // N23: the number 1 tells a leader that this instance has never given up.
+    number = Math.max(number, 2);
   }
 
   private void lose() {
