@@ -118,8 +118,55 @@ class SmallHeapIT {
           observer.look()::equals,
           "the leader stays under load");
       assertThat(load.ended()).isEmpty();
+
+      handOverWithoutTheTable(observer, load);
       assertThat(nodes).allMatch(LoggedProcess::isAlive);
     }
+  }
+
+  @Tag("long")
+  @Test
+  void theHolderOfAFullTableKeepsEveryTokenThroughAHandOverAndACrash() throws Exception {
+    List<Integer> ports = Ports.consecutive(3);
+    ClusterObserver observer = start(ports, 64, "4s", "6s");
+    try (SessionLoad load = new SessionLoad(port)) {
+      List<Integer> running = new ArrayList<>(List.of(1, 2, 3));
+      LargeHolder holder = new LargeHolder(load, () -> moveToLeader(observer, running, load));
+      holder.fillTable();
+      Map<String, String> tokens = list();
+      assertThat(tokens).hasSizeGreaterThan(16_000);
+
+      handOverWithoutTheTable(observer, load);
+
+      assertThat(holder.settle()).isEmpty();
+      assertThat(list()).isEqualTo(tokens);
+
+      int heir = moveToLeader(observer, running, load);
+      nodes.get(heir - 1).kill();
+      running.remove(Integer.valueOf(heir));
+      moveToLeader(observer, running, load);
+
+      assertThat(holder.settle()).isEmpty();
+      assertThat(list()).isEqualTo(tokens);
+      assertThat(running).allMatch(id -> nodes.get(id - 1).isAlive());
+    }
+  }
+
+  private void handOverWithoutTheTable(ClusterObserver observer, SessionLoad load)
+      throws Exception {
+    LoggedProcess full = nodes.get(observer.awaitAgreement(List.of(1, 2, 3)).nodeId() - 1);
+    HttpResponse<String> handOver = load.post("/election/resign", "{}");
+    assertThat(handOver.statusCode()).as(handOver.body()).isEqualTo(200);
+    Patiently.await("the leader warns")
+        .until(() -> full.output().contains("the heap is too small to hand over all names"));
+    moveToLeader(observer, List.of(1, 2, 3), load);
+  }
+
+  private int moveToLeader(ClusterObserver observer, List<Integer> running, SessionLoad load) {
+    int leader = observer.awaitAgreement(running).nodeId();
+    port = observer.port(leader);
+    load.moveTo(port);
+    return leader;
   }
 
   private ClusterObserver start(List<Integer> ports, int megabytes, String min, String max) {

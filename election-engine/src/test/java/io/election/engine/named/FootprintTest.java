@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** N20: the memory of names and sessions is bounded, and holders keep what they have. */
 class FootprintTest {
@@ -56,6 +58,12 @@ class FootprintTest {
 
   private static int room(IntFunction<Operation> operation) {
     return fill(leading(BYTES, 7, 0), ALICE, operation);
+  }
+
+  private static Operation[] claims(Leading leader) {
+    return leader.say(ALICE).stream()
+        .map(event -> new Operation.Reassert(((SessionEvent.Granted) event).hold()))
+        .toArray(Operation[]::new);
   }
 
   private static List<String> table(Leading leader) {
@@ -113,10 +121,7 @@ class FootprintTest {
   void holdersKeepTheirNamesAfterACrashThoughOthersHaveFilledTheNewLeader() {
     Leading old = leading(BYTES, 7, 0);
     int names = fillHalf(old, i -> want(i, "n" + i));
-    Operation[] claims =
-        old.say(ALICE).stream()
-            .map(event -> new Operation.Reassert(((SessionEvent.Granted) event).hold()))
-            .toArray(Operation[]::new);
+    Operation[] claims = claims(old);
     Leading next = leading(BYTES, 8, 5_000);
     fill(next, BOB, i -> want(i, "other" + i));
 
@@ -127,6 +132,40 @@ class FootprintTest {
         .hasOnlyElementsOfType(SessionEvent.Kept.class);
     assertThat(table(next)).as("it has no room for the copies").containsExactly("");
     assertThat(next.effects).hasAtLeastOneElementOfType(NamedEffect.Warning.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void holdersReassertAFullTableAfterACrashOrAHandOver(boolean handsOver) {
+    Leading old = leading(BYTES, 7, 0);
+    int names = fill(old, ALICE, i -> want(i, "n" + i));
+    Operation[] claims = claims(old);
+    Leading next = leading(BYTES, 8, 5_000);
+    if (handsOver) {
+      next.step(new NamedInput.TableInherited(table(old)));
+      assertThat(old.effects).hasAtLeastOneElementOfType(NamedEffect.Warning.class);
+    }
+    assertThat(next.show("n1").state()).isEqualTo(NamedResponse.Election.State.UNKNOWN);
+
+    next.attach(ALICE);
+
+    assertThat(next.say(ALICE, claims))
+        .hasSize(names)
+        .hasOnlyElementsOfType(SessionEvent.Kept.class);
+  }
+
+  @Test
+  void theReserveTakesHalfOfAFullTableIfOthersHaveFilledTheNewLeader() {
+    Leading old = leading(BYTES, 7, 0);
+    int names = fill(old, ALICE, i -> want(i, "n" + i));
+    Operation[] claims = claims(old);
+    Leading next = leading(BYTES, 8, 5_000);
+    fill(next, BOB, i -> want(i, "o" + i));
+
+    int kept = fill(next, ALICE, i -> claims[i - 1]);
+
+    assertThat(kept).as("half, less the room for the session").isEqualTo(names / 2 - 1);
+    assertThat(next.holder("n" + kept)).isEqualTo(ALICE.toString());
   }
 
   @Test
