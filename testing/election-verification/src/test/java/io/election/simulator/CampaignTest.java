@@ -95,7 +95,7 @@ class CampaignTest {
     Totals together = campaign.run(1, 120, 2, progress -> {});
 
     assertThat(together).isEqualTo(alone);
-    assertThat(alone.fingerprint()).isEqualTo(-8080243226074839764L);
+    assertThat(alone.fingerprint()).isEqualTo(812921739330610367L);
   }
 
   @Test

@@ -80,7 +80,8 @@ public final class ChangingMembersTrial implements Trial {
     }
     chaos.end();
     for (int waited = 0; !agrees(cluster); waited++) {
-      if (waited == 2 * ChaosTrial.TIMEOUTS_TO_CONVERGE) {
+      if (waited
+          == 2 * ChaosTrial.TIMEOUTS_TO_CONVERGE + Convergence.timeoutsOfProbation(cluster)) {
         throw new Violation("V1: the members of the newest list have no leader that all know");
       }
       cluster.run(setting.timeoutMaxNanos());

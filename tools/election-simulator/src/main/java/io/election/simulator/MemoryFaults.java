@@ -143,7 +143,11 @@ final class MemoryFaults {
   private boolean isKnownToTheRest(SimulatedNode node, PersistentState record) {
     List<SimulatedNode> rest =
         cluster.nodes().stream().filter(other -> other != node && !isForgetful(other)).toList();
+    // Members that lost their directories are learners for a while, and prevent no election.
+    List<Member> voters = record.configuration().members().stream().filter(Member::votes).toList();
+    long intact = voters.stream().filter(voter -> rest.contains(cluster.node(voter.id()))).count();
     return rest.size() > cluster.nodes().size() / 2
+        && intact > voters.size() / 2
         && rest.stream().allMatch(other -> rulesOut(other, record))
         && cluster.nodes().stream()
             .filter(this::isForgetful)
