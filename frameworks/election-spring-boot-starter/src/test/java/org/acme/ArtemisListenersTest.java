@@ -114,6 +114,7 @@ class ArtemisListenersTest {
 
     assertLeaderGetsAll(start(Billing.class, resolver, suffix), !suffix.isEmpty());
     assertThat(logged(output, "is treated as a shared subscription")).hasSize(2);
+    assertThat(logged(output, "Artemis deletes")).hasSize(suffix.isEmpty() ? 0 : 2);
   }
 
   @ParameterizedTest

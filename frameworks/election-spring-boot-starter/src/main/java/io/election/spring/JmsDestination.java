@@ -16,6 +16,8 @@ import org.springframework.util.ClassUtils;
 enum JmsDestination {
   TOPIC,
   QUEUE,
+  /** Artemis' {@code address::queue}, consumed as a topic. */
+  QUEUE_AS_TOPIC,
   UNKNOWN;
 
   /** Examines a container of the publish-subscribe domain. It opens no session at the broker. */
@@ -65,6 +67,6 @@ enum JmsDestination {
   }
 
   private static JmsDestination ofTopic(@Nullable Object name) {
-    return MessageRules.namesQueue(String.valueOf(name)) ? QUEUE : TOPIC;
+    return MessageRules.namesQueue(String.valueOf(name)) ? QUEUE_AS_TOPIC : TOPIC;
   }
 }

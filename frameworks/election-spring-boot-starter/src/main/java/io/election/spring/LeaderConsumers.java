@@ -198,7 +198,7 @@ final class LeaderConsumers
           uses.get(0),
           "may lose messages on followers, because Election cannot tell whether its destination is a topic; add @ReceivesBroadcast if it is, and otherwise turn off pubSubDomain");
     }
-    if (destination != JmsDestination.QUEUE) {
+    if (destination != JmsDestination.QUEUE && destination != JmsDestination.QUEUE_AS_TOPIC) {
       return false;
     }
     Optional<String> problem =
