@@ -42,6 +42,8 @@ public final class Contexts implements AfterEachCallback {
 
   /** Starts an application of these beans, with keys like {@code a=b}. */
   public ConfigurableApplicationContext start(List<Class<?>> beans, String... keys) {
+    // A start resets the log's handlers, which would lose the queued lines of an earlier context.
+    LogQueue.shared().flush(PATIENCE);
     SpringApplication application = new SpringApplication(beans.toArray(Class<?>[]::new));
     application.setWebApplicationType(WebApplicationType.NONE);
     application.setBannerMode(Banner.Mode.OFF);
