@@ -1,6 +1,6 @@
 package io.election.jdbc;
 
-import io.election.api.internal.SchemaMigrations;
+import io.election.api.internal.MigrationState;
 import io.election.api.lease.ApplicationResources;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -39,7 +39,7 @@ final class MigrationWait {
   static MigrationWait of(ApplicationResources resources) {
     boolean hasFlyway = hasFlyway();
     return new MigrationWait(
-        () -> hasFlyway && !(resources instanceof SchemaMigrations known && known.hasMigrated()),
+        () -> hasFlyway && !(resources instanceof MigrationState known && known.hasMigrated()),
         System::nanoTime);
   }
 

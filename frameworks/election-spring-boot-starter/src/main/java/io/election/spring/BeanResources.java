@@ -1,6 +1,6 @@
 package io.election.spring;
 
-import io.election.api.internal.SchemaMigrations;
+import io.election.api.internal.MigrationState;
 import io.election.api.lease.ApplicationResources;
 import io.election.framework.internal.ApplicationBeans;
 import io.election.member.keys.StartRefusedException;
@@ -16,7 +16,7 @@ import org.springframework.boot.ssl.SslBundles;
 
 /** Offers beans to a backend. The name of an {@link SSLContext} is that of an SSL bundle. */
 record BeanResources(BeanFactory beans)
-    implements ApplicationResources, ApplicationBeans, SchemaMigrations {
+    implements ApplicationResources, ApplicationBeans, MigrationState {
 
   @Override
   public <T> Stream<T> all(Class<T> type) {
