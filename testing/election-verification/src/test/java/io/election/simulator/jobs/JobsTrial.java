@@ -1,6 +1,7 @@
 package io.election.simulator.jobs;
 
 import io.election.api.lease.JobRecord;
+import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.Duration;
 import java.util.List;
@@ -126,6 +127,17 @@ public final class JobsTrial {
                                       || record.run().id().endsWith("earlier"))));
         });
     world.runUntil(END);
+    if (scenario == JobScenario.DEPLOYMENTS) {
+      world.require(
+          world.ledger("job").reports.stream()
+              .noneMatch(
+                  report ->
+                      report instanceof JobEvent.Missed
+                          || report instanceof JobEvent.MissedUnrecorded
+                          || report instanceof JobEvent.LeftToUnmarked
+                          || report instanceof JobEvent.Abandoned),
+          "a deployment loses a firing");
+    }
     for (JobPlan plan : plans) {
       JobLedger ledger = world.ledger(plan.ledger());
       if (plan.spec().schedule().isShared() && !plan.isRunOnce()) {
