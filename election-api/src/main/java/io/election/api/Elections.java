@@ -77,4 +77,25 @@ public interface Elections {
     throw new IllegalStateException(
         "runOnce needs a job store; use the engine jdbc, etcd or kubernetes, or set election.schedule.store=jdbc");
   }
+
+  /**
+   * Runs a task on the calling thread while this replica holds a name, and then releases the name.
+   * No other such task of the name runs meanwhile, here or elsewhere, as long as the lease holds;
+   * the task checks that with {@link LeaderCall#current}. A call inside the task passes if it has
+   * the same name. An exception of the task is passed on.
+   *
+   * <p>If the name is taken, the call waits until it is free, or until its holder is known to be
+   * alive. A name that a replica has {@linkplain #election entered} stays with its leader.
+   *
+   * @return false if other work holds the name, so that the task has not run
+   * @throws NotLeaderException if the application stops, or there is no decision within twice the
+   *     ttl and four seconds, as when the server fails
+   * @throws IllegalArgumentException if no election can have that name
+   * @throws IllegalStateException on an event loop, or before the application has started
+   */
+  default boolean runExclusively(String name, Runnable task) {
+    throw new UnsupportedOperationException(
+        getClass().getName()
+            + " does not implement Elections.runExclusively; a wrapper must pass the call on");
+  }
 }

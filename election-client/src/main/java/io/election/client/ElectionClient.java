@@ -270,6 +270,11 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
   }
 
   @Override
+  public boolean runExclusively(String name, Runnable task) {
+    return participation.runExclusively(name, task);
+  }
+
+  @Override
   public void leave(String name) {
     participation.leave(name);
   }

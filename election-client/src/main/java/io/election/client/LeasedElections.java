@@ -304,6 +304,11 @@ public final class LeasedElections implements BackendElections, WatchableElectio
   }
 
   @Override
+  public boolean runExclusively(String name, Runnable task) {
+    return participation.runExclusively(name, task);
+  }
+
+  @Override
   public void leave(String name) {
     participation.leave(name);
   }

@@ -64,6 +64,10 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   private volatile @Nullable GuardedCall outer;
 
+  // Only a direct call on demand has one of these.
+  private volatile NameLock.@Nullable Ticket ticket;
+  private volatile @Nullable CallDenial denial;
+
   /** Guarded by this, so that no interrupt reaches a thread that has left the call. */
   private @Nullable Thread thread;
 
@@ -123,14 +127,62 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
    * @param description names the call in the log
    */
   public static GuardedCall begin(Election election, String description) {
+    GuardedCall around = around(election);
+    return around == null ? outermost(election, description) : around.inner(election, description);
+  }
+
+  /** Returns the innermost call of an election that the calling thread is in. */
+  static @Nullable GuardedCall around(Election election) {
     if (LeaderCall.find().orElse(null) instanceof GuardedCall innermost) {
+      // An annotation and runExclusively reach one lock through different objects.
+      NameLock lock = NameLock.of(election);
       for (GuardedCall around : withOuter(innermost)) {
-        if (election.equals(around.election)) {
-          return new GuardedCall(election, description, around.run, around.due, around);
+        Election other = around.election;
+        if (election.equals(other)
+            || (lock != null && other != null && lock.equals(NameLock.of(other)))) {
+          return around;
         }
       }
     }
+    return null;
+  }
+
+  static GuardedCall outermost(Election election, String description) {
     return new GuardedCall(election, description, null, null, null);
+  }
+
+  GuardedCall inner(Election same, String named) {
+    GuardedCall call = new GuardedCall(same, named, run, due, this);
+    Optional.ofNullable(ticket).ifPresent(call::share);
+    return call;
+  }
+
+  static GuardedCall denied(String description, CallDenial denial) {
+    GuardedCall call = new GuardedCall(null, description, null, null, null);
+    call.denial = denial;
+    return call;
+  }
+
+  void share(NameLock.Ticket held) {
+    ticket = held;
+    if (!held.add(this)) {
+      denial =
+          new CallDenial(description + " does not run: the call around it has ended", null, false);
+    }
+  }
+
+  NameLock.@Nullable Ticket ticket() {
+    return ticket;
+  }
+
+  /** Returns why a call on demand has not got its name. */
+  public Optional<CallDenial> denial() {
+    return Optional.ofNullable(denial);
+  }
+
+  /** Makes a refused call throw, since its caller must not take a skip for a result. */
+  public void forbidSkip() {
+    denial().ifPresent(busy -> denial = new CallDenial(busy.message(), busy.holder(), false));
   }
 
   /**
@@ -191,6 +243,10 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   /** Interrupts a run that an operator has abandoned. The interrupt does not outlast the call. */
   public synchronized void interruptForOperator() {
     isInterruptedByOperator = thread != null;
+    if (awaitedBy != null && NameLock.onDemand(election()) != null) {
+      // Each later release would report it again.
+      awaitedBy.forget(this);
+    }
     interrupt();
   }
 
@@ -222,7 +278,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   /** Returns whether this replica led when the call began, so that the method may run. */
   public boolean leads() {
-    return leads || isOfDelivery;
+    return (leads || isOfDelivery) && denial == null;
   }
 
   /**
@@ -290,6 +346,11 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   private boolean hasLease() {
     if (run != null) {
       return run.hasLease();
+    }
+    NameLock.Ticket held = ticket;
+    if (held != null && held.isOver()) {
+      // The grant may serve the next call by now.
+      return false;
     }
     return leadership != null ? lasts(leadership) : leads && election().isLeader();
   }

@@ -19,6 +19,11 @@ public final class LeaderCalls {
   public interface Awaited {
     /** Those of this election; null if it stands for one that waits for no calls. */
     @Nullable LeaderCalls leaderCalls();
+
+    /** Returns the lock of this election; null if nothing has asked for its name on demand. */
+    default @Nullable NameLock nameLock() {
+      return null;
+    }
   }
 
   private static final long FIRST_DECISION_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -82,6 +87,11 @@ public final class LeaderCalls {
   /** Notes the entry, which may come long after the replica began to watch the election. */
   public void entered() {
     enteredNanos = System.nanoTime();
+  }
+
+  /** No later drain waits for this call. */
+  void forget(DrainHold hold) {
+    underWay.remove(hold);
   }
 
   void decided() {

@@ -228,6 +228,11 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
   }
 
   @Override
+  public void forget(String name) {
+    reservations.forget(name);
+  }
+
+  @Override
   public Optional<JobStore> jobStore() {
     return Optional.of(jobs);
   }

@@ -44,4 +44,7 @@ public interface LeaderMarks {
    * @return false if the engine cannot do that, so that the caller has to keep the lease
    */
   boolean reserve(String name, Duration time);
+
+  /** Frees the memory of a name that was released, and has no job on this replica. */
+  default void forget(String name) {}
 }

@@ -1,10 +1,11 @@
 package io.election.api.internal;
 
+import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.lease.LeaseException;
 import java.util.Optional;
 
-/** The part of a client that an operator's requests need. */
+/** The part of a client that only the framework layers need. */
 public interface LeaseControl {
 
   /** Returns the name by which others know this client. */
@@ -18,4 +19,7 @@ public interface LeaseControl {
 
   /** Drains and releases a name if this client leads it, and campaigns again after a rest. */
   void resign(String name);
+
+  /** Returns the election of a name, in which the client campaigns only while it has work. */
+  Election onDemand(String name);
 }

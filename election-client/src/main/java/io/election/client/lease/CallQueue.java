@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Schedules the calls of one kind, such as renewals. Each key has its own due time and its own
@@ -96,6 +97,11 @@ final class CallQueue<K> {
     if (cause != null) {
       other.failures.put(key, cause);
     }
+  }
+
+  /** Returns whether such a key waits or is in a call. */
+  boolean has(Predicate<K> which) {
+    return entries.keySet().stream().anyMatch(which) || underWay.stream().anyMatch(which);
   }
 
   int size() {

@@ -174,6 +174,12 @@ public final class LeaseSession implements Leases {
     return schedule.releases.size() == 0 && schedule.acquisitions.callsUnderWay() == 0;
   }
 
+  @Override
+  public boolean hasReleased(String name) {
+    return !schedule.releases.has(grant -> grant.name().equals(name))
+        && !schedule.acquisitions.has(name::equals);
+  }
+
   /** The current cause for which names are not acquired, renewed or released, in one line. */
   public Optional<String> trouble(long nowNanos) {
     Optional<String> trouble = schedule.trouble();

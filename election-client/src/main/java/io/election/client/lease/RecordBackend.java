@@ -343,6 +343,16 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     return true;
   }
 
+  @Override
+  public void forget(String name) {
+    reservations.forget(name);
+  }
+
+  /** Returns the version in which a name was last seen. It changes with each renewal. */
+  public String seenVersion(String name) {
+    return sightings.version(name);
+  }
+
   /** The number of names in memory (rule G14). */
   int rememberedNames() {
     return sightings.size();

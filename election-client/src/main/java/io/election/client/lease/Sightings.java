@@ -107,6 +107,11 @@ final class Sightings {
         .map(until -> Duration.ofNanos(Math.max(0, nowNanos - until)));
   }
 
+  synchronized String version(String name) {
+    Entry entry = entries.get(name);
+    return entry == null ? LeaseRecords.NO_VERSION : entry.sighting().version();
+  }
+
   synchronized void released(String name) {
     if (entries.size() > MOST_KEPT) {
       forget(name);

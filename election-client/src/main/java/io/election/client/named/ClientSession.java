@@ -120,6 +120,11 @@ public final class ClientSession implements Leases {
     }
   }
 
+  @Override
+  public boolean hasReleased(String name) {
+    return !mail.hasRelease(name);
+  }
+
   /** N8: whether it leads this name at this instant. */
   public boolean isLeader(String name, long nowNanos) {
     return hold(name, nowNanos) != null;

@@ -58,6 +58,11 @@ final class Mail {
     }
   }
 
+  boolean hasRelease(String name) {
+    return operations.stream()
+        .anyMatch(each -> each instanceof Operation.Release release && release.name().equals(name));
+  }
+
   /** Whether the leader should hear something soon. */
   boolean hasNews() {
     // What comes behind a full page goes out when that has been applied.

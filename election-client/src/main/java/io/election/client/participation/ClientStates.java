@@ -135,6 +135,29 @@ public final class ClientStates<E> {
     }
   }
 
+  /**
+   * O2: gives a name up without a drain, since it has no work. The election may be entered again.
+   *
+   * @return false if this election was not entered
+   */
+  public boolean withdraw(String name, E election, long now) {
+    catchUp(now);
+    Seat seat = seats.get(name);
+    if (seat == null || !election.equals(seat.entered)) {
+      return false;
+    }
+    seat.entered = null;
+    if (seat.isLedBy(election)) {
+      seat.endLeadership(LossReason.RESIGNED);
+    }
+    // K2: the drain of an earlier election goes on.
+    if (seat.election.equals(election)) {
+      seat.stopping.clear();
+      seat.endDrain();
+    }
+    return true;
+  }
+
   /** Gives the name up if this election leads, and stands again after a rest. */
   public void resign(String name, E election, long now) {
     catchUp(now);

@@ -11,6 +11,11 @@ public interface Leases {
   /** Releases this name if it is held, and stops asking for it. */
   void leave(String name, long nowNanos);
 
+  /** Returns whether no request may still hold or bring this name after it was left. */
+  default boolean hasReleased(String name) {
+    return true;
+  }
+
   /** The length of a lease that was just renewed. */
   long leaseNanos();
 

@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 public enum CampaignChoice {
   AUTO,
   ALWAYS,
-  NEVER;
+  NEVER,
+  ON_DEMAND;
 
   /** Reads the key, and refuses any other value. */
   public static CampaignChoice of(Settings keys) {
@@ -15,8 +16,8 @@ public enum CampaignChoice {
 
   private static CampaignChoice parse(String text) {
     return Stream.of(values())
-        .filter(choice -> choice.name().equalsIgnoreCase(text))
+        .filter(choice -> choice.name().equalsIgnoreCase(text.replace('-', '_')))
         .findAny()
-        .orElseThrow(() -> new IllegalArgumentException("write auto, always or never"));
+        .orElseThrow(() -> new IllegalArgumentException("write auto, always, never or on-demand"));
   }
 }

@@ -1,6 +1,9 @@
 package io.election.engine.loop;
 
 import io.election.api.thread.DaemonThreads;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** What runs the application around a node, as far as the threads of an election concern it. */
 public interface Container {
@@ -30,4 +33,24 @@ public interface Container {
    * @throws IllegalStateException if it must not, with the way out
    */
   default void requireMayWait() {}
+
+  /** Returns whether the calling thread serves many requests in turns, and so must not block. */
+  default boolean isEventLoop() {
+    return false;
+  }
+
+  /** Returns where the calling thread's asynchronous call goes on after a wait. */
+  default Executor callersContext() {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    return work -> {
+      Thread thread = newThread("election-call", work);
+      thread.setContextClassLoader(loader);
+      thread.start();
+    };
+  }
+
+  /** Returns a stage that ends with the calling thread's transaction, if it has one. */
+  default Optional<CompletionStage<Void>> transactionEnd() {
+    return Optional.empty();
+  }
 }

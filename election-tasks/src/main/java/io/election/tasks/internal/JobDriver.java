@@ -282,6 +282,7 @@ public final class JobDriver {
   /** Returns whether the job's replica leads. */
   private boolean enqueue(ScheduledJob job, JobMachine machine, JobMachine.Poll poll) {
     machine.report();
+    machine.reviewNeed();
     if (machine.wantsRead(poll) && !isUnderWay(job, false)) {
       reads.want(job);
     }

@@ -8,6 +8,7 @@ import io.election.api.lease.JobRecord;
 import io.election.tasks.ClaimedRun;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
+import io.election.tasks.NameLock;
 import io.election.tasks.schedule.CronJob;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
@@ -55,6 +56,7 @@ public final class ScheduledJob implements AutoCloseable {
   private final Consumer<JobEvent> listener;
   private final JobLog log;
   private final MethodLock lock;
+  private final Runnable onTurn = this::wakeDriver;
 
   /** The schedules of its method and bean, with itself. */
   private final List<ScheduledJob> siblings;
@@ -240,6 +242,32 @@ public final class ScheduledJob implements AutoCloseable {
     }
     Election deciding = source.get();
     election = deciding;
+    // First, since the store is known once the lock is.
+    NameLock named = lockOnDemand(deciding);
+    bindRecords(deciding);
+    if (named != null && !isClosed) {
+      ask(job -> job.lastingUse(spec))
+          .filter(reason -> named.keepName())
+          .ifPresent(
+              reason ->
+                  set.platform.log(
+                      Level.WARNING,
+                      "the election "
+                          + spec.election()
+                          + " is not held on demand, since job "
+                          + id
+                          + " "
+                          + reason
+                          + "; it has one lasting leader, and is no lock for direct calls",
+                      null));
+    }
+  }
+
+  private @Nullable NameLock lockOnDemand(Election deciding) {
+    return declared.election().isEmpty() ? null : NameLock.onDemand(deciding);
+  }
+
+  private void bindRecords(Election deciding) {
     JobRecords records = timer.hasRecord() ? set.records.apply(deciding).orElse(null) : null;
     if (records == null) {
       return;
@@ -403,6 +431,7 @@ public final class ScheduledJob implements AutoCloseable {
         carryOut(event);
         events.remove(event);
       }
+      machine.updateLock();
       if (drainHold != null && holdNanos() == 0) {
         ended = drainHold;
         drainHold = null;
@@ -417,6 +446,8 @@ public final class ScheduledJob implements AutoCloseable {
     long token = source == null ? JobMachine.NO_ELECTION : CronJob.NO_TOKEN;
     boolean otherLeads = false;
     if (deciding != null && !isClosed) {
+      NameLock named = lockOnDemand(deciding);
+      lock.use(named == null ? null : named.runs(), onTurn);
       Leadership leadership = deciding.leadership().orElse(null);
       if (leadership != null) {
         latest = leadership;

@@ -7,6 +7,7 @@ import io.election.tasks.schedule.JobSchedule.Stated;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ final class FiringPlan {
 
   private Instant unrecorded = Instant.MIN;
   private @Nullable Long unmarkedUntilNanos;
+
+  /** O4: the next firing by this replica's schedule, which another version may have overwritten. */
+  private @Nullable Instant ownNext;
 
   FiringPlan(JobSpec spec, Readiness readiness, JobTime start) {
     this.spec = spec;
@@ -81,6 +85,26 @@ final class FiringPlan {
     return record.schedule().equals(text);
   }
 
+  /** On demand, replicas of two versions lead in turns, so each remembers its own plan. */
+  void remember(@Nullable JobRecord record) {
+    if (record == null || record.paused()) {
+      ownNext = null;
+    } else if (isScheduleOf(record)) {
+      ownNext = record.nextDue();
+    }
+  }
+
+  /** Returns whether the record has another version's plan, and this one's has lost no firing. */
+  boolean isPlannedApart(JobRecord stored, JobRecord planned, JobTime now) {
+    return ownNext != null
+        && !isScheduleOf(stored)
+        && Objects.equals(planned.nextDue(), ownPlan(stored, ownNext, now));
+  }
+
+  private @Nullable Instant ownPlan(JobRecord record, Instant next, JobTime now) {
+    return record.claim() == null ? next : first(record, next, now);
+  }
+
   boolean isWarm(JobTime now) {
     return now.hasPassed(schedule.warmUp(), startNanos);
   }
@@ -111,6 +135,8 @@ final class FiringPlan {
     Instant next = record.nextDue();
     if (record.paused()) {
       return record.withPlan(text, null);
+    } else if (!isScheduleOf(record) && ownNext != null) {
+      next = ownPlan(record, ownNext, now);
     } else if (!isScheduleOf(record)) {
       events.accept(new JobEvent.Rescheduled(record.schedule(), text));
       next = first(record, next != null && next.isBefore(now.wall()) ? next : now.wall(), now);

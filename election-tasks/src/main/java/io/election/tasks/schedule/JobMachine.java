@@ -115,7 +115,7 @@ public final class JobMachine {
     demandedNanos = leads() ? demandedNanos : null;
     unrecorded.observe(token, other, now);
     if (recorded != null) {
-      recorded.observe(token, covered, refusal != null, now);
+      recorded.observe(token, covered, refusal != null || isStopping, now);
       if (token > 0 && token != reservedToken) {
         // J14: this grant has replaced the predecessor's reservation.
         reservedToken = token;
@@ -194,6 +194,7 @@ public final class JobMachine {
   }
 
   private Optional<JobRequest> admit(JobRequest request) {
+    recorded().onDemand.gotThread(now);
     if (unrecordedRuns.isEmpty() && recorded().admits(request)) {
       demandedNanos = now.nanos();
       return Optional.of(request);
@@ -327,8 +328,44 @@ public final class JobMachine {
         && !now.hasPassed(followsTimer() ? FiringPlan.ON_TIME : REPEAT_DEMAND, demandedNanos)) {
       return false;
     }
+    if (isOwed && recorded != null) {
+      recorded.onDemand.demanded(now);
+    }
     demandedNanos = isOwed ? Long.valueOf(now.nanos()) : null;
     return isOwed;
+  }
+
+  // The name on demand
+
+  /** O5: returns why the job needs a lasting leader, as the end of a sentence about it. */
+  public Optional<String> lastingUse(JobSpec spec) {
+    return recorded == null || (leads() && !usesRecord())
+        ? Optional.of("has no job record")
+        : OnDemandPolicy.lastingUse(spec);
+  }
+
+  /** Decides anew whether the job needs its name. To be called at each look of the driver. */
+  public void reviewNeed() {
+    if (method.isOnDemand()) {
+      recorded().reviewNeed();
+    }
+  }
+
+  /** Shows the job's state to the other members of its lock. To be called after any inputs. */
+  public void updateLock() {
+    if (recorded != null) {
+      method.update(recorded, method.isOnDemand() ? need() : RunLock.Need.TURN);
+    }
+  }
+
+  private RunLock.Need need() {
+    if (holdNanos() > 0 && !recorded().isLost()) {
+      return RunLock.Need.NAME;
+    } else if (isClosed || isStopping || (refusal != null && settings.requiresStore())) {
+      return RunLock.Need.NONE;
+    }
+    // J19: only a leader learns whether the refusal concerns its own record.
+    return refusal != null ? RunLock.Need.NAME : recorded().onDemand.need(now);
   }
 
   // Drains and stops
@@ -349,8 +386,9 @@ public final class JobMachine {
     if (recorded != null && recorded.holdsDrains()) {
       return Long.MAX_VALUE;
     }
-    // A transfer needs the lease's reservation for its target, so only a stop skips the wait.
-    long skew = isStopping && isReserved ? 0 : reservedUntilNanos - now.nanos();
+    // A transfer needs the lease's reservation for its target, so it does not skip the wait.
+    long skew =
+        (isStopping || method.isOnDemand()) && isReserved ? 0 : reservedUntilNanos - now.nanos();
     return Math.max(0, Math.max(skew, unrecorded.holdNanos(now)));
   }
 
@@ -386,7 +424,6 @@ public final class JobMachine {
       recorded = new RecordedPolicy(spec, runner, method, this::hear, now);
     }
     recorded.connect(hadOutage);
-    method.remove(recorded);
     method.add(recorded);
     isStopping = false;
     refusal = null;
@@ -530,9 +567,10 @@ public final class JobMachine {
     return Optional.ofNullable(recorded).map(RecordedPolicy::record);
   }
 
-  /** Returns the next due time of a leader; {@link Instant#MAX} if there is none ahead. */
+  /** Returns when this replica may have to act next; {@link Instant#MAX} if nothing is ahead. */
   public Instant nextDue() {
-    return leads() && recorded().nextDue().isAfter(now.wall()) ? recorded().nextDue() : Instant.MAX;
+    Instant next = method.isOnDemand() ? recorded().onDemand.nextLook(now) : recorded().nextDue();
+    return (leads() || method.isOnDemand()) && next.isAfter(now.wall()) ? next : Instant.MAX;
   }
 
   /** Returns whether this replica has seen no renewal of a run for its ttl. */

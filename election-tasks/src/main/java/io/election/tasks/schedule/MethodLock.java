@@ -1,71 +1,99 @@
 package io.election.tasks.schedule;
 
 import io.election.api.lease.JobRecord;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the schedules of one method and bean run one at a time, in the order in which they came to
- * wait (rule J17). Their machines read each other's state, so callers synchronize on this object.
+ * The schedules of one method and bean, which run one at a time (rule J17). Their machines read
+ * each other's state, so callers synchronize on this object.
  */
 public final class MethodLock {
+  private final Map<RecordedPolicy, RunLock.Entrant> jobs = new LinkedHashMap<>();
+  private final RunLock own = new RunLock(() -> {});
+  private RunLock runs = own;
+  private Runnable wake = () -> {};
 
-  private final List<RecordedPolicy> jobs = new ArrayList<>();
+  /**
+   * Chooses the lock of all these schedules.
+   *
+   * @param ofName null unless their name is held on demand
+   * @param onTurn hears when the turn of one of them may have come
+   */
+  public void use(@Nullable RunLock ofName, Runnable onTurn) {
+    RunLock chosen = ofName == null ? own : ofName;
+    if (!chosen.equals(runs)) {
+      runs = chosen;
+      wake = onTurn;
+      List.copyOf(jobs.keySet()).forEach(this::add);
+    }
+  }
 
-  /** Each job that waits, and when it last had to. A job that does not take its turn loses it. */
-  private final Map<RecordedPolicy, Long> queue = new LinkedHashMap<>();
+  boolean isOnDemand() {
+    return !runs.equals(own);
+  }
 
   void add(RecordedPolicy job) {
-    jobs.add(job);
+    remove(job);
+    jobs.put(job, runs.join(wake));
+    update(job, RunLock.Need.NONE);
   }
 
   void remove(RecordedPolicy job) {
+    member(job).ifPresent(RunLock.Entrant::leave);
     jobs.remove(job);
-    queue.remove(job);
+  }
+
+  private Optional<RunLock.Entrant> member(RecordedPolicy job) {
+    return Optional.ofNullable(jobs.get(job));
+  }
+
+  void update(RecordedPolicy job, RunLock.Need need) {
+    RunLock.Entrant member = jobs.get(job);
+    if (member != null) {
+      member.update(job.place(), need, job.readToken());
+    }
   }
 
   boolean isShared() {
-    return jobs.size() > 1;
+    return jobs.size() > 1 || isOnDemand();
   }
 
   /** Until then a predecessor's run may be unknown, or a record that another schedule inherits. */
   boolean isReadUnder(long token) {
-    return !isShared() || jobs.stream().allMatch(job -> job.isReadUnder(token));
+    return !isShared() || runs.isReadUnder(token);
   }
 
   Stream<RecordedPolicy> withScheduleOf(JobRecord record) {
-    return jobs.stream().filter(job -> job.isScheduleOf(record));
+    return jobs.keySet().stream().filter(job -> job.isScheduleOf(record));
   }
 
   boolean isHeldAgainst(RecordedPolicy job) {
-    return isShared()
-        && job.isExclusive()
-        && jobs.stream().anyMatch(other -> !other.equals(job) && other.excludesOthers());
+    return job.isExclusive() && member(job).filter(RunLock.Entrant::isLockedOut).isPresent();
   }
 
   /** Returns whether it is the turn of a job that has a firing. Otherwise the job queues up. */
   boolean admits(RecordedPolicy job, JobTime now) {
-    if (!isShared() || !job.isExclusive()) {
-      return true;
-    }
-    queue.values().removeIf(since -> now.hasPassed(FiringPlan.ON_TIME, since));
-    if (isHeldAgainst(job) || !(queue.isEmpty() || queue.keySet().iterator().next().equals(job))) {
-      queueUp(job, now);
-      return false;
-    }
-    return true;
+    return !job.isExclusive()
+        || member(job).map(member -> member.hasTurn(now.nanos())).orElse(true);
+  }
+
+  /** The same for a job that claims its firing next. */
+  boolean take(RecordedPolicy job, JobTime now) {
+    return !job.isExclusive() || member(job).map(member -> member.take(now.nanos())).orElse(true);
   }
 
   void queueUp(RecordedPolicy job, JobTime now) {
     if (job.isExclusive()) {
-      queue.put(job, now.nanos());
+      member(job).ifPresent(member -> member.queueUp(now.nanos()));
     }
   }
 
   void begun(RecordedPolicy job) {
-    queue.remove(job);
+    member(job).ifPresent(RunLock.Entrant::leaveQueue);
   }
 }

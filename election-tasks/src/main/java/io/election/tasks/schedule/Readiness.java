@@ -7,7 +7,8 @@ import java.util.Deque;
 
 /**
  * Remembers when this replica could have claimed a firing: it led, and the store answered. A firing
- * that waits during such a time only lacks a thread, and so does not age (rules J6, J8).
+ * that waits during such a time only lacks a thread, and so does not age (rules J6, J8). On demand,
+ * a replica that may ask for the name counts as leading.
  */
 final class Readiness {
 
@@ -19,13 +20,25 @@ final class Readiness {
   private final Deque<Period> periods = new ArrayDeque<>();
   private boolean wasReady;
   private long leadsSinceNanos;
+  private long readySinceNanos;
 
   Readiness(JobTime start) {
     leadsSinceNanos = start.nanos();
+    readySinceNanos = start.nanos();
   }
 
   void leadershipChanged(JobTime now) {
+    granted(now);
+    interrupted(now);
+  }
+
+  /** On demand, a grant only makes the known record old. */
+  void granted(JobTime now) {
     leadsSinceNanos = now.nanos();
+  }
+
+  void interrupted(JobTime now) {
+    readySinceNanos = now.nanos();
     wasReady = false;
   }
 
@@ -48,7 +61,7 @@ final class Readiness {
   }
 
   boolean hasLedSince(Instant due, JobTime now) {
-    return !now.wallAt(leadsSinceNanos).isAfter(due);
+    return !now.wallAt(readySinceNanos).isAfter(due);
   }
 
   /** Returns for how much of the time since a firing was due this replica was not ready. */

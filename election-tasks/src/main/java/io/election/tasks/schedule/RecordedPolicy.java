@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordedPolicy {
 
+  final OnDemandPolicy onDemand;
   private final JobSpec spec;
   private final JobRunner runner;
   private final MethodLock method;
@@ -68,20 +69,36 @@ final class RecordedPolicy {
     this.overdue = new OverdueCheck(spec, runner, view, plan, start);
     this.drafts = new RecordDrafts(spec, runner, view, plan, retries, inheritance, method);
     this.fencing = new Fencing(runner, start);
+    this.onDemand = new OnDemandPolicy(this, drafts);
   }
 
   void observe(long ownToken, long covered, boolean isRefused, JobTime time) {
+    if (method.isOnDemand() && time.hasPassed(runner.ttl(), now.nanos())) {
+      // The process was frozen.
+      readiness.interrupted(time);
+    }
     now = time;
     coveredToken = covered;
     if (ownToken != token) {
       token = ownToken;
-      readiness.leadershipChanged(now);
+      if (!method.isOnDemand()) {
+        readiness.leadershipChanged(now);
+      } else if (leads()) {
+        readiness.granted(now);
+      }
     }
     boolean restsInterval =
         !plan.isWarm(now)
             || ((view.isPaused() || runOfOther() != null) && !spec.schedule().isShared());
+    // J8: the wait for the name moves a fixed rate, and does not age a cron firing.
+    boolean mayAsk = method.isOnDemand() && spec.schedule().isShared();
     readiness.observe(
-        leads() && !isRefused && !view.isFailing() && view.damage() == null && !restsInterval, now);
+        (leads() || mayAsk)
+            && !isRefused
+            && !view.isFailing()
+            && view.damage() == null
+            && !restsInterval,
+        now);
     // J5: a drain does not refuse a firing whose claim was sent.
     boolean mayClaim = leads() || state instanceof Claiming;
     if (waiting != null
@@ -90,17 +107,17 @@ final class RecordedPolicy {
     }
   }
 
-  private boolean leads() {
+  boolean leads() {
     return token != CronJob.NO_TOKEN;
   }
 
-  private boolean isCurrent() {
+  boolean isCurrent() {
     return view.isConfirmedSince(readiness.leadsSinceNanos());
   }
 
-  /** Returns whether the store has answered a call that was sent in this leadership. */
-  boolean isReadUnder(long leadership) {
-    return readToken == leadership;
+  /** Returns the latest leadership in which the store has answered a call. */
+  long readToken() {
+    return readToken;
   }
 
   @Nullable JobRecord record() {
@@ -135,11 +152,23 @@ final class RecordedPolicy {
     return !spec.mayOverlap();
   }
 
-  boolean excludesOthers() {
-    return isExclusive() && (state instanceof Claiming || isRunning() || runOfOther() != null);
+  /** Returns where a run excludes the other members of its lock. */
+  RunLock.Place place() {
+    if (isExclusive() && (state instanceof Claiming || isRunning())) {
+      return RunLock.Place.HERE;
+    }
+    return isExclusive() && runOfOther() != null ? RunLock.Place.ELSEWHERE : RunLock.Place.NOWHERE;
   }
 
-  private JobRecord.@Nullable Run runOfOther() {
+  boolean isLost() {
+    return state instanceof Lost;
+  }
+
+  void reviewNeed() {
+    onDemand.review(state, now);
+  }
+
+  JobRecord.@Nullable Run runOfOther() {
     JobRecord record = view.record();
     return record == null || (state instanceof Leased leased && leased.lease().isIn(record))
         ? null
@@ -155,12 +184,20 @@ final class RecordedPolicy {
   }
 
   private @Nullable String obstacle() {
+    String other =
+        method.isOnDemand() ? "other work of its name" : "another schedule of its method";
     if (leads() && isCurrent() && awaitsSibling()) {
-      return "the record of another schedule of its method cannot be read or created";
+      return "the record of " + other + " cannot be read or created";
+    } else if (method.isHeldAgainst(this)) {
+      return "a run of " + other + " has not ended";
+    } else if (method.isOnDemand()
+        && isCurrent()
+        && !isBusy()
+        && runOfOther() == null
+        && unfenced() == null) {
+      return "another replica holds its name, or none has a free scheduler thread";
     }
-    return method.isHeldAgainst(this)
-        ? "a run of another schedule of its method has not ended"
-        : unfenced() == null ? null : fencing.failure();
+    return unfenced() == null ? null : fencing.failure();
   }
 
   /** The job was not late while it ran without a store. */
@@ -329,7 +366,9 @@ final class RecordedPolicy {
 
   boolean wantsRead(JobMachine.Poll poll) {
     JobRecord.Run other = runOfOther();
-    if (!isCurrent() || (leads() && other != null && view.mayHaveExpired(other, now))) {
+    boolean mayAbandon =
+        other != null && (leads() || method.isOnDemand()) && view.mayHaveExpired(other, now);
+    if (!isCurrent() || mayAbandon || onDemand.wantsRead(now)) {
       return view.mayAsk(now);
     }
     // A runner learns of a change from its renewal, and a read that lags must not mislead it.
@@ -378,7 +417,7 @@ final class RecordedPolicy {
   }
 
   /** X4: returns the claim of a run that is or will be abandoned, until its fence is raised. */
-  private @Nullable Claim unfenced() {
+  @Nullable Claim unfenced() {
     JobRecord record = view.record();
     if (record == null
         || (state instanceof Leased && runOfOther() == null)
@@ -415,7 +454,7 @@ final class RecordedPolicy {
     Instant due = request == null ? null : drafts.due(state, record, request, now);
     if (request == null || due == null) {
       refuse();
-    } else if (method.admits(this, now)) {
+    } else if (method.take(this, now)) {
       Claiming claiming = drafts.claim(state, record, due, request, token, now);
       state = claiming;
       return claiming.write().record();
@@ -561,8 +600,8 @@ final class RecordedPolicy {
   /** Compares this replica's state with the record. */
   private void reconcile() {
     JobRecord record = view.record();
+    plan.remember(method.isOnDemand() ? record : null);
     if (record != null) {
-
       retries.see(record, now);
       if (record.run() == null && plan.isScheduleOf(record)) {
         plan.settle(FiringPlan.lastDue(record), now);

@@ -20,6 +20,7 @@ import io.election.framework.calls.NameTemplate;
 import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
+import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
@@ -321,7 +322,16 @@ final class CdiApplication {
       if (found.usesDefault()) {
         Candidacy.use(election(""));
       }
-      found.names().keySet().forEach(this::publishEvents);
+      for (String written : found.names().keySet()) {
+        if (found.isLasting(written)
+            && !written.isEmpty()
+            && !found.hasOwn(written)
+            && !found.hasOwn(Elections.class)
+            && runtime().campaign() == CampaignChoice.ON_DEMAND) {
+          runtime().elections().election(expanded(written));
+        }
+        publishEvents(written);
+      }
       uses.values().forEach(ofClass -> ofClass.forEach(this::guard));
       jobs().start();
       application.start();

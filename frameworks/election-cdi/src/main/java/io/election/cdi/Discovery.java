@@ -49,6 +49,9 @@ final class Discovery {
   /** The names of elections as they are written, each with a place where it stands. */
   private final Map<String, String> names = new TreeMap<>();
 
+  /** The names that are injected or observed, and so need a lasting leader. */
+  private final Set<String> lastingNames = new TreeSet<>();
+
   private final Set<Type> ownDefaults = new HashSet<>();
   private final Set<String> ownNames = new HashSet<>();
   private boolean usesDefault;
@@ -103,7 +106,16 @@ final class Discovery {
     String member = point.getMember().getName();
     String place = point.getMember().getDeclaringClass().getName() + "." + member;
     nameAmong(point.getQualifiers())
-        .ifPresent(name -> names.putIfAbsent(name.isEmpty() ? member : name, place));
+        .ifPresent(name -> addLasting(name.isEmpty() ? member : name, place));
+  }
+
+  private void addLasting(String name, String place) {
+    names.putIfAbsent(name, place);
+    lastingNames.add(name);
+  }
+
+  synchronized boolean isLasting(String name) {
+    return lastingNames.contains(name);
   }
 
   synchronized void addComponent(AnnotatedType<?> type, BeanManager beans) {
@@ -133,7 +145,7 @@ final class Discovery {
         filtersEvents ? Election.class : observer.getObservedType(),
         observer.getObservedQualifiers());
     nameAmong(observer.getObservedQualifiers())
-        .ifPresent(name -> names.putIfAbsent(name, observer.getBeanClass().getName()));
+        .ifPresent(name -> addLasting(name, observer.getBeanClass().getName()));
   }
 
   private static Optional<String> nameAmong(Set<Annotation> qualifiers) {

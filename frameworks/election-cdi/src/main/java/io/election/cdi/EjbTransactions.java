@@ -1,10 +1,8 @@
 package io.election.cdi;
 
-import jakarta.transaction.RollbackException;
-import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
+import io.election.framework.fence.JtaTransactionEnd;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -16,34 +14,10 @@ final class EjbTransactions {
   private EjbTransactions() {}
 
   /** Returns the end of the thread's transaction, if it has one. A rollback makes it fail. */
-  static CompletionStage<Void> completion() {
-    CompletableFuture<Void> end = new CompletableFuture<>();
-    try {
-      OptionalApis.lookUp(
-              "java:comp/TransactionSynchronizationRegistry",
-              TransactionSynchronizationRegistry.class)
-          .filter(registry -> registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION)
-          .ifPresentOrElse(
-              registry -> registry.registerInterposedSynchronization(new Ending(end)),
-              () -> end.complete(null));
-    } catch (IllegalStateException timedOut) {
-      end.completeExceptionally(timedOut);
-    }
-    return end;
-  }
-
-  private record Ending(CompletableFuture<Void> end) implements Synchronization {
-
-    @Override
-    public void beforeCompletion() {}
-
-    @Override
-    public void afterCompletion(int status) {
-      if (status == Status.STATUS_COMMITTED) {
-        end.complete(null);
-      } else {
-        end.completeExceptionally(new RollbackException("the transaction was rolled back"));
-      }
-    }
+  static Optional<CompletionStage<Void>> completion() {
+    return OptionalApis.lookUp(
+            "java:comp/TransactionSynchronizationRegistry",
+            TransactionSynchronizationRegistry.class)
+        .flatMap(JtaTransactionEnd::in);
   }
 }

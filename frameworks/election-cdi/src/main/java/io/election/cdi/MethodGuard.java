@@ -93,7 +93,7 @@ final class MethodGuard {
   }
 
   private @Nullable Object callDirectly(InvocationContext context) throws Exception {
-    if (isEjb) {
+    if (isEjb && !method.isOnDemand()) {
       CompletionStage<Void> transaction = transaction();
       GuardedCall hold = GuardedCall.begin(election, method.description());
       transaction.whenComplete((committed, failure) -> hold.end());
@@ -146,7 +146,7 @@ final class MethodGuard {
 
   private static CompletionStage<Void> transaction() {
     return OptionalApis.TRANSACTIONS
-        ? EjbTransactions.completion()
+        ? EjbTransactions.completion().orElseGet(() -> CompletableFuture.completedStage(null))
         : CompletableFuture.completedStage(null);
   }
 }

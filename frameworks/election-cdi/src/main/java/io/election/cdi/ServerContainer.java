@@ -7,6 +7,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -107,5 +108,10 @@ final class ServerContainer implements Container {
       throw new IllegalStateException(
           "awaitLeadership would wait in vain: the application campaigns only after its observers of Startup; use whenLeader() or runAsLeader()");
     }
+  }
+
+  @Override
+  public Optional<CompletionStage<Void>> transactionEnd() {
+    return OptionalApis.TRANSACTIONS ? EjbTransactions.completion() : Optional.empty();
   }
 }

@@ -88,13 +88,14 @@ public final class ElectionRuntime {
     CampaignChoice written = CampaignChoice.of(openings.settings());
     // A test has no other replica, and often calls its jobs with scheduling off.
     this.campaign =
-        builder.isInProcess && written == CampaignChoice.AUTO ? CampaignChoice.ALWAYS : written;
+        builder.isInProcess && written != CampaignChoice.NEVER ? CampaignChoice.ALWAYS : written;
     this.isMember = mode == Mode.MEMBER;
     this.healthCheck =
         builder.isInProcess
             ? Optional.empty()
             : HealthObstacle.check(openings.settings(), builder.healthCheck, isMember);
     elections.staysOut = campaign == CampaignChoice.NEVER;
+    elections.isOnDemand = written == CampaignChoice.ON_DEMAND;
     // Named elections need a leader among the members, whether it has work or not.
     if (isMember || campaign == CampaignChoice.ALWAYS) {
       election.candidacy.begin();

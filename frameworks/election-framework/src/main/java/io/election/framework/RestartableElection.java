@@ -10,6 +10,7 @@ import io.election.api.Registration;
 import io.election.api.internal.GivesWay;
 import io.election.engine.loop.Container;
 import io.election.tasks.LeaderCalls;
+import io.election.tasks.NameLock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -101,6 +102,11 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   public @Nullable LeaderCalls leaderCalls() {
     Election election = real;
     return election == null ? null : LeaderCalls.of(election);
+  }
+
+  @Override
+  public @Nullable NameLock nameLock() {
+    return real instanceof LeaderCalls.Awaited ours ? ours.nameLock() : null;
   }
 
   @Override

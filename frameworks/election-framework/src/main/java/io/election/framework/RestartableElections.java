@@ -2,6 +2,7 @@ package io.election.framework;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.NotLeaderException;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.ReenterableElections;
@@ -14,11 +15,13 @@ import io.election.tasks.internal.SingleFiring;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,6 +36,9 @@ class RestartableElections implements Elections, ReenterableElections {
   /** Whether names are only watched, and no group is joined. */
   volatile boolean staysOut;
 
+  /** Whether the names of annotations are held on demand. */
+  volatile boolean isOnDemand;
+
   /** Runs after a name or a group was entered or left. */
   volatile Runnable onChange = () -> {};
 
@@ -40,6 +46,7 @@ class RestartableElections implements Elections, ReenterableElections {
 
   // Guarded by this.
   private final Map<String, RestartableElection> entered = new LinkedHashMap<>();
+  private final Set<String> demanded = new HashSet<>();
   private final Map<String, RestartableElection> pinned = new HashMap<>();
   private final Map<String, List<Consumer<Election>>> followers = new HashMap<>();
   private final Map<String, RestartablePartitions> groups = new LinkedHashMap<>();
@@ -66,6 +73,9 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   private Election enter(Elections started, String name) {
+    if (demanded.contains(name)) {
+      return ((WatchableElections) started).leaseControl().onDemand(name);
+    }
     return staysOut ? ((WatchableElections) started).watch(name) : started.election(name);
   }
 
@@ -78,6 +88,20 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized RestartableElection election(String name) {
+    if (demanded.remove(name) && real != null) {
+      real.get().election(name);
+    }
+    return open(name);
+  }
+
+  private RestartableElection declare(String name) {
+    if (isOnDemand && !entered.containsKey(name)) {
+      demanded.add(name);
+    }
+    return open(name);
+  }
+
+  private RestartableElection open(String name) {
     RestartableElection election = entered.get(ElectionName.check(name));
     if (election == null) {
       election = pinned.getOrDefault(name, new RestartableElection(container));
@@ -120,13 +144,13 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized void follow(String name, Consumer<Election> follower) {
-    follower.accept(Objects.requireNonNullElseGet(pinned.get(name), () -> election(name)));
+    follower.accept(Objects.requireNonNullElseGet(pinned.get(name), () -> declare(name)));
     followers.computeIfAbsent(name, first -> new ArrayList<>()).add(follower);
   }
 
   @Override
   public synchronized Election pin(String name) {
-    RestartableElection election = election(name);
+    RestartableElection election = declare(name);
     pinned.put(name, election);
     return election;
   }
@@ -152,6 +176,25 @@ class RestartableElections implements Elections, ReenterableElections {
     }
     return jobs.map(driver -> SingleFiring.run(driver, id, due, task))
         .orElseGet(() -> Elections.super.runOnce(id, due, task));
+  }
+
+  @Override
+  public boolean runExclusively(String name, Runnable task) {
+    Elections started;
+    synchronized (this) {
+      if (real == null && !hasStopped) {
+        throw new IllegalStateException(
+            "runExclusively works only after the application has started");
+      } else if (real == null || staysOut) {
+        throw new NotLeaderException(
+            "the exclusive task of "
+                + name
+                + " does not run: "
+                + (staysOut ? "election.campaign=never" : "this replica is stopping"));
+      }
+      started = real.get();
+    }
+    return started.runExclusively(name, task);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.election.api.Leadership;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.tasks.NameLock;
 import io.election.tasks.schedule.JobRunner;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,11 +51,15 @@ final class StoredMark {
   /** Notes the present leader. It never blocks, and any thread may call it. */
   synchronized void observe(Election election) {
     Optional<Long> own = election.leadership().map(Leadership::term);
-    long token = own.or(() -> election.leader().map(Leader::term)).orElse(0L);
+    NameLock onDemand = NameLock.onDemand(election);
+    boolean follows = onDemand == null || onDemand.runs().needsName();
+    long token =
+        own.or(() -> follows ? election.leader().map(Leader::term) : Optional.empty()).orElse(0L);
     if (token == latest.token()) {
       latest = new Seen(token, latest.isOwn() || own.isPresent(), latest.sinceNanos());
-    } else if (token > latest.token() || own.isPresent()) {
-      if (!latest.isOwn()) {
+    } else if (token > latest.token() || own.isPresent() || onDemand != null) {
+      // On demand, a short leadership that claims nothing leaves no mark either.
+      if (!latest.isOwn() && (onDemand == null || latest.token() == unmarkedToken)) {
         ended = new Ended(latest.token(), clock.getAsLong());
       }
       latest = new Seen(token, own.isPresent(), clock.getAsLong());
@@ -72,7 +77,7 @@ final class StoredMark {
       present = latest;
       before = ended;
     }
-    if (present.token() != markedToken) {
+    if (present.token() != markedToken && present.token() != 0) {
       JobStore.Found found =
           store.read(List.of(id)).get(id) instanceof JobStore.Found valid ? valid : null;
       JobRecord.Claim mark = found == null ? null : found.record().claim();

@@ -1,20 +1,30 @@
 package io.election.quarkus;
 
 import io.election.engine.loop.Container;
+import io.election.quarkus.internal.ExtensionSupport;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
 import io.quarkus.runtime.BlockingOperationControl;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Gives what an application does for an election the request context that its beans expect. */
 @Singleton
 class ApplicationContainer implements Container {
 
+  private final Instance<ExtensionSupport> extension;
   private volatile @Nullable Thread starting;
+
+  ApplicationContainer(Instance<ExtensionSupport> extension) {
+    this.extension = extension;
+  }
 
   @Override
   public void run(Runnable work) {
@@ -49,5 +59,22 @@ class ApplicationContainer implements Container {
       throw new IllegalStateException(
           "awaitLeadership would block an event loop; use whenLeader(), or put @Blocking on the method that calls it");
     }
+  }
+
+  @Override
+  public boolean isEventLoop() {
+    return !BlockingOperationControl.isBlockingAllowed();
+  }
+
+  // Only an application with the extension has names, and so calls these.
+
+  @Override
+  public Executor callersContext() {
+    return extension.get().callersContext();
+  }
+
+  @Override
+  public Optional<CompletionStage<Void>> transactionEnd() {
+    return extension.get().transactionEnd();
   }
 }

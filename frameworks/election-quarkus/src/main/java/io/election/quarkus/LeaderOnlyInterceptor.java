@@ -2,6 +2,7 @@ package io.election.quarkus;
 
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.SubscribedCall;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.GuardedCall;
 import io.smallrye.mutiny.Context;
@@ -57,8 +58,22 @@ class LeaderOnlyInterceptor {
   private Uni<?> whenSubscribed(InvocationContext context, Context shared) throws Exception {
     LeaderOnlyMethod method = method(context);
     GuardedCall run = shared.<Optional<GuardedCall>>getOrElse(RUN, Optional::empty).orElse(null);
-    GuardedCall call = run == null ? method.begin() : run.include(method::begin);
-    if (run == null && call.leads()) {
+    SubscribedCall pending = new SubscribedCall(method, run);
+    return Uni.createFrom()
+        .completionStage(pending.answer())
+        .onItem()
+        .transformToUni(
+            call ->
+                pending.take()
+                    ? follow(context, method, call, shared)
+                    : Uni.createFrom().nullItem())
+        .onCancellation()
+        .invoke(pending::cancel);
+  }
+
+  private static Uni<?> follow(
+      InvocationContext context, LeaderOnlyMethod method, GuardedCall call, Context shared) {
+    if (!shared.contains(RUN) && call.leads()) {
       shared.put(RUN, Optional.of(call));
       call.onEnd(() -> shared.delete(RUN));
     }

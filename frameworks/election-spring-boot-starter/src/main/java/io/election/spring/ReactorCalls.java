@@ -1,6 +1,7 @@
 package io.election.spring;
 
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.calls.SubscribedCall;
 import io.election.tasks.GuardedCall;
 import java.time.Duration;
 import java.util.Objects;
@@ -43,11 +44,19 @@ final class ReactorCalls {
       Callable<@Nullable Object> body) {
     return Flux.deferContextual(
         context -> {
-          GuardedCall call = begin(guard, context);
-          return follow(begun(guard, call, body), isMono, call, drainTimeout)
-              .contextWrite(
-                  inner ->
-                      inner.hasKey(GuardedCall.class) ? inner : inner.put(GuardedCall.class, call));
+          SubscribedCall pending = begin(guard, context);
+          return Mono.fromFuture(pending.answer())
+              .flatMapMany(
+                  call ->
+                      !pending.take()
+                          ? Flux.empty()
+                          : follow(begun(guard, call, body), isMono, call, drainTimeout)
+                              .contextWrite(
+                                  inner ->
+                                      inner.hasKey(GuardedCall.class)
+                                          ? inner
+                                          : inner.put(GuardedCall.class, call)))
+              .doOnCancel(pending::cancel);
         });
   }
 
@@ -77,11 +86,9 @@ final class ReactorCalls {
   /**
    * J13: a guarded publisher inside a call is a part of it, on whatever thread it is subscribed.
    */
-  private static GuardedCall begin(LeaderOnlyMethod guard, ContextView context) {
+  private static SubscribedCall begin(LeaderOnlyMethod guard, ContextView context) {
     try {
-      return context.hasKey(GuardedCall.class)
-          ? context.get(GuardedCall.class).include(guard::begin)
-          : guard.begin();
+      return new SubscribedCall(guard, context.getOrDefault(GuardedCall.class, null));
     } catch (Exception failure) {
       throw Exceptions.propagate(failure);
     }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -118,6 +119,14 @@ final class RuntimeHolder implements AutoCloseable {
   }
 
   private final class SpringContainer implements Container {
+    private final boolean hasTransactions =
+        ClassUtils.isPresent(
+            "org.springframework.transaction.TransactionManager", getClass().getClassLoader());
+
+    @Override
+    public Optional<CompletionStage<Void>> transactionEnd() {
+      return hasTransactions ? SpringTransactionEnd.ofThisThread() : Optional.empty();
+    }
 
     @Override
     public void run(Runnable work) {

@@ -37,12 +37,17 @@ final class JobContender implements AutoCloseable {
   }
 
   static String module(String name) {
-    return name.replace("-retries", "");
+    return name.replaceFirst("-retries|-on-demand", "");
   }
 
   void startMissingReplicas() {
     while (replicas.alive().size() < 2) {
-      replicas.start(jar, "retries=" + name.endsWith("-retries"));
+      boolean isOnDemand = name.endsWith("-on-demand");
+      replicas.start(
+          jar,
+          "retries=" + name.endsWith("-retries"),
+          "named=" + isOnDemand,
+          "election.campaign=" + (isOnDemand ? "on-demand" : "auto"));
     }
   }
 

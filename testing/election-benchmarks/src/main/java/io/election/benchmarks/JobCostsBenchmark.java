@@ -35,7 +35,8 @@ final class JobCostsBenchmark {
       Markdown.table("measure | result");
       countWrites(jar);
       for (int jobs : idleJobs) {
-        countIdleStatements(jar, jobs);
+        countIdleStatements(jar, jobs, "auto");
+        countIdleStatements(jar, jobs, "on-demand");
       }
     } finally {
       LocalHost.delete(directory);
@@ -62,9 +63,15 @@ final class JobCostsBenchmark {
     return replicas.database().primary().log().stream().filter(WRITE.asPredicate()).count();
   }
 
-  private void countIdleStatements(Path jar, int jobs) throws Exception {
-    try (JobReplicas replicas = new JobReplicas(Path.of("target", "jobs", "idle-" + jobs))) {
-      String[] keys = {"cron=@yearly", "jobs=" + jobs};
+  private void countIdleStatements(Path jar, int jobs, String campaign) throws Exception {
+    try (JobReplicas replicas =
+        new JobReplicas(Path.of("target", "jobs", campaign + "-idle-" + jobs))) {
+      String[] keys = {
+        "cron=@yearly",
+        "jobs=" + jobs,
+        "named=" + !campaign.equals("auto"),
+        "election.campaign=" + campaign
+      };
       replicas.start(jar, keys);
       replicas.start(jar, keys);
       Server.Database database = replicas.database();
@@ -79,8 +86,8 @@ final class JobCostsBenchmark {
       long began = System.nanoTime();
       SECONDS.sleep(watchedSeconds);
       Markdown.row(
-          "statements a second, idle jobs: %d | %.1f",
-          jobs, (database.requests() - before) * 1000.0 / Samples.millisSince(began));
+          "statements a second, %s, idle jobs: %d | %.1f",
+          campaign, jobs, (database.requests() - before) * 1000.0 / Samples.millisSince(began));
     }
   }
 }

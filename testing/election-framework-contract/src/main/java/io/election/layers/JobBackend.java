@@ -46,6 +46,12 @@ public class JobBackend implements LeaseBackendFactory {
     return !leases.read(List.of(name)).isEmpty();
   }
 
+  /** Returns whether a lease has a holder. */
+  public boolean isHeld(String name) {
+    return leases.read(List.of(name)).values().stream()
+        .anyMatch(lease -> lease.record().holder() != null);
+  }
+
   /** Returns a record, and waits until a leader has created it. */
   public JobRecord record(String id) {
     return found(id).record();

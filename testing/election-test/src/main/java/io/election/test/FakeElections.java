@@ -5,6 +5,7 @@ import io.election.api.Elections;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.ReenterableElections;
+import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import java.time.Instant;
 import java.util.HashMap;
@@ -14,6 +15,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +37,7 @@ public class FakeElections implements Elections, ReenterableElections {
   private final Map<String, FakeElection> pinned = new ConcurrentHashMap<>();
   private final Map<String, List<Consumer<Election>>> followers = new ConcurrentHashMap<>();
   private final Map<String, FakeRun> latestRuns = new HashMap<>();
+  private final Map<String, Lock> locks = new ConcurrentHashMap<>();
   private final Set<String> runningJobs = ConcurrentHashMap.newKeySet();
   private final Map<String, FakePartitions> groups = new ConcurrentHashMap<>();
   private final List<Consumer<? super Partitions>> observers = new CopyOnWriteArrayList<>();
@@ -118,6 +122,26 @@ public class FakeElections implements Elections, ReenterableElections {
     } finally {
       run.loseLease();
       runningJobs.remove(id);
+    }
+  }
+
+  /**
+   * Runs the task in a {@link FakeRun}, unless another thread runs one of this name, or the test
+   * has made another node the leader of its {@linkplain #election election}.
+   */
+  @Override
+  public boolean runExclusively(String name, Runnable task) {
+    FakeElection entered = elections.get(ElectionName.check(name));
+    Lock lock = locks.computeIfAbsent(name, first -> new ReentrantLock());
+    if ((entered != null && !entered.isLeader() && entered.leader().isPresent())
+        || !lock.tryLock()) {
+      return false;
+    }
+    try {
+      new FakeRun(name, Instant.now()).run(task);
+      return true;
+    } finally {
+      lock.unlock();
     }
   }
 

@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.LossReason;
+import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
@@ -11,6 +12,7 @@ import io.election.api.named.Numbered;
 import io.election.client.lease.LeaseSession;
 import io.election.client.lease.LeaseSession.Answer;
 import io.election.client.lease.LeaseSession.Call;
+import io.election.client.lease.RecordBackend;
 import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
@@ -111,11 +113,22 @@ public final class BackendKeeper extends LeaseKeeper {
   }
 
   @Override
+  LeaderMarks marks() {
+    return backend instanceof LeaderMarks marking ? marking : LeaderMarks.NONE;
+  }
+
+  @Override
+  String seenVersion(String name) {
+    return backend instanceof RecordBackend records ? records.seenVersion(name) : "";
+  }
+
+  @Override
   Level levelOfLeaderships() {
     return Level.INFO;
   }
 
   /** The current cause for which any name is not acquired, renewed or released. For any thread. */
+  @Override
   public Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }

@@ -1,5 +1,6 @@
 package io.election.client.internal.elections;
 
+import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.Partitions;
 import io.election.api.Registration;
@@ -15,6 +16,7 @@ import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
 import io.election.tasks.ApplicationThreads;
 import io.election.tasks.ApplicationWork;
+import io.election.tasks.ExclusiveCalls;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
@@ -44,6 +46,7 @@ public final class ClientElections implements LeaseControl {
   private final LeaseKeeper keeper;
   private final ApplicationThreads threads;
   private final Duration drainTimeout;
+  private final Container container;
   private final AtomicBoolean isClosing = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -51,6 +54,7 @@ public final class ClientElections implements LeaseControl {
       Client client, LeaseKeeper keeper, Duration drainTimeout, Container container) {
     this.drainTimeout = drainTimeout;
     this.client = client;
+    this.container = container;
     this.keeper = keeper;
     this.threads =
         new ApplicationThreads(
@@ -78,6 +82,25 @@ public final class ClientElections implements LeaseControl {
   public LeasedElection watch(String name) {
     return keeper.watch(
         ElectionName.check(name), () -> new LeasedElection(name, client, keeper, threads));
+  }
+
+  @Override
+  public Election onDemand(String name) {
+    lookalikes.check(ElectionName.check(name));
+    keeper.pollsWatched = false;
+    return demand(name).election;
+  }
+
+  /** See {@link io.election.api.Elections#runExclusively}. */
+  public boolean runExclusively(String name, Runnable task) {
+    try (DemandedNames.Demanded demanded = demand(ElectionName.check(name))) {
+      return ExclusiveCalls.run(demanded.election, "the exclusive task of " + name, task);
+    }
+  }
+
+  private DemandedNames.Demanded demand(String name) {
+    return keeper.demanded.open(
+        name, () -> new LeasedElection(name, client, keeper, threads), container);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.LossReason;
+import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.Client;
@@ -14,6 +15,7 @@ import io.election.client.participation.ClientStates;
 import io.election.client.participation.Leases;
 import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
+import io.election.tasks.NameCampaign;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -60,6 +62,8 @@ abstract class LeaseKeeper {
 
   final PartitionGroups partitions = new PartitionGroups(this);
 
+  final DemandedNames demanded;
+
   private final Client client;
 
   /** The lock of the session, here and in subclasses. */
@@ -78,6 +82,10 @@ abstract class LeaseKeeper {
   private final Thread thread;
   private volatile Consumer<? super String> troubleListener = cause -> {};
   private volatile boolean closed;
+  private volatile boolean isClosing;
+
+  /** A replica that campaigns on demand does not poll the elections that it only shows. */
+  volatile boolean pollsWatched = true;
 
   /** The requests whose outcomes are neither in the news nor lost. */
   private final AtomicInteger openRequests = new AtomicInteger();
@@ -98,6 +106,7 @@ abstract class LeaseKeeper {
   LeaseKeeper(
       Leases session, Duration drainTimeout, Client client, LongSupplier clock, Executor asking) {
     this.session = session;
+    this.demanded = new DemandedNames(this, session);
     this.participation =
         new ClientStates<>(
             session, drainTimeout, LeasedElection::hasOwnTask, LeasedElection::obstacle);
@@ -127,6 +136,19 @@ abstract class LeaseKeeper {
 
   /** How often the server is meant to be asked for changes; 0 if it does not say. */
   abstract long pollNanos();
+
+  /** Returns why requests fail at present. */
+  abstract Optional<String> trouble();
+
+  /** Returns the marks that the leases carry. */
+  LeaderMarks marks() {
+    return LeaderMarks.NONE;
+  }
+
+  /** Returns a text that changes when a lookup has seen a renewal, if the server shows those. */
+  String seenVersion(String name) {
+    return "";
+  }
 
   // What is done for leases. On the keeper's thread.
 
@@ -249,20 +271,64 @@ abstract class LeaseKeeper {
   /** See {@link ClientStates#enter}. */
   final LeasedElection enter(String name, Supplier<LeasedElection> fresh) {
     synchronized (session) {
-      return participation.enter(
-          name,
-          () -> {
-            LockSupport.unpark(thread);
-            LeasedElection election = Objects.requireNonNullElseGet(watched.remove(name), fresh);
-            election.leaderCalls().entered();
-            return election;
-          },
-          clock.getAsLong());
+      LeasedElection entered =
+          participation.enter(
+              name,
+              () -> {
+                LockSupport.unpark(thread);
+                LeasedElection election =
+                    Objects.requireNonNullElseGet(watched.remove(name), fresh);
+                election.leaderCalls().entered();
+                return election;
+              },
+              clock.getAsLong());
+      entered.isEntered = true;
+      return entered;
     }
   }
 
   /** Returns the election of a name, and does not enter it. */
   final LeasedElection watch(String name, Supplier<LeasedElection> fresh) {
+    synchronized (session) {
+      LeasedElection election = find(name, fresh);
+      election.isWatched = true;
+      return election;
+    }
+  }
+
+  /** See {@link NameCampaign#ask}. */
+  final void ask(LeasedElection election, boolean isNeeded) {
+    String name = election.name();
+    step(
+        now -> {
+          if (isNeeded && !isClosing && watched.remove(name, election)) {
+            election.forgetOther();
+            participation.enter(name, () -> election, now);
+          } else if (!isNeeded
+              && !election.isEntered
+              && participation.withdraw(name, election, now)) {
+            watched.put(name, election);
+          }
+        });
+  }
+
+  /** Ends an election that is neither entered nor watched. The caller holds the session's lock. */
+  final void forget(LeasedElection election) {
+    if (!election.isWatched && watched.remove(election.name(), election)) {
+      marks().forget(election.name());
+      execute(election::end);
+    }
+  }
+
+  final boolean isClosing() {
+    return isClosing;
+  }
+
+  final void wake() {
+    LockSupport.unpark(thread);
+  }
+
+  final LeasedElection find(String name, Supplier<LeasedElection> fresh) {
     synchronized (session) {
       return participation.elections().stream()
           .filter(entered -> entered.name().equals(name))
@@ -296,6 +362,7 @@ abstract class LeaseKeeper {
    * @return completes when no lease is kept for any work
    */
   final CompletableFuture<Void> drain() {
+    isClosing = true;
     step(participation::close);
     return drained;
   }
@@ -353,7 +420,18 @@ abstract class LeaseKeeper {
   }
 
   private void findLeader(LeasedElection election) {
+    long askedNanos = clock.getAsLong();
     Optional<Leader> leader = leaderOf(election.name());
+    DemandedNames.Demanded name = election.demanded;
+    if (name != null) {
+      name.seen =
+          leader
+              .map(
+                  holder ->
+                      new NameCampaign.SeenHolder(
+                          holder, seenVersion(election.name()), askedNanos, clock.getAsLong()))
+              .orElse(null);
+    }
     leader.ifPresent(
         holder -> step(now -> participation.sawHolder(election.name(), holder.term(), now)));
     execute(() -> election.heardOf(leader.orElse(null)));
@@ -422,13 +500,13 @@ abstract class LeaseKeeper {
   private long doWhatIsDue() {
     takeNews();
     advance();
-    long listAtNanos = partitions.turn();
+    long listAtNanos = Math.min(partitions.turn(), demanded.turn());
     boolean isSilent;
     synchronized (session) {
       isSilent = participation.isSilent();
     }
     long wakeUp = Math.min(exchange(isSilent), listAtNanos);
-    for (LeasedElection election : watched()) {
+    for (LeasedElection election : pollsWatched ? watched() : List.<LeasedElection>of()) {
       election.observe();
       wakeUp = Math.min(wakeUp, clock.getAsLong() + WATCH_INTERVAL.toNanos());
     }
@@ -460,13 +538,15 @@ abstract class LeaseKeeper {
     if (effect instanceof ClientEffect.Began<LeasedElection> began) {
       LeasedElection election = began.election();
       say(
-          levelOf(election.name()),
+          election.isEntered ? levelOf(election.name()) : Level.DEBUG,
           "leads " + ElectionName.shown(election.name()) + ", with token " + began.token());
       election.acquired(began.token());
       nextRiskNanos = clock.getAsLong();
     } else if (effect instanceof ClientEffect.Ended<LeasedElection> ended) {
       String name = ended.election().name();
-      logLoss(name, ended.reason());
+      if (ended.election().isEntered || ended.reason() == LossReason.LOST_MAJORITY) {
+        logLoss(name, ended.reason());
+      }
       ended
           .election()
           .lost(ended.token(), ended.reason())
@@ -504,6 +584,8 @@ abstract class LeaseKeeper {
       lookUp(look.election());
     } else if (effect instanceof ClientEffect.Closed) {
       watched().forEach(LeasedElection::end);
+      // The calls that wait get their answer before the thread ends.
+      demanded.turn();
       drained.complete(null);
     }
   }

@@ -21,6 +21,7 @@ import io.election.tasks.ApplicationWork;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.LeadershipView;
 import io.election.tasks.LeadershipView.Glance;
+import io.election.tasks.NameLock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +45,15 @@ public final class LeasedElection
   /** For so long it is good enough to know who else leads. */
   private static final long KNOWLEDGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Null until its name is asked for on demand. */
+  volatile DemandedNames.@Nullable Demanded demanded;
+
+  /** Whether the client campaigns all the time. */
+  volatile boolean isEntered;
+
+  /** Whether a framework shows it, so that it must not be forgotten. */
+  volatile boolean isWatched;
+
   private final String name;
   private final Client client;
   private final LeaseKeeper keeper;
@@ -52,6 +62,7 @@ public final class LeasedElection
   /** Of the keeper's thread alone. */
   private final List<Obstacle> obstacles = new ArrayList<>();
 
+  private volatile boolean hasEnded;
   private volatile boolean isObserved;
   private volatile boolean isPartition;
   private volatile Runnable onAcquired = () -> {};
@@ -181,7 +192,15 @@ public final class LeasedElection
 
   @Override
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
+    // O5: a task or a message listener needs a lasting leader.
+    Optional.ofNullable(nameLock()).ifPresent(NameLock::keepName);
     return work.runAsLeader(task, onFailure);
+  }
+
+  @Override
+  public @Nullable NameLock nameLock() {
+    DemandedNames.Demanded known = demanded;
+    return known == null ? null : known.lock;
   }
 
   @Override
@@ -251,7 +270,17 @@ public final class LeasedElection
 
   /** It will never lead again. */
   void end() {
+    hasEnded = true;
     work.end();
+  }
+
+  boolean hasEnded() {
+    return hasEnded;
+  }
+
+  /** The holder that was seen before a demand may be long gone. For any thread. */
+  void forgetOther() {
+    other = null;
   }
 
   /**

@@ -89,6 +89,7 @@ public final class SessionKeeper extends LeaseKeeper {
   }
 
   /** See {@code ElectionClient#trouble}. For any thread. */
+  @Override
   public Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }

@@ -66,4 +66,9 @@ public final class Reservations {
         .map(left -> left.isNegative() ? Duration.ZERO : left)
         .map(left -> left.plusMillis(1).minusNanos(1).truncatedTo(ChronoUnit.MILLIS));
   }
+
+  /** Drops a name. Its next grant finds the stored reservation again. */
+  public void forget(String name) {
+    ends.remove(name);
+  }
 }

@@ -2,13 +2,17 @@ package io.election.framework.calls;
 
 import io.election.api.Election;
 import io.election.api.Leader;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
+import io.election.tasks.CallDenial;
+import io.election.tasks.ExclusiveCalls;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
+import io.election.tasks.NameLock;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +22,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,10 +70,32 @@ public final class LeaderOnlyMethod {
    * @throws NotLeaderException on a follower, if the method is not skipped and returns no stage
    */
   public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
-    if (!returnsStage) {
+    NameLock lock = lock();
+    if (lock != null && returnsStage && !ExclusiveCalls.mayWait(lock)) {
+      return beginLater().thenCompose(call -> asStage(call, body)).copy();
+    } else if (lock == null && !returnsStage) {
       awaitFirstDecision();
     }
     return call(begin(), body);
+  }
+
+  private CompletionStage<?> asStage(GuardedCall call, Callable<@Nullable Object> body) {
+    try {
+      return call(call, body) instanceof CompletionStage<?> stage
+          ? stage
+          : CompletableFuture.completedFuture(null);
+    } catch (Exception failure) {
+      return CompletableFuture.failedFuture(failure);
+    }
+  }
+
+  private @Nullable NameLock lock() {
+    return name.isEmpty() ? null : NameLock.onDemand(election);
+  }
+
+  /** Returns whether a call has to ask for its name. */
+  public boolean isOnDemand() {
+    return lock() != null;
   }
 
   /** Without this wait, the only replica would skip the calls that follow its start. */
@@ -81,7 +106,7 @@ public final class LeaderOnlyMethod {
       return;
     }
     try {
-      while (calls.isNew() && !isEventLoop() && !knowsLeader()) {
+      while (calls.isNew() && !ExclusiveCalls.isReactorThread() && !knowsLeader()) {
         if (election.awaitLeadership(LOOK).isPresent()) {
           return;
         }
@@ -101,18 +126,12 @@ public final class LeaderOnlyMethod {
         .isPresent();
   }
 
-  /** Spring's container does not forbid a wait on Reactor's threads. */
-  private static boolean isEventLoop() {
-    return Stream.of(Thread.currentThread().getClass().getInterfaces())
-        .anyMatch(type -> type.getName().equals("reactor.core.scheduler.NonBlocking"));
-  }
-
   /** The same within a call that has begun, which it ends. */
   public @Nullable Object call(GuardedCall call, Callable<@Nullable Object> body) throws Exception {
     Object result = null;
     try {
       if (!call.leads()) {
-        return onFollower(isSkipped && !call.isOfRun());
+        return onFollower(call);
       }
       try (Registration entered = call.enter()) {
         Around fence = around;
@@ -131,6 +150,7 @@ public final class LeaderOnlyMethod {
             });
       } else {
         call.end();
+        ExclusiveCalls.awaitRelease(call);
       }
     }
   }
@@ -140,23 +160,54 @@ public final class LeaderOnlyMethod {
     return returnsStage ? CompletableFuture.completedFuture(null) : null;
   }
 
-  private @Nullable Object onFollower(boolean skips) {
+  private boolean skips(GuardedCall call) {
+    return isSkipped && !call.isOfRun() && call.denial().map(CallDenial::isBusy).orElse(true);
+  }
+
+  private @Nullable Object onFollower(GuardedCall call) {
+    boolean skips = skips(call);
     if (returnsStage) {
       return skips
           ? CompletableFuture.completedFuture(null)
-          : CompletableFuture.failedFuture(notLeader());
+          : CompletableFuture.failedFuture(notLeader(call));
     }
     if (skips && returned == void.class) {
       return null;
     }
-    throw notLeader();
+    throw notLeader(call);
   }
 
   /**
-   * Begins a call and checks the lease. A layer uses this at each subscription to a reactive
-   * result, since only then work begins.
+   * The same as {@link #begin} without blocking, for each subscription to a reactive result. A
+   * subscriber that gives up cancels it.
    */
+  public CompletableFuture<GuardedCall> beginLater() {
+    NameLock lock = lock();
+    boolean isInner = LeaderCall.find().isPresent();
+    return lock == null
+        ? CompletableFuture.completedFuture(begin())
+        : ExclusiveCalls.beginLater(lock, election, description, call -> judge(call, isInner));
+  }
+
+  /** O6: an outer call must not take a skip for a result, and no skip is silent. */
+  private GuardedCall judge(GuardedCall call, boolean isInner) {
+    if (isInner) {
+      call.forbidSkip();
+    } else if (skips(call)) {
+      call.denial()
+          .ifPresent(
+              busy -> QueuedLogger.create().log(System.Logger.Level.WARNING, busy.message()));
+    }
+    return call;
+  }
+
+  /** Begins a call and checks the lease. On demand, it waits for the name. */
   public GuardedCall begin() {
+    NameLock lock = lock();
+    if (lock != null) {
+      return judge(
+          ExclusiveCalls.begin(lock, election, description), LeaderCall.find().isPresent());
+    }
     GuardedCall call = GuardedCall.begin(election, description);
     if (!call.leads() && isSkipped && !call.isOfRun() && !hasSkipped.getAndSet(true)) {
       QueuedLogger.create()
@@ -176,7 +227,7 @@ public final class LeaderOnlyMethod {
 
   /** The same for a call that does not lead. A part of a run is never skipped (rule J13). */
   public Optional<NotLeaderException> refusal(GuardedCall call) {
-    return call.isOfRun() ? Optional.of(notLeader()) : refusal();
+    return skips(call) ? Optional.empty() : Optional.of(notLeader(call));
   }
 
   /** Wraps the body of each {@link #call}. It must be set before the first one. */
@@ -187,6 +238,10 @@ public final class LeaderOnlyMethod {
   /** Names the method in the log. */
   public String description() {
     return description;
+  }
+
+  private NotLeaderException notLeader(GuardedCall call) {
+    return call.denial().map(CallDenial::failure).orElseGet(this::notLeader);
   }
 
   private NotLeaderException notLeader() {

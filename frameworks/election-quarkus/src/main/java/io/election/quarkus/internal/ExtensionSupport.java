@@ -3,6 +3,9 @@ package io.election.quarkus.internal;
 import io.election.api.lease.ApplicationResources;
 import io.election.client.ElectionClient;
 import io.election.member.runtime.MemberRuntime;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** The parts that the extension adds to the runtime. {@code node.jar} has no such bean. */
 public interface ExtensionSupport {
@@ -20,4 +23,10 @@ public interface ExtensionSupport {
    * Returns whether nothing but scheduled methods may use this election. They enter it themselves.
    */
   boolean isOnlyForJobs(String written);
+
+  /** Returns the calling thread's context of Vert.x, or else the pool of workers. */
+  Executor callersContext();
+
+  /** Returns the end of the calling thread's transaction, if it has one. */
+  Optional<CompletionStage<Void>> transactionEnd();
 }

@@ -82,6 +82,7 @@ final class JobLedger {
     if (run.lease != null && !run.plan.isRunOnce()) {
       fencedWorkBegins(run);
     }
+    world.calls.begins(run);
     owedRetry = null;
     byDue.put(run.due, run);
     ran.add(run.due);

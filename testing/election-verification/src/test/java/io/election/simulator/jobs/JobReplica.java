@@ -73,7 +73,18 @@ final class JobReplica {
             any -> records,
             () -> Optional.of(world.fences));
     jobs.start();
+    steadySince = world.now;
     world.replicas.add(this);
+  }
+
+  /** Sets {@code election.campaign=on-demand}. It must come before the jobs. */
+  JobReplica onDemand() {
+    election.campaign.isKept = false;
+    return this;
+  }
+
+  boolean isOnDemand() {
+    return !election.campaign.isKept;
   }
 
   JobReplica declare(JobPlan... plans) {

@@ -25,6 +25,7 @@ final class JobWorld {
   final Map<String, JobLedger> ledgers = new LinkedHashMap<>();
   final List<String> log = new ArrayList<>();
 
+  final CallLedger calls = new CallLedger(this);
   long now;
   long token;
   JobReplica holder;
@@ -43,7 +44,7 @@ final class JobWorld {
                   : Long.compare(one.order, other.order));
   private final boolean traces = Boolean.getBoolean("jobs.trace");
   private long order;
-  private long renewedAt;
+  long renewedAt;
 
   JobWorld(long seed) {
     random = new SplittableRandom(seed);
@@ -83,8 +84,10 @@ final class JobWorld {
     if (holder != null && !holder.hasRecords) {
       unmarkedUntil = now;
     }
-    if (holder == null && !replicas.isEmpty()) {
-      JobReplica candidate = replicas.get(random.nextInt(replicas.size()));
+    List<JobReplica> asking =
+        replicas.stream().filter(each -> each.election.campaign.stands()).toList();
+    if (holder == null && !asking.isEmpty()) {
+      JobReplica candidate = asking.get(random.nextInt(asking.size()));
       if (candidate.isConnected()
           && !candidate.isStopping
           && (candidate.hasRecords || now >= reservedUntil)) {

@@ -21,6 +21,17 @@ public final class JobsTrial {
   /** A leader without a fault has claimed, or reported, a firing after this time. */
   private static final long PROMPT = 2_500;
 
+  /** Says which replicas have {@code election.campaign=on-demand}. */
+  enum Demand {
+    NONE,
+    ALL,
+    /** Also with direct calls. */
+    CALLS,
+    /** Each new replica may have the key or not, and there are direct calls. */
+    SOME
+  }
+
+  private final Demand demand;
   private final JobScenario scenario;
   private final boolean haveRecords;
   private final JobWorld world;
@@ -29,7 +40,8 @@ public final class JobsTrial {
   private final long longestRun;
   private final List<JobPlan> plans;
 
-  JobsTrial(JobScenario scenario, boolean haveRecords, long seed) {
+  JobsTrial(JobScenario scenario, Demand demand, boolean haveRecords, long seed) {
+    this.demand = demand;
     this.scenario = scenario;
     this.haveRecords = haveRecords;
     world = new JobWorld(seed);
@@ -73,6 +85,11 @@ public final class JobsTrial {
             haveRecords && !(scenario == JobScenario.MIXED && isDisturbed && random.nextBoolean()),
             drifts || scenario == JobScenario.MIXED ? random.nextLong(JobWorld.MAX_SKEW) : 0,
             drifts ? random.nextLong(976_000, 1_024_000) : 1_000_000);
+    if (replica.hasRecords
+        && demand != Demand.NONE
+        && (demand != Demand.SOME || random.nextBoolean())) {
+      replica.onDemand().election.campaign.showsRenewals = random.nextBoolean();
+    }
     if (scenario == JobScenario.STARVED
         || scenario == JobScenario.EVERYTHING
         || !replica.hasRecords) {
@@ -107,6 +124,9 @@ public final class JobsTrial {
     JobDisturbances disturbances = new JobDisturbances(world, scenario);
     disturbances.until(FAULTS_END);
     world.every(500, this::watch);
+    if (hasCalls()) {
+      world.every(1_700, this::callDirectly);
+    }
     world.runUntil(FAULTS_END);
 
     world.store.losesAnswers = false;
@@ -152,6 +172,17 @@ public final class JobsTrial {
     }
   }
 
+  private boolean hasCalls() {
+    return demand == Demand.CALLS || demand == Demand.SOME;
+  }
+
+  private void callDirectly() {
+    JobReplica replica = world.replicas.get(random.nextInt(world.replicas.size()));
+    if (replica.isOnDemand() && world.now < FAULTS_END && random.nextInt(3) == 0) {
+      world.calls.call(replica, random.nextLong(random.nextInt(5) == 0 ? longestRun : 200));
+    }
+  }
+
   private void choose(JobRun run) {
     run.length = random.nextLong(longestRun);
     if (scenario.hasFaultsOfMachines()) {
@@ -169,7 +200,10 @@ public final class JobsTrial {
   private void checkTiming(JobRun run, JobLedger ledger) {
     JobRun last = ledger.runs.isEmpty() ? null : ledger.runs.get(ledger.runs.size() - 1);
     if (scenario == JobScenario.DEPLOYMENTS) {
-      world.require(world.now - run.due <= 1_000, "a firing is more than a second late");
+      // A firing waits for a direct call.
+      world.require(
+          world.now - run.due <= (hasCalls() ? 2_000 : 1_000),
+          "a firing is more than a second late");
       world.require(last == null || run.due == last.due + period, "a deployment loses a firing");
       world.require(
           ledger.writes <= 2 * ledger.runs.size() + 2, "a short run costs more than two writes");
@@ -200,7 +234,7 @@ public final class JobsTrial {
       } else if (scenario == JobScenario.DEPLOYMENTS) {
         world.require(
             replica.timers.get(0).job.problem().isEmpty(), "a punctual job is reported as overdue");
-      } else if (replica.election.isLeader()
+      } else if ((replica.election.isLeader() || replica.isOnDemand())
           && (scenario == JobScenario.FAULTS
               || scenario == JobScenario.OUTAGES
               || scenario == JobScenario.MIXED)) {
@@ -216,7 +250,13 @@ public final class JobsTrial {
 
   private void checkPrompt(JobReplica leader, JobLedger ledger) {
     JobRecord record = world.store.record("shop/job");
-    if (!leader.isConnected()
+    // On demand, a firing also waits for the calls, and for another holder of the name.
+    boolean waits =
+        leader.isOnDemand()
+            && (!world.calls.running.isEmpty()
+                || (world.holder != null && !leader.election.holds()));
+    if (waits
+        || !leader.isConnected()
         || record == null
         || record.run() != null
         || !leader.driver.isIdle()) {
@@ -228,11 +268,12 @@ public final class JobsTrial {
   }
 
   /** Returns the first violation in these seeds, or an empty text. */
-  static String firstViolation(JobScenario scenario, boolean haveRecords, int seeds) {
+  static String firstViolation(
+      JobScenario scenario, Demand demand, boolean haveRecords, int seeds) {
     long first = Long.getLong("jobs.first", 1);
     for (long seed = first; seed < first + seeds; seed++) {
       try {
-        new JobsTrial(scenario, haveRecords, seed).run();
+        new JobsTrial(scenario, demand, haveRecords, seed).run();
       } catch (AssertionError violation) {
         return "seed " + seed + ": " + violation.getMessage();
       }
@@ -240,11 +281,15 @@ public final class JobsTrial {
     return "";
   }
 
-  /** Runs seeds until a rule is broken, also in the world of a mutant. */
+  /**
+   * Runs seeds until a rule is broken, also in the world of a mutant. A slash and a {@link Demand}
+   * may follow the scenario.
+   */
   public record Seeds(String scenario) implements Callable<String> {
     @Override
     public String call() {
-      return firstViolation(JobScenario.valueOf(scenario), true, 500);
+      String[] words = (scenario + "/NONE").split("/", -1);
+      return firstViolation(JobScenario.valueOf(words[0]), Demand.valueOf(words[1]), true, 500);
     }
   }
 }

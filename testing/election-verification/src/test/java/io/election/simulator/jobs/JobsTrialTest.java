@@ -15,16 +15,24 @@ class JobsTrialTest {
   @ParameterizedTest
   @EnumSource
   void rulesWithARecordHold(JobScenario scenario) {
-    assertThat(JobsTrial.firstViolation(scenario, true, Integer.getInteger("jobs.seeds", 10)))
-        .isEmpty();
+    assertHolds(scenario, 10, 3);
   }
 
   @ParameterizedTest
   @EnumSource
   @Tag("long")
   void rulesWithARecordHoldInManySeeds(JobScenario scenario) {
-    assertThat(JobsTrial.firstViolation(scenario, true, Integer.getInteger("jobs.seeds", 500)))
-        .isEmpty();
+    assertHolds(scenario, 500, 500);
+  }
+
+  private static void assertHolds(JobScenario scenario, int seeds, int seedsOnDemand) {
+    for (JobsTrial.Demand demand : JobsTrial.Demand.values()) {
+      int count =
+          Integer.getInteger("jobs.seeds", demand == JobsTrial.Demand.NONE ? seeds : seedsOnDemand);
+      assertThat(JobsTrial.firstViolation(scenario, demand, true, count))
+          .as("on demand: %s", demand)
+          .isEmpty();
+    }
   }
 
   @ParameterizedTest
@@ -35,7 +43,8 @@ class JobsTrialTest {
     "INTERVAL, two runs are less than an interval apart"
   })
   void rulesWithoutARecordFail(JobScenario scenario, String violation) {
-    assertThat(JobsTrial.firstViolation(scenario, false, 30)).contains(violation);
+    assertThat(JobsTrial.firstViolation(scenario, JobsTrial.Demand.NONE, false, 30))
+        .contains(violation);
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import io.election.api.Role;
 import io.election.api.internal.LeaderMarks;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.LeadershipView;
+import io.election.tasks.NameLock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,11 +32,14 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   /** The latest token that was given up after a complete drain. */
   long drainedToken;
 
+  final SimulatedCampaign campaign;
+
   private final JobWorld world;
   private final JobReplica replica;
   private final LeaderCalls calls = new LeaderCalls();
   private final List<Consumer<? super ElectionEvent>> listeners = new ArrayList<>();
   private long drainingToken;
+  private long withdrawnToken;
   private long reservedUntil;
 
   private final LeadershipView view =
@@ -47,13 +51,14 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
 
         @Override
         public boolean covers(long term) {
-          return holds() && world.token == term;
+          return holds() && world.token == term && term != withdrawnToken;
         }
       };
 
   SimulatedElection(JobWorld world, JobReplica replica) {
     this.world = world;
     this.replica = replica;
+    this.campaign = new SimulatedCampaign(world, replica);
   }
 
   boolean holds() {
@@ -86,6 +91,30 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
     return calls;
   }
 
+  @Override
+  public NameLock nameLock() {
+    return campaign.lock;
+  }
+
+  /** The lease ends here at once, and at the server a moment later. */
+  void withdraw() {
+    if (holds()) {
+      long token = world.token;
+      drainingToken = token;
+      withdrawnToken = token;
+      replica.process.later(world.store.latency(), () -> release(token));
+    }
+  }
+
+  private void release(long token) {
+    if (holds() && world.token == token && replica.isConnected()) {
+      world.reservedUntil = reservedUntil;
+      world.grant(null);
+    } else if (holds() && world.token == token) {
+      replica.process.later(100, () -> release(token));
+    }
+  }
+
   void handOver() {
     if (isLeader()) {
       drainingToken = world.token;
@@ -107,7 +136,11 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   }
 
   void changed() {
-    replica.steadySince = world.now;
+    if (campaign.isKept) {
+      replica.steadySince = world.now;
+    } else {
+      campaign.wake();
+    }
     replica.process.later(
         0,
         () ->

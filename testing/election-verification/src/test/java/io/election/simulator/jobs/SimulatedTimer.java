@@ -40,7 +40,11 @@ final class SimulatedTimer implements JobTimer {
     job =
         plan.isRunOnce()
             ? null
-            : replica.jobs.add(plan.spec(), () -> replica.election, this, this::hear);
+            : replica.jobs.add(
+                plan.spec().in(replica.isOnDemand() ? "shop" : ""),
+                () -> replica.election,
+                this,
+                this::hear);
     JobSchedule schedule = plan.spec().schedule();
     arm(
         schedule.countsFromStart()

@@ -56,6 +56,7 @@ final class NamedElectionUses {
   private final List<String> ofOwnElection = new ArrayList<>();
   private final List<String> ofMembers = new ArrayList<>();
   private final IndexView application;
+  private final Set<String> lasting;
 
   /**
    * @param beans what is injected and observed
@@ -78,6 +79,7 @@ final class NamedElectionUses {
             inWords(observer.getObserverMethod()));
       }
     }
+    lasting = Set.copyOf(places.keySet());
     for (AnnotationInstance use : index.getAnnotations(LeaderOnlyUses.LEADER_ONLY)) {
       addGuarded(use);
     }
@@ -143,6 +145,11 @@ final class NamedElectionUses {
   /** The elections that are named somewhere, as they are written, and where each stands first. */
   Map<String, String> places() {
     return places;
+  }
+
+  /** Returns whether a name is injected or observed, and so needs a lasting leader. */
+  boolean isLasting(String name) {
+    return lasting.contains(name);
   }
 
   /** Returns the places that inject the control of a member. */

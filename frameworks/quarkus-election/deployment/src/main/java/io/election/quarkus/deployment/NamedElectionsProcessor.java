@@ -63,7 +63,7 @@ class NamedElectionsProcessor {
         .forEach(
             problem ->
                 errors.produce(new ValidationErrorBuildItem(new IllegalStateException(problem))));
-    uses.places().keySet().forEach(name -> beans.produce(election(name)));
+    uses.places().keySet().forEach(name -> beans.produce(election(name, uses.isLasting(name))));
     beans.produce(
         SyntheticBeanBuildItem.configure(JobElections.class)
             .scope(Singleton.class)
@@ -92,7 +92,7 @@ class NamedElectionsProcessor {
             .done());
   }
 
-  private static SyntheticBeanBuildItem election(String name) {
+  private static SyntheticBeanBuildItem election(String name, boolean isLasting) {
     return SyntheticBeanBuildItem.configure(Election.class)
         .scope(Singleton.class)
         .named(name)
@@ -104,6 +104,7 @@ class NamedElectionsProcessor {
         .unremovable()
         .addInjectionPoint(ClassType.create(Elections.class))
         .param(NamedElectionCreator.NAME, name)
+        .param(NamedElectionCreator.IS_LASTING, isLasting)
         .creator(NamedElectionCreator.class)
         .done();
   }

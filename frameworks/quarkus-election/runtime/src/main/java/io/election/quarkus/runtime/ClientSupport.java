@@ -7,6 +7,7 @@ import io.election.api.transport.TransportSettings;
 import io.election.client.ElectionClient;
 import io.election.client.NodeAccess;
 import io.election.framework.ClientKeys;
+import io.election.framework.fence.JtaTransactionEnd;
 import io.election.http.access.Endpoints;
 import io.election.http.access.MemberPrincipal;
 import io.election.member.keys.CampaignChoice;
@@ -17,8 +18,12 @@ import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ExtensionSupport;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.LaunchMode;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.net.URI;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 
@@ -42,6 +47,19 @@ record ClientSupport(
         && (asksOthers() || KeyValues.otherEngine(config).isPresent())
         && StartRefused.translate(() -> CampaignChoice.of(KeyValues.settings(config)))
             != CampaignChoice.ALWAYS;
+  }
+
+  @Override
+  public Executor callersContext() {
+    Context context = Vertx.currentContext();
+    return context != null && Context.isOnEventLoopThread()
+        ? work -> context.runOnContext(begun -> work.run())
+        : Arc.container().getExecutorService();
+  }
+
+  @Override
+  public Optional<CompletionStage<Void>> transactionEnd() {
+    return JtaTransactionEnd.ofThisThread(resources());
   }
 
   @Override

@@ -18,11 +18,17 @@ public class NamedElectionCreator implements BeanCreator<Election> {
   /** The parameter that is its name. */
   public static final String NAME = "name";
 
+  /** The parameter that says whether the election is never held on demand. */
+  public static final String IS_LASTING = "isLasting";
+
   @Override
   public Election create(SyntheticCreationalContext<Election> context) {
     String written = (String) Objects.requireNonNull(context.getParams().get(NAME));
     String name = NameExpression.expand(written, ConfigProvider.getConfig());
     Elections all = context.getInjectedReference(Elections.class);
+    if (Boolean.TRUE.equals(context.getParams().get(IS_LASTING))) {
+      all.election(name);
+    }
     return all instanceof ReenterableElections ours ? ours.pin(name) : all.election(name);
   }
 }

@@ -1,0 +1,155 @@
+package io.election.client.internal.elections;
+
+import io.election.client.participation.Leases;
+import io.election.engine.loop.Container;
+import io.election.tasks.NameCampaign;
+import io.election.tasks.NameLock;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names that a client asks for on demand. Their locks take their turns on the keeper's thread,
+ * and a name that only {@code runExclusively} has used is forgotten after its release.
+ */
+final class DemandedNames {
+  private final LeaseKeeper keeper;
+
+  /** The keeper's lock, which guards the users of each name. */
+  private final Leases session;
+
+  private final Set<Demanded> active = ConcurrentHashMap.newKeySet();
+
+  DemandedNames(LeaseKeeper keeper, Leases session) {
+    this.keeper = keeper;
+    this.session = session;
+  }
+
+  /** Gives the election of a name its lock, at least until the result is closed. */
+  Demanded open(String name, Supplier<LeasedElection> fresh, Container container) {
+    synchronized (session) {
+      LeasedElection election = keeper.find(name, fresh);
+      Demanded demanded =
+          Objects.requireNonNullElseGet(election.demanded, () -> new Demanded(election, container));
+      election.demanded = demanded;
+      demanded.users++;
+      return demanded;
+    }
+  }
+
+  /** Returns when the next turn is due. */
+  long turn() {
+    long dueNanos = Long.MAX_VALUE;
+    for (Demanded name : active) {
+      name.isWoken = false;
+      long nanos = name.lock.turn();
+      if (nanos == NameLock.IDLE) {
+        name.rest();
+      } else {
+        dueNanos = Math.min(dueNanos, keeper.clock.getAsLong() + nanos);
+      }
+    }
+    return dueNanos;
+  }
+
+  /** One name. */
+  final class Demanded implements NameCampaign, AutoCloseable {
+    final LeasedElection election;
+    final NameLock lock;
+    volatile @Nullable SeenHolder seen;
+    private volatile boolean isWoken;
+    private int users;
+
+    private Demanded(LeasedElection election, Container container) {
+      this.election = election;
+      this.lock = new NameLock(election.name(), this, container);
+    }
+
+    @Override
+    public void ask(boolean isNeeded) {
+      if (isNeeded) {
+        // J14: a release without a reservation would look like that of a leader without records.
+        keeper.marks().reserve(election.name(), Duration.ZERO);
+      }
+      keeper.ask(election, isNeeded);
+    }
+
+    @Override
+    public void keep() {
+      election.isEntered = true;
+      ask(true);
+    }
+
+    @Override
+    public boolean isKept() {
+      return election.isEntered;
+    }
+
+    @Override
+    public boolean isOver() {
+      return election.hasEnded() || keeper.isClosing();
+    }
+
+    @Override
+    public boolean isReleased() {
+      synchronized (session) {
+        return session.hasReleased(election.name());
+      }
+    }
+
+    @Override
+    public void lookUp() {
+      keeper.lookUp(election);
+    }
+
+    @Override
+    public Optional<SeenHolder> holder() {
+      return Optional.ofNullable(seen);
+    }
+
+    @Override
+    public Optional<String> trouble() {
+      return keeper.trouble();
+    }
+
+    @Override
+    public long leaseNanos() {
+      return keeper.leaseNanos();
+    }
+
+    @Override
+    public long nanos() {
+      return keeper.clock.getAsLong();
+    }
+
+    @Override
+    public void wake() {
+      isWoken = true;
+      active.add(this);
+      keeper.wake();
+    }
+
+    private void rest() {
+      active.remove(this);
+      synchronized (session) {
+        if (isWoken) {
+          active.add(this);
+        } else if (users == 0) {
+          keeper.forget(election);
+        }
+      }
+    }
+
+    @Override
+    public void close() {
+      synchronized (session) {
+        users--;
+      }
+      wake();
+    }
+  }
+}

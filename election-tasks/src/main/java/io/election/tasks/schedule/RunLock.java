@@ -1,0 +1,197 @@
+package io.election.tasks.schedule;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Lets its members run one at a time, in the order in which they came to wait. The members are the
+ * schedules of one method and bean (rule J17), or all jobs and calls of a name on demand (rule O1).
+ * Safe for use by any thread; its callbacks run under its monitor, and must not block.
+ */
+@SuppressWarnings("EnumOrdinal") // The ordinals only index the counts.
+public final class RunLock {
+  /** Stands for the token of a member that has no record to read. */
+  public static final long NO_RECORD = Long.MIN_VALUE;
+
+  /** Says where a member runs. */
+  public enum Place {
+    NOWHERE,
+    HERE,
+    ELSEWHERE
+  }
+
+  /** Says why a member needs the name. */
+  public enum Need {
+    /** It has no work. */
+    NONE,
+    /** It has a firing, which the name helps only while no other member runs. */
+    TURN,
+    /** It has a firing but no thread, and leaves the name to other replicas. */
+    THREAD,
+    /** It needs the name whatever the others do. */
+    NAME
+  }
+
+  private final Runnable onChange;
+  private final Set<Entrant> members = new LinkedHashSet<>();
+
+  // A name may have thousands of members, so they are counted. That needs no memory.
+  private final int[] places = new int[Place.values().length];
+  private final int[] needs = new int[Need.values().length];
+  private long latestToken = NO_RECORD;
+  private int unread;
+
+  /** Each member that waits, and when it last had to. One that does not take its turn loses it. */
+  private final Map<Entrant, Long> queue = new LinkedHashMap<>();
+
+  /** The callback hears each change of a member. */
+  public RunLock(Runnable onChange) {
+    this.onChange = onChange;
+  }
+
+  /** Adds a member. The callback hears when its turn may have come. */
+  public synchronized Entrant join(Runnable wake) {
+    Entrant member = new Entrant(wake);
+    members.add(member);
+    member.tally(1);
+    return member;
+  }
+
+  /** O2: returns whether the replica has work that the name would let it do. */
+  public synchronized boolean needsName() {
+    return count(Need.NAME) > 0 || (count(Need.TURN) > 0 && count(Need.THREAD) == 0 && isFree());
+  }
+
+  /** Returns whether all records were read in a leadership. Until then a run may be unknown. */
+  public synchronized boolean isReadUnder(long token) {
+    if (token != latestToken) {
+      unread = (int) members.stream().filter(member -> !member.hasRead(token)).count();
+      latestToken = token;
+    }
+    return unread == 0;
+  }
+
+  /** Returns whether any member runs there. */
+  public synchronized boolean isHeld(Place place) {
+    return count(place) > 0;
+  }
+
+  private boolean isFree() {
+    return count(Place.NOWHERE) == members.size();
+  }
+
+  private int count(Place place) {
+    return places[place.ordinal()];
+  }
+
+  private int count(Need need) {
+    return needs[need.ordinal()];
+  }
+
+  /** One job or call. */
+  public final class Entrant {
+    private final Runnable wake;
+    private Place place = Place.NOWHERE;
+    private Need need = Need.NONE;
+    private long readToken = NO_RECORD;
+
+    private Entrant(Runnable wake) {
+      this.wake = wake;
+    }
+
+    private void tally(int change) {
+      places[place.ordinal()] += change;
+      needs[need.ordinal()] += change;
+      unread += hasRead(latestToken) ? 0 : change;
+    }
+
+    private boolean hasRead(long token) {
+      return readToken == token || readToken == NO_RECORD;
+    }
+
+    /**
+     * Tells the lock the member's present state.
+     *
+     * @param token the leadership in which it has last read its record
+     */
+    public void update(Place runs, Need needed, long token) {
+      synchronized (RunLock.this) {
+        if ((runs == place && needed == need && token == readToken) || !members.contains(this)) {
+          return;
+        }
+        boolean wasRead = unread == 0;
+        tally(-1);
+        place = runs;
+        need = needed;
+        readToken = token;
+        tally(1);
+        if (need == Need.NONE) {
+          queue.remove(this);
+        }
+        if (!wasRead && unread == 0) {
+          members.stream().filter(each -> each.need != Need.NONE).forEach(each -> each.wake.run());
+        } else if (isFree() && !queue.isEmpty()) {
+          queue.keySet().iterator().next().wake.run();
+        }
+        onChange.run();
+      }
+    }
+
+    /** Ends the membership. It may be repeated. */
+    public void leave() {
+      synchronized (RunLock.this) {
+        update(Place.NOWHERE, Need.NONE, NO_RECORD);
+        if (members.remove(this)) {
+          tally(-1);
+        }
+      }
+    }
+
+    boolean isLockedOut() {
+      synchronized (RunLock.this) {
+        return members.size() - count(Place.NOWHERE) > (place == Place.NOWHERE ? 0 : 1);
+      }
+    }
+
+    /** Returns whether it is this member's turn. Otherwise the member queues up. */
+    boolean hasTurn(long nowNanos) {
+      synchronized (RunLock.this) {
+        Iterator<Long> oldest = queue.values().iterator();
+        while (oldest.hasNext() && nowNanos - oldest.next() >= FiringPlan.ON_TIME.toNanos()) {
+          oldest.remove();
+        }
+        if (isLockedOut() || !(queue.isEmpty() || queue.keySet().iterator().next().equals(this))) {
+          queueUp(nowNanos);
+          return false;
+        }
+        return true;
+      }
+    }
+
+    /** Takes the lock if it is this member's turn. An {@link #update} frees it. */
+    public boolean take(long nowNanos) {
+      synchronized (RunLock.this) {
+        boolean hasTurn = hasTurn(nowNanos);
+        if (hasTurn) {
+          update(Place.HERE, Need.NAME, readToken);
+        }
+        return hasTurn;
+      }
+    }
+
+    void queueUp(long nowNanos) {
+      synchronized (RunLock.this) {
+        queue.put(this, nowNanos);
+      }
+    }
+
+    void leaveQueue() {
+      synchronized (RunLock.this) {
+        queue.remove(this);
+      }
+    }
+  }
+}

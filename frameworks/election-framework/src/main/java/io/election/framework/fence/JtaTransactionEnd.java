@@ -1,0 +1,50 @@
+package io.election.framework.fence;
+
+import io.election.api.lease.ApplicationResources;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Tells the end of a transaction of Quarkus or Jakarta EE. Loaded only where JTA is. */
+public final class JtaTransactionEnd implements Synchronization {
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
+
+  private JtaTransactionEnd() {}
+
+  /** Returns the end of the thread's transaction, if it has one. A rollback makes it fail. */
+  public static Optional<CompletionStage<Void>> ofThisThread(ApplicationResources resources) {
+    return resources
+        .find(TransactionSynchronizationRegistry.class, Optional.empty())
+        .flatMap(JtaTransactionEnd::in);
+  }
+
+  /** The same with a known registry. */
+  public static Optional<CompletionStage<Void>> in(TransactionSynchronizationRegistry registry) {
+    JtaTransactionEnd listener = new JtaTransactionEnd();
+    try {
+      if (registry.getTransactionStatus() == Status.STATUS_NO_TRANSACTION) {
+        return Optional.empty();
+      }
+      registry.registerInterposedSynchronization(listener);
+    } catch (IllegalStateException timedOut) {
+      listener.end.completeExceptionally(timedOut);
+    }
+    return Optional.of(listener.end);
+  }
+
+  @Override
+  public void beforeCompletion() {}
+
+  @Override
+  public void afterCompletion(int status) {
+    if (status == Status.STATUS_COMMITTED) {
+      end.complete(null);
+    } else {
+      end.completeExceptionally(new RollbackException("the transaction was rolled back"));
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.election.simulator.jobs;
+
+import io.election.engine.loop.Container;
+import io.election.tasks.NameCampaign;
+import io.election.tasks.NameLock;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Lets the product's {@link NameLock} ask the ideal election for the name. */
+final class SimulatedCampaign implements NameCampaign {
+  final NameLock lock;
+  boolean isKept = true;
+
+  /** A table shows each renewal, and etcd does not. */
+  boolean showsRenewals = true;
+
+  private final JobWorld world;
+  private final JobReplica replica;
+  private final Runnable wake;
+  private boolean isAsking;
+  private SeenHolder seen;
+
+  SimulatedCampaign(JobWorld world, JobReplica replica) {
+    this.world = world;
+    this.replica = replica;
+    this.lock = new NameLock("shop", this, Container.NONE);
+    this.wake = replica.process.loop("client", lock::turn);
+  }
+
+  boolean stands() {
+    return isKept || isAsking;
+  }
+
+  @Override
+  public void ask(boolean isNeeded) {
+    world.trace(() -> replica + (isNeeded ? " asks" : " withdraws"));
+    isAsking = isNeeded;
+    if (!stands()) {
+      replica.election.withdraw();
+    }
+  }
+
+  @Override
+  public void keep() {
+    isKept = true;
+  }
+
+  @Override
+  public boolean isKept() {
+    return isKept;
+  }
+
+  @Override
+  public boolean isOver() {
+    return replica.isStopping;
+  }
+
+  @Override
+  public boolean isReleased() {
+    return !replica.election.holds();
+  }
+
+  @Override
+  public void lookUp() {
+    String version = showsRenewals ? Long.toString(world.renewedAt / 1_000) : "";
+    seen =
+        replica
+            .election
+            .leader()
+            .filter(holder -> replica.isConnected())
+            .map(holder -> new SeenHolder(holder, version, nanos(), nanos()))
+            .orElse(null);
+  }
+
+  @Override
+  public Optional<SeenHolder> holder() {
+    return Optional.ofNullable(seen);
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return replica.isConnected() ? Optional.empty() : Optional.of("cut off");
+  }
+
+  @Override
+  public long leaseNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(JobWorld.TTL * 95 / 100);
+  }
+
+  @Override
+  public long nanos() {
+    return replica.process.nanos();
+  }
+
+  @Override
+  public void wake() {
+    wake.run();
+  }
+}
