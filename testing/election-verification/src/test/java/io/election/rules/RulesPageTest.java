@@ -78,6 +78,21 @@ class RulesPageTest {
     }
   }
 
+  @Test
+  void everyCheckOfAGuaranteeExists() throws IOException {
+    readProject();
+    List<String> named =
+        Files.readAllLines(PROJECT.resolve("docs/guarantees.md")).stream()
+            .filter(line -> line.startsWith("|"))
+            .flatMap(row -> NAMED.matcher(row).results())
+            .map(match -> match.group(1))
+            .map(name -> name + (name.contains("-") ? ".mutant" : ".java"))
+            .toList();
+    List<String> existing = files.stream().map(file -> file.getFileName().toString()).toList();
+
+    assertThat(named).isNotEmpty().filteredOn(name -> !existing.contains(name)).isEmpty();
+  }
+
   private static String ending(@Nullable String kind) {
     return kind == null ? ".java" : kind.equals(" (m)") ? ".mutant" : ".txt";
   }
