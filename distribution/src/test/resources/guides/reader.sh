@@ -111,6 +111,19 @@ handsOver() {
   close
 }
 
+# The same on demand, where either program may print the line until the first has stopped.
+goesOn() {
+  java -jar target/*.jar --server.port=0 >first.txt 2>&1 &
+  local first=$!
+  eventually grep "$1" first.txt
+  java -jar target/*.jar --server.port=0 >second.txt 2>&1 &
+  eventually grep 'the leases are in' second.txt
+  kill "$first"
+  eventually grep "$1" second.txt
+  (($(cat first.txt second.txt | grep -c ', with token ') == 0))
+  close
+}
+
 # A Jakarta EE application in a new directory, before it has Election. Its build fetches Payara Micro and H2.
 jakartaApplication() {
   projectWithoutElection jakarta-ee
