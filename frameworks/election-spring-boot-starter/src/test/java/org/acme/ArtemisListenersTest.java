@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
@@ -35,6 +37,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.config.JmsListenerEndpoint;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
@@ -66,6 +69,8 @@ class ArtemisListenersTest {
         new ConfigurationImpl()
             .setPersistenceEnabled(false)
             .setSecurityEnabled(false)
+            // The scan deletes empty queues that were created automatically.
+            .setAddressQueueScanPeriod(-1)
             .setJMXManagementEnabled(false)
             .addAcceptorConfiguration("local", "vm://0");
     settings.setBrokerInstance(directory.toFile());
@@ -85,7 +90,18 @@ class ArtemisListenersTest {
     @Bean
     DefaultJmsListenerContainerFactory jmsListenerContainerFactory(
         @Value("${resolver}") String resolver) {
-      var factory = new DefaultJmsListenerContainerFactory();
+      var factory =
+          new DefaultJmsListenerContainerFactory() {
+            @Override
+            public DefaultMessageListenerContainer createListenerContainer(
+                JmsListenerEndpoint endpoint) {
+              var container = super.createListenerContainer(endpoint);
+              if (resolver.equals("object")) {
+                container.setDestination(new ActiveMQTopic(container.getDestinationName()));
+              }
+              return container;
+            }
+          };
       factory.setConnectionFactory(CONNECTIONS);
       factory.setReceiveTimeout(20L);
       factory.setPubSubDomain(true);
@@ -114,7 +130,35 @@ class ArtemisListenersTest {
 
     assertLeaderGetsAll(start(Billing.class, resolver, suffix), !suffix.isEmpty());
     assertThat(logged(output, "is treated as a shared subscription")).hasSize(2);
-    assertThat(logged(output, "Artemis deletes")).hasSize(suffix.isEmpty() ? 0 : 2);
+    assertThat(logged(output, "cannot hand over")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default, false", "default, true", "hasTopic, false", "object, false"})
+  void backlogOfNamedQueueOutlastsHandOver(String resolver, boolean isDeclared) throws Exception {
+    String queue = "billing-" + address;
+    if (isDeclared) {
+      BROKER
+          .getActiveMQServer()
+          .createQueue(
+              QueueConfiguration.of(queue)
+                  .setAddress(address)
+                  .setRoutingType(RoutingType.MULTICAST));
+    }
+    var replica = start(Billing.class, resolver, "::" + queue);
+    FakeElection election = replica.getBean(FakeElection.class);
+    assertLeaderGetsAll(replica, true);
+    var stored = BROKER.getActiveMQServer().locateQueue(queue);
+
+    election.revoke();
+    await(
+        "the consumer has left",
+        () -> stored.getConsumerCount() == 0 && !container(replica).isRegisteredWithDestination());
+    new JmsTemplate(CONNECTIONS).convertAndSend(new ActiveMQTopic(address), "waiting");
+
+    assertThat(BROKER.getActiveMQServer().locateQueue(queue)).isSameAs(stored);
+    election.grant();
+    await("it is handled", () -> replica.getBean(Messaging.class).handled.contains("waiting"));
   }
 
   @ParameterizedTest

@@ -15,7 +15,13 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.election.api.LeaderOnly;
 import io.election.test.FakeElection;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,6 +40,7 @@ import org.springframework.amqp.rabbit.config.DirectRabbitListenerContainerFacto
 import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.connection.Connection;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
+import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -52,8 +59,13 @@ class RabbitListenersTest {
   static class Broker {
     final List<Consumer> consumers = new CopyOnWriteArrayList<>();
     final List<Long> acknowledged = new CopyOnWriteArrayList<>();
+    final List<Long> rejected = new CopyOnWriteArrayList<>();
     final List<String> handled = new CopyOnWriteArrayList<>();
     volatile Runnable afterMessage = () -> {};
+    final Set<Object> closedChannels = ConcurrentHashMap.newKeySet();
+
+    /** RabbitMQ's client calls a channel's consumer in order. */
+    volatile Executor dispatcher = Runnable::run;
 
     @Bean
     AbstractRabbitListenerContainerFactory<?> rabbitListenerContainerFactory(
@@ -72,9 +84,13 @@ class RabbitListenersTest {
       return switch (call.getMethod().getName()) {
         case "createConnection" -> mock(Connection.class, this::answer);
         case "createChannel" -> mock(Channel.class, this::answer);
-        case "isOpen" -> true;
+        case "isOpen" -> !closedChannels.contains(call.getMock());
         case "basicAck" -> {
           acknowledged.add(call.getArgument(0));
+          yield null;
+        }
+        case "basicNack" -> {
+          rejected.add(call.getArgument(0));
           yield null;
         }
         case "basicConsume" -> {
@@ -84,11 +100,12 @@ class RabbitListenersTest {
           yield "tag";
         }
         case "basicCancel" -> {
-          consumers.forEach(consumer -> consumer.handleCancelOk("tag"));
+          dispatcher.execute(() -> consumers.forEach(consumer -> consumer.handleCancelOk("tag")));
           yield null;
         }
         case "close" -> {
           if (call.getMock() instanceof Channel) {
+            closedChannels.add(call.getMock());
             var signal =
                 new ShutdownSignalException(
                     false,
@@ -122,13 +139,15 @@ class RabbitListenersTest {
 
     void deliver(long tag) throws Exception {
       await("the leader subscribes", () -> !consumers.isEmpty());
-      consumers
-          .get(0)
-          .handleDelivery(
-              "tag",
-              new Envelope(tag, false, "", "orders"),
-              new AMQP.BasicProperties.Builder().contentType("text/plain").build(),
-              String.valueOf(tag).getBytes(UTF_8));
+      deliver(consumers.get(0), tag);
+    }
+
+    void deliver(Consumer consumer, long tag) throws Exception {
+      consumer.handleDelivery(
+          "tag",
+          new Envelope(tag, false, "", "orders"),
+          new AMQP.BasicProperties.Builder().contentType("text/plain").build(),
+          String.valueOf(tag).getBytes(UTF_8));
     }
 
     void handle(String text) {
@@ -195,6 +214,57 @@ class RabbitListenersTest {
     await("the consumer has left", broker.consumers::isEmpty);
     assertThat(broker.handled).containsExactly("1");
     assertThat(broker.acknowledged).containsExactly(1L);
+  }
+
+  @Test
+  void directContainerReturnsPrefetchedMessagesWithoutRejectingEach() throws Exception {
+    var context = contexts.start(with(OnMethod.class), "direct=true");
+    Broker broker = context.getBean(Broker.class);
+    FakeElection election = context.getBean(FakeElection.class);
+    broker.afterMessage = () -> await("the lease is lost", () -> !election.isLeader());
+    ExecutorService dispatcher = Executors.newSingleThreadExecutor();
+    broker.dispatcher = dispatcher;
+    election.grant();
+    await("the leader subscribes", () -> !broker.consumers.isEmpty());
+    Consumer consumer = broker.consumers.get(0);
+    Future<?> prefetched =
+        dispatcher.submit(
+            () -> {
+              for (long tag = 1; tag <= 3; tag++) {
+                broker.deliver(consumer, tag);
+              }
+              return null;
+            });
+    await("a message is taken", () -> !broker.handled.isEmpty());
+
+    election.revoke();
+    prefetched.get();
+    await("the consumer has left", broker.consumers::isEmpty);
+    dispatcher.shutdown();
+
+    assertThat(broker.acknowledged).containsExactly(1L);
+    assertThat(broker.rejected).isEmpty();
+  }
+
+  @Test
+  void directContainerStopsBeforeItsConsumersHaveStarted() throws Exception {
+    var context = contexts.start(with(OnMethod.class), "direct=true", "election.drain-timeout=2m");
+    var container =
+        (DirectMessageListenerContainer)
+            context.getBean(RabbitListenerEndpointRegistry.class).getListenerContainer("orders");
+    FakeElection election = context.getBean(FakeElection.class);
+    List<Runnable> starts = new CopyOnWriteArrayList<>();
+    container.setTaskExecutor(starts::add);
+    election.grant();
+    await("the start has begun", () -> !starts.isEmpty());
+
+    election.revoke();
+    await("it has stopped", () -> !container.isRunning());
+    container.setTaskExecutor(task -> new Thread(task).start());
+    election.grant();
+
+    context.getBean(Broker.class).deliver(1);
+    assertThat(context.getBean(Broker.class).acknowledged).containsExactly(1L);
   }
 
   @Test

@@ -41,11 +41,6 @@ final class HandOverRisks {
   }
 
   private static Optional<String> ofJms(Object container) {
-    if (Boolean.TRUE.equals(property(container, "pubSubDomain"))
-        && JmsDestination.of(container) == JmsDestination.QUEUE_AS_TOPIC) {
-      return Optional.of(
-          "its messages can be lost, because Artemis deletes an address::queue when a topic's consumer stops; turn off pubSubDomain, and address it as a queue");
-    }
     List<Object> factories =
         Stream.iterate(
                 property(container, "connectionFactory"),

@@ -37,6 +37,9 @@ final class LeaderConsumer implements LeaderTask {
   /** A delivery waits so long for the stop to begin, which may need an answer from the broker. */
   private static final Duration TIME_TO_BEGIN_STOP = Duration.ofSeconds(5);
 
+  /** A container that is stopped during its start leaves its monitor running. */
+  private static final Duration TIME_TO_END_START = Duration.ofSeconds(1);
+
   private static final long LOOK_MILLIS = 200;
 
   /** An application may restart its container, so a short stop does not count. */
@@ -53,6 +56,7 @@ final class LeaderConsumer implements LeaderTask {
   private volatile @Nullable Registration registration;
   private volatile @Nullable Leadership latest;
   private volatile boolean isTaskRunning;
+  private volatile boolean isStopping;
   private volatile boolean givesWay;
   private volatile boolean isWithdrawn;
 
@@ -122,8 +126,7 @@ final class LeaderConsumer implements LeaderTask {
   private void giveWay() {
     isWanted = false;
     String cause = "the container of " + description + " has stopped";
-    String line =
-        cause + ", so this replica offers the leadership to others until it is started again";
+    String line = cause + ", so this replica campaigns last until it is started again";
     if (!(election.obtain() instanceof GivesWay ours)) {
       // An election of the application's own can only resign.
       throw new IllegalStateException(line);
@@ -163,9 +166,16 @@ final class LeaderConsumer implements LeaderTask {
       mayHoldMessage = true;
       LOG.log(Level.INFO, "stopping the consumer of " + description);
       AtomicBoolean stopped = new AtomicBoolean();
-      lifecycle.stop(() -> stopped.set(true));
       BooleanSupplier hasStopped = () -> stopped.get() || container.hasStoppedSilently();
-      await(drainTimeout, hasStopped);
+      await(TIME_TO_END_START, () -> !container.lacksDirectConsumers());
+      isStopping = true;
+      try {
+        lifecycle.stop(() -> stopped.set(true));
+        await(drainTimeout, hasStopped);
+      } finally {
+        isStopping = false;
+        container.closeAfterMessage(false);
+      }
       mayHoldMessage = !hasStopped.getAsBoolean();
     }
   }
@@ -194,7 +204,7 @@ final class LeaderConsumer implements LeaderTask {
         LOG.log(
             Level.WARNING,
             description
-                + " handles a message on a follower, because its container was started there; leave the start to Election");
+                + " handles a message on a follower, because its container was started there; the container now waits until this replica leads");
         DaemonThreads.named("election-consumer-stop", this::stopOnFollower).start();
       }
       return call.proceed(handler);
@@ -210,6 +220,9 @@ final class LeaderConsumer implements LeaderTask {
     } finally {
       // Otherwise this thread could take many more messages before the task has noticed the loss.
       await(TIME_TO_BEGIN_STOP, () -> !runsOnFollower());
+      if (isStopping && !lifecycle.isRunning()) {
+        container.closeAfterMessage(true);
+      }
       call.end();
     }
   }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +139,7 @@ record ListenerContainer(SmartLifecycle lifecycle) {
    */
   boolean isBroadcast(Broadcasts broadcasts) {
     if (isJms()) {
-      return isOn("pubSubDomain") && !isOn("subscriptionDurable") && !isOn("subscriptionShared");
+      return hasPlainTopic();
     }
     if (isKafka()) {
       Object override = get("containerProperties.kafkaConsumerProperties[group.id]");
@@ -149,6 +150,10 @@ record ListenerContainer(SmartLifecycle lifecycle) {
               : get("containerProperties.topicPartitions") != null);
     }
     return !queueNames().isEmpty() && queueNames().stream().allMatch(broadcasts::isOwnQueue);
+  }
+
+  private boolean hasPlainTopic() {
+    return isOn("pubSubDomain") && !isOn("subscriptionDurable") && !isOn("subscriptionShared");
   }
 
   /** Returns the reason and the remedy if a stop would lose or withhold messages. */
@@ -192,6 +197,9 @@ record ListenerContainer(SmartLifecycle lifecycle) {
     if (isJms()) {
       // A rejection would count as a delivery attempt, or lose an acknowledged message.
       set("acceptMessagesWhileStopping", true);
+      if (hasPlainTopic() && JmsDestination.of(lifecycle) == JmsDestination.QUEUE_AS_TOPIC) {
+        ArtemisQueues.consumeAsQueue(lifecycle);
+      }
     } else if (isKafka()) {
       expectField(
           lifecycle,
@@ -205,6 +213,10 @@ record ListenerContainer(SmartLifecycle lifecycle) {
           lifecycle, List.of("shutdownTimeout"), "a stop may not wait for the current message");
       if (field(lifecycle, "shutdownTimeout") instanceof Long millis) {
         set("shutdownTimeout", Math.max(millis, drainTimeout.toMillis()));
+      }
+      if (isDirect()) {
+        expectField(lifecycle, List.of("started"), "an early stop waits for the drain timeout");
+        expectField(lifecycle, List.of("stopNow"), "a stop logs each prefetched message");
       }
       if (Boolean.FALSE.equals(field(lifecycle, "taskSchedulerSet"))) {
         set("taskScheduler", lastingScheduler());
@@ -226,9 +238,28 @@ record ListenerContainer(SmartLifecycle lifecycle) {
     return new ConcurrentTaskScheduler(timer);
   }
 
-  /** A JMS container does not report a stop that comes before its threads have woken up. */
+  /** A container does not report a stop that comes before its threads have woken up. */
   boolean hasStoppedSilently() {
-    return isJms() && Integer.valueOf(0).equals(get("activeConsumerCount"));
+    return isJms() ? Integer.valueOf(0).equals(get("activeConsumerCount")) : lacksDirectConsumers();
+  }
+
+  /** RabbitMQ's direct container starts its consumers in the background. */
+  boolean lacksDirectConsumers() {
+    return isDirect() && Boolean.FALSE.equals(field(lifecycle, "started"));
+  }
+
+  /**
+   * Sets whether a direct container closes each channel after its current message, which returns
+   * the prefetched ones. Otherwise it rejects them one by one, each with an error in the log.
+   */
+  void closeAfterMessage(boolean closes) {
+    if (isDirect() && field(lifecycle, "stopNow") instanceof AtomicBoolean stopNow) {
+      stopNow.set(closes);
+    }
+  }
+
+  private boolean isDirect() {
+    return is(RABBIT + "DirectMessageListenerContainer");
   }
 
   boolean isJms() {
