@@ -19,4 +19,9 @@ public interface GivesWay {
 
   /** Gives way until the registration is closed. It does not block. */
   Registration giveWay(Obstacle obstacle);
+
+  /** Returns whether the latest leadership has ended with an offer to any other replica. */
+  default boolean hasOffered() {
+    return false;
+  }
 }

@@ -40,6 +40,9 @@ public sealed interface ClientEffect<E> {
   /** The client offers this name to others, because it cannot do its work. */
   record Offered<E>(E election, String cause) implements ClientEffect<E> {}
 
+  /** K16: the leader cannot do its work again, and its next offer is due after this time. */
+  record OfferPostponed<E>(E election, String cause, long nanos) implements ClientEffect<E> {}
+
   /** Ask the server for the holder, and call {@link ClientStates#sawHolder} if there is one. */
   record LookUp<E>(E election) implements ClientEffect<E> {}
 

@@ -5,6 +5,7 @@ import io.election.api.internal.GivesWay.Obstacle;
 import io.election.tasks.Draining;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -289,7 +290,8 @@ public final class ClientStates<E> {
     private long shownUntilNanos;
 
     private final LateRenewals lateRenewals = new LateRenewals();
-    private final Offers offers = new Offers();
+    private final Map<String, Offers> offersByCause = new HashMap<>();
+    private long worksSinceNanos;
     private @Nullable Obstacle obstacle;
     private long lookAtNanos = NEVER;
     private long stoodAtNanos;
@@ -333,10 +335,11 @@ public final class ClientStates<E> {
         become(State.LEADING, NEVER);
         isHeld = true;
         token = granted;
+        worksSinceNanos = nowNanos;
         shownUntilNanos = leases.leaseEndNanos(name);
         effects.add(new ClientEffect.Began<>(election, token));
         if (obstacle != null) {
-          offers.declined(obstacle, periodNanos(), nowNanos);
+          offers(obstacle).declined(obstacle, periodNanos(), nowNanos);
         }
       }
     }
@@ -366,23 +369,37 @@ public final class ClientStates<E> {
       Obstacle present = obstacles.apply(election).orElse(null);
       boolean isNew = obstacle == null;
       obstacle = present;
+      if (!isNew) {
+        worksSinceNanos = nowNanos;
+      } else if (state == State.LEADING
+          && nowNanos - worksSinceNanos >= Offers.LEASES_IN_FIRST_PAUSE * periodNanos()) {
+        // It has worked as the leader, so a further fault is a new one.
+        offersByCause.clear();
+      }
       if (present == null) {
         lookAtNanos = NEVER;
-        offers.recovered();
+        offersByCause.values().forEach(Offers::recovered);
         if (state == State.ASIDE) {
           stand();
         }
       } else if (isNew || nowNanos >= lookAtNanos) {
         lookAtNanos = after(periodNanos() / LOOKS_IN_LEASE);
-        if (state == State.LEADING && offers.make(periodNanos(), nowNanos)) {
+        if (state == State.LEADING && offers(present).make(periodNanos(), nowNanos)) {
           effects.add(new ClientEffect.Offered<>(election, present.cause()));
           drain(LossReason.RESIGNED);
+        } else if (state == State.LEADING && isNew) {
+          long nanos = offers(present).dueNanos() - nowNanos;
+          effects.add(new ClientEffect.OfferPostponed<>(election, present.cause(), nanos));
         } else if (state == State.STANDING && isNew) {
           standAside();
         } else if (state == State.STANDING || state == State.ASIDE) {
           effects.add(new ClientEffect.LookUp<>(election));
         }
       }
+    }
+
+    private Offers offers(Obstacle reason) {
+      return offersByCause.computeIfAbsent(reason.cause(), first -> new Offers());
     }
 
     private void sawOtherHolder() {

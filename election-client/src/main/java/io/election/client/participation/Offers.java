@@ -3,10 +3,13 @@ package io.election.client.participation;
 import io.election.api.internal.GivesWay;
 import io.election.api.internal.GivesWay.Obstacle;
 
-/** Decides when a leader that cannot do its work offers its name to others (rule K16). */
+/**
+ * Decides when a leader that cannot do its work offers its name to others (rule K16). Each cause
+ * has its own pauses.
+ */
 final class Offers {
 
-  private static final int LEASES_IN_FIRST_PAUSE = 6;
+  static final int LEASES_IN_FIRST_PAUSE = 6;
   private static final long LONGEST_NANOS = GivesWay.LONGEST_PAUSE.toNanos();
 
   private long pauseNanos;
@@ -18,7 +21,7 @@ final class Offers {
 
   /** Returns whether an offer is due, and counts it if so. */
   boolean make(long leaseNanos, long now) {
-    if (now < Math.max(nextNanos, repeatNanos)) {
+    if (now < dueNanos()) {
       return false;
     }
     boolean isRepeat = now < nextNanos + 2 * LONGEST_NANOS;
@@ -35,6 +38,10 @@ final class Offers {
     long shortestNanos =
         Math.max(LEASES_IN_FIRST_PAUSE * leaseNanos, obstacle.shortestPause().toNanos());
     repeatNanos = now + Math.max(pauseNanos, shortestNanos);
+  }
+
+  long dueNanos() {
+    return Math.max(nextNanos, repeatNanos);
   }
 
   void recovered() {

@@ -14,8 +14,9 @@ import java.util.function.BooleanSupplier;
  */
 public final class HealthWatch implements AutoCloseable {
 
-  public static final int LOOKS_TO_STAND_ASIDE = 3;
-  public static final int LOOKS_TO_COME_BACK = 10;
+  // The looks are one second apart, so these span 3 s and 10 s.
+  public static final int LOOKS_TO_STAND_ASIDE = 4;
+  public static final int LOOKS_TO_COME_BACK = 11;
 
   private final ElectionMonitor monitor;
   private final ElectionControl control;

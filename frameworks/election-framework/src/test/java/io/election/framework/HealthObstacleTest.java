@@ -39,12 +39,12 @@ class HealthObstacleTest {
   @Test
   void onlyALastingChangeCountsAndCoversLaterNames() {
     enter("billing");
-    assertThat(after(2, false)).isEmpty();
+    assertThat(after(3, false)).isEmpty();
     assertThat(after(1, true)).isEmpty();
-    assertThat(after(2, false)).isEmpty();
+    assertThat(after(3, false)).isEmpty();
     assertThat(after(1, false)).containsExactly("billing");
     enter("reports");
-    assertThat(after(9, true)).containsExactly("billing", "reports");
+    assertThat(after(10, true)).containsExactly("billing", "reports");
     assertThat(after(1, true)).isEmpty();
   }
 

@@ -36,6 +36,7 @@ public final class WorkersTrial {
               Map.entry("unfit", WorkersTrial::unfitLeader),
               Map.entry("all-unfit", WorkersTrial::allUnfit),
               Map.entry("flickering", WorkersTrial::flickeringFitness),
+              Map.entry("relapse", WorkersTrial::faultAfterRecovery),
               Map.entry("sick", WorkersTrial::sickWorker),
               Map.entry("lone", WorkersTrial::loneWorker),
               Map.entry("common", WorkersTrial::commonFault),
@@ -329,6 +330,29 @@ public final class WorkersTrial {
     require(idle <= 6 * offers, "K16: nobody leads for %d s", idle);
     recover(all.get(2));
     await("K16: a client that has recovered leads", 10 * MINUTE, () -> all.get(2).holds(BILLING));
+  }
+
+  /** The leader's pauses have grown. Then it has another fault, or the same after it has worked. */
+  private void faultAfterRecovery() {
+    List<SimulatedWorker> all = startCandidates();
+    SimulatedWorker leader = all.get(0);
+    all.forEach(worker -> obstruct(worker, Duration.ZERO));
+    cluster.run(5 * MINUTE);
+    all.forEach(WorkersTrial::recover);
+    cluster.run(TTL);
+    obstruct(leader, Duration.ZERO);
+    cluster.run(TTL);
+    recover(leader);
+    boolean isSame = seed % 4 >= 2;
+    cluster.run(isSame ? 7 * TTL : SECOND);
+    require(leader.holds(BILLING), "K16: a short recovery ends the pause");
+
+    Obstacle next = new Obstacle(isSame ? "it is unfit" : "its work has stopped", Duration.ZERO);
+    leader.happen(() -> leader.obstacle = Optional.of(next));
+    await(
+        "K16: a new fault is offered at once",
+        TTL,
+        () -> holders().stream().anyMatch(holder -> !holder.equals(leader)));
   }
 
   /** Each client is unfit just while it leads; then fitness and connections change at random. */

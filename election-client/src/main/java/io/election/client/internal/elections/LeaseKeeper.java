@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -494,12 +495,22 @@ abstract class LeaseKeeper {
               + " to other replicas, because its renewals keep coming too late; check the"
               + " connection to the server, or raise the ttl (election.client.ttl)");
     } else if (effect instanceof ClientEffect.Offered<LeasedElection> offer) {
+      offer.election().offered();
       warn(
           "offers "
               + ElectionName.shown(offer.election().name())
               + " to other replicas, because "
               + offer.cause()
               + "; it leads on if none takes over");
+    } else if (effect instanceof ClientEffect.OfferPostponed<LeasedElection> offer) {
+      warn(
+          "keeps "
+              + ElectionName.shown(offer.election().name())
+              + " for "
+              + (TimeUnit.NANOSECONDS.toSeconds(offer.nanos()) + 1)
+              + " s more, although "
+              + offer.cause()
+              + "; it has recently offered the name for the same reason");
     } else if (effect instanceof ClientEffect.LookUp<LeasedElection> look) {
       lookUp(look.election());
     } else if (effect instanceof ClientEffect.Closed) {

@@ -54,6 +54,7 @@ public final class LeasedElection
 
   private volatile boolean isObserved;
   private volatile boolean isPartition;
+  private volatile boolean hasOffered;
   private volatile Runnable onAcquired = () -> {};
   private volatile @Nullable Leader other;
   private volatile long lookedUpNanos = System.nanoTime() - KNOWLEDGE_NANOS;
@@ -147,6 +148,15 @@ public final class LeasedElection
     return () -> keeper.execute(() -> obstacles.remove(obstacle));
   }
 
+  @Override
+  public boolean hasOffered() {
+    return hasOffered;
+  }
+
+  void offered() {
+    hasOffered = true;
+  }
+
   Optional<Obstacle> obstacle() {
     return obstacles.isEmpty()
         ? Optional.empty()
@@ -201,6 +211,7 @@ public final class LeasedElection
 
   void acquired(long token) {
     Leader leader = asLeader(token);
+    hasOffered = false;
     self = leader;
     other = null;
     isWarned = false;
