@@ -4,9 +4,12 @@ import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
+import io.election.api.ElectionMonitor;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.admin.ElectionAdmin;
+import io.election.framework.ElectionHealth;
 import io.election.test.FakeElection;
 import jakarta.jms.MessageListener;
 import java.lang.annotation.Retention;
@@ -192,6 +195,16 @@ class MessageListenersTest extends ListenerTestBase {
     send(1, 3);
 
     awaitHandled(next, 1, 3);
+
+    ElectionAdmin admin = old.getBean(ElectionAdmin.class);
+    assertThat(admin.overview().problems())
+        .singleElement()
+        .asString()
+        .endsWith("receive() has stopped");
+    assertThat(ElectionHealth.of(old.getBean(ElectionMonitor.class)).details())
+        .containsKey("stoppedWork");
+    container(old).start();
+    await("the problem is gone", () -> admin.overview().problems().isEmpty());
   }
 
   @Test

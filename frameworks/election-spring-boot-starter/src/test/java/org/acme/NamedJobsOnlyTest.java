@@ -2,20 +2,29 @@ package org.acme;
 
 import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Election;
+import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.api.LeaderChanged;
 import io.election.api.LeaderOnly;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.json.JsonValue;
+import io.election.framework.Candidacy;
+import io.election.framework.ElectionHealth;
 import io.election.framework.admin.AdminRoutes;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -96,5 +105,61 @@ class NamedJobsOnlyTest {
       watcher.getBean(Elections.class).election("tenant-" + name);
     }
     assertThat(gauges(watcher, "election.name.has.leader")).hasSize(100);
+  }
+
+  @Test
+  void firstScrapeOfFollowerShowsTheLeader() {
+    var follower = replica("a=b");
+    Election mail = replica("a=b").getBean(Elections.class).election("mail");
+    await("it leads", mail::isLeader);
+    AtomicBoolean knows = new AtomicBoolean();
+    follower.getBean(Elections.class).leave("reports");
+
+    follower
+        .getBean(Elections.class)
+        .election("mail")
+        .subscribe(
+            event ->
+                knows.set(event instanceof LeaderChanged changed && changed.leader().isPresent()));
+
+    await("it has asked by itself", knows::get);
+    assertThat(gauges(follower, "election.name.has.leader")).containsExactly(1.0);
+  }
+
+  @Test
+  void healthShowsTheNamesInsteadOfARole() {
+    var replica = replica("a=b");
+    await("it leads", replica.getBean(Elections.class).election("reports")::isLeader);
+
+    assertThat(
+            ElectionHealth.of(Candidacy.passive(replica.getBean(ElectionMonitor.class))).details())
+        .containsEntry("role", "unused")
+        .containsEntry("leads", "reports");
+  }
+
+  @Test
+  void unusedElectionIsTransferredOnlyWhileAnotherReplicaLeadsIt() {
+    ElectionAdmin admin = replica("a=b").getBean(ElectionAdmin.class);
+    String name = admin.overview().application();
+    assertThat(admin.overview().elections().get(0).mayTransfer()).isFalse();
+    assertThatThrownBy(() -> admin.transfer(name, "worker"))
+        .hasMessageContaining("does not use it");
+
+    await("it leads", replica("election.client.name=worker").getBean(Election.class)::isLeader);
+
+    assertThat(admin.overview().elections().get(0).mayTransfer()).isTrue();
+    admin.transfer(name, "worker");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void jobWithTheApplicationsNameIsWorkForTheDefaultElection(CapturedOutput output) {
+    replica("spring.application.name=reports");
+    replica("spring.application.name=shop");
+
+    assertThat(Contexts.logged(output, "has no work"))
+        .singleElement()
+        .asString()
+        .contains("election shop");
   }
 }

@@ -29,6 +29,8 @@ final class StateMeters {
         registry.remove(shown);
       }
     }
+    // A follower learns of the leader only after it has asked, so it asks before the first scrape.
+    added.values().forEach(Election::leader);
     added.forEach(
         (name, election) ->
             Gauge.builder(metric, () -> number(election.leader().isPresent()))

@@ -83,7 +83,7 @@ public final class Candidacy {
   /** Returns the monitor for health, metrics and status, whose calls are no use. */
   public static ElectionMonitor passive(ElectionMonitor monitor) {
     return monitor instanceof RuntimeMonitor ours
-        ? new RuntimeMonitor(ours.latest(), () -> {}, ours.inUse())
+        ? new RuntimeMonitor(ours.latest(), () -> {}, ours.used())
         : monitor;
   }
 

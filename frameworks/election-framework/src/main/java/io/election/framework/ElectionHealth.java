@@ -50,9 +50,23 @@ public record ElectionHealth(boolean isUp, Map<String, Object> details) {
     if (leader != null) {
       details.put("leader", leader.id());
     }
+    if (monitor instanceof RuntimeMonitor ours) {
+      addWork(ours.used(), details);
+    }
     return searchesForCluster(status) || awaitsAdmission(status)
         ? of(MemberRuntime.impediment(status), EnumSet.allOf(Impediment.Kind.class), details)
         : of(status.impediment(), OWN_FAULTS, details);
+  }
+
+  private static void addWork(UsedElections used, Map<String, Object> details) {
+    if (!used.hasDefault()) {
+      details.put("role", "unused");
+      details.put("leads", String.join(", ", used.ledNames()));
+    }
+    List<String> stopped = used.stoppedWork();
+    if (!stopped.isEmpty()) {
+      details.put("stoppedWork", String.join("; ", stopped));
+    }
   }
 
   /**

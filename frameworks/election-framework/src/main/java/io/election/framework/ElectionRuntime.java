@@ -109,8 +109,7 @@ public final class ElectionRuntime {
     this.used = new UsedElections(defaultName, election, elections);
     election.candidacy.onUse = used::refresh;
     elections.onChange = used::refresh;
-    this.monitor =
-        new RuntimeMonitor(() -> latestMonitor, election.candidacy::begin, used::hasDefault);
+    this.monitor = new RuntimeMonitor(() -> latestMonitor, election.candidacy::begin, used);
     this.metrics = builder.metrics;
   }
 
@@ -219,7 +218,9 @@ public final class ElectionRuntime {
     elections.attach(opened.elections());
     if (campaign == CampaignChoice.NEVER) {
       QueuedLogger.create().log(Level.INFO, "this replica leads nothing: election.campaign=never");
-    } else if (showsDefault && Candidacy.isIdle(election)) {
+    } else if (showsDefault
+        && Candidacy.isIdle(election)
+        && elections.ifEntered(defaultName).isEmpty()) {
       QueuedLogger.create()
           .log(
               Level.INFO,
@@ -326,7 +327,7 @@ public final class ElectionRuntime {
    */
   public void transfer(String target) {
     try {
-      RuntimeAdmin.require(running()).participant().leaders().transfer(defaultName, target);
+      RuntimeAdmin.require(running()).transfer(defaultName, target);
     } catch (AdminException failure) {
       throw failure.kind() == AdminException.Kind.UNAVAILABLE
           ? new IllegalStateException(failure.getMessage(), failure)

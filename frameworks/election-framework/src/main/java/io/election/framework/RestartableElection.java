@@ -12,11 +12,13 @@ import io.election.engine.loop.Container;
 import io.election.tasks.LeaderCalls;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -36,6 +38,9 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
 
   /** Gives way for a real election that cannot do so itself: that of a member's node. */
   volatile GivesWay node = obstacle -> () -> {};
+
+  /** The reasons why the application's work in this election has stopped. */
+  final List<Obstacle> obstacles = new CopyOnWriteArrayList<>();
 
   private final Container container;
 
@@ -176,8 +181,19 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
 
   @Override
   public Registration giveWay(Obstacle obstacle) {
-    return register(
-        election -> (election instanceof GivesWay leased ? leased : node).giveWay(obstacle));
+    Registration reported =
+        register(
+            election -> (election instanceof GivesWay leased ? leased : node).giveWay(obstacle));
+    obstacles.add(obstacle);
+    return () -> {
+      obstacles.remove(obstacle);
+      reported.close();
+    };
+  }
+
+  @Override
+  public boolean hasOffered() {
+    return real instanceof GivesWay leased && leased.hasOffered();
   }
 
   /** Returns the real election if a client holds its leases. */

@@ -39,6 +39,33 @@ final class RuntimeAdmin implements ElectionAdmin {
           .distinct()
           .toList();
     }
+
+    private boolean isUnused(String name) {
+      return !used.hasDefault() && name.equals(participant.leaders().defaultName());
+    }
+
+    /** An unused election can be transferred only while a replica with other work leads it. */
+    Overview.Name read(String name) throws LeaseException {
+      Overview.Name found = participant.leaders().read(name);
+      return isUnused(name) && found.holder() == null
+          ? new Overview.Name(name, null, true, false, false)
+          : found;
+    }
+
+    void transfer(String name, String target) {
+      try {
+        if (isUnused(name) && read(name).holder() == null) {
+          throw new AdminException(
+              Kind.REFUSED,
+              "nobody leads "
+                  + name
+                  + ", and this replica does not use it; transfer one of its named elections");
+        }
+      } catch (LeaseException failure) {
+        throw LeaderAdmin.unconfirmed(failure);
+      }
+      participant.leaders().transfer(name, target);
+    }
   }
 
   RuntimeAdmin(Supplier<Optional<Running>> running, List<JobGuards> guards) {
@@ -59,6 +86,7 @@ final class RuntimeAdmin implements ElectionAdmin {
     LeaderAdmin leaders = present.participant().leaders();
     List<String> problems = new ArrayList<>();
     List<Overview.Name> elections = elections(present, problems);
+    problems.addAll(present.used().stoppedWork());
     List<Overview.Job> jobs = jobs().list(problems::add);
     return new Overview(
         leaders.defaultName(),
@@ -82,7 +110,7 @@ final class RuntimeAdmin implements ElectionAdmin {
     long began = System.nanoTime();
     try {
       do {
-        shown.add(leaders.read(names.get(shown.size())));
+        shown.add(present.read(names.get(shown.size())));
       } while (shown.size() < names.size() && System.nanoTime() - began < READING_NANOS);
     } catch (LeaseException failure) {
       problems.add("the leaders cannot be read: " + failure.getMessage());
@@ -142,21 +170,23 @@ final class RuntimeAdmin implements ElectionAdmin {
     }
     change(
         "transfer election " + election + " to " + replica,
-        () -> leadersOf(election).transfer(election, replica));
+        () -> knowing(election).transfer(election, replica));
   }
 
   @Override
   public void release(String election) {
-    change("release election " + election, () -> leadersOf(election).release(election));
+    change(
+        "release election " + election,
+        () -> knowing(election).participant().leaders().release(election));
   }
 
   /** Other applications may share the server, so only this replica's names are changed. */
-  private LeaderAdmin leadersOf(String election) {
+  private Running knowing(String election) {
     Running present = require(running.get());
     if (!present.names().contains(election)) {
       throw new AdminException(Kind.UNKNOWN, "this replica knows no election " + election);
     }
-    return present.participant().leaders();
+    return present;
   }
 
   private static void change(String request, Runnable action) {

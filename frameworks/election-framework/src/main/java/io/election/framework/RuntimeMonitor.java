@@ -6,11 +6,10 @@ import io.election.api.ElectionStatus;
 import io.election.api.Engine;
 import io.election.api.work.ShownLease;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The monitor that beans hold: it asks that of the latest start. */
-record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse, BooleanSupplier inUse)
+record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse, UsedElections used)
     implements ElectionMonitor {
 
   @Override
@@ -47,6 +46,6 @@ record RuntimeMonitor(Supplier<ElectionMonitor> latest, Runnable onUse, BooleanS
 
   @Override
   public boolean isInUse() {
-    return inUse.getAsBoolean();
+    return used.hasDefault();
   }
 }

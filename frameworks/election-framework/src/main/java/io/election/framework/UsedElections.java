@@ -1,10 +1,12 @@
 package io.election.framework;
 
 import io.election.api.Election;
+import io.election.api.internal.GivesWay.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Tells metrics and operators which elections of this replica need a leader. */
 public final class UsedElections {
@@ -20,7 +22,7 @@ public final class UsedElections {
 
   private final List<Runnable> defaultObservers = new ArrayList<>();
   private final List<Consumer<Map<String, Election>>> nameObservers = new ArrayList<>();
-  private Map<String, Election> names = Map.of();
+  private volatile Map<String, Election> names = Map.of();
   private volatile boolean hasDefault = true;
 
   UsedElections(String defaultName, RestartableElection unnamed, RestartableElections named) {
@@ -34,6 +36,23 @@ public final class UsedElections {
    */
   boolean hasDefault() {
     return hasDefault;
+  }
+
+  /** Returns those of the shown names that this replica leads. */
+  List<String> ledNames() {
+    return names.entrySet().stream()
+        .filter(each -> each.getValue().isLeader())
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+
+  /** Returns one line for each piece of work that has stopped on this replica. */
+  List<String> stoppedWork() {
+    return Stream.concat(Stream.of(unnamed), named.entered().stream())
+        .flatMap(election -> election.obstacles.stream())
+        .map(Obstacle::cause)
+        .toList();
   }
 
   /** Runs an observer now, and whenever the default election comes into use or goes out of it. */

@@ -126,7 +126,8 @@ public record LeaderAdmin(
     return new AdminException(Kind.REFUSED, reason);
   }
 
-  static AdminException unconfirmed(LeaseException failure) {
+  /** Words a failure of the server during a change. */
+  public static AdminException unconfirmed(LeaseException failure) {
     AdminException worded =
         new AdminException(
             Kind.UNAVAILABLE,
