@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.GivesWay;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.ClaimedRun;
 import io.election.tasks.GuardedCall;
@@ -396,6 +397,9 @@ public final class ScheduledJob implements AutoCloseable {
       observe(false);
       if (!firings.isEmpty()) {
         firings.values().removeIf(firing -> firing.reportEnd(machine));
+      }
+      if (election instanceof GivesWay ours && ours.hasOffered()) {
+        machine.offered();
       }
       result = input.apply(machine);
       // An event stays until it is carried out, so a full heap cannot lose the answer to a claim.

@@ -343,6 +343,15 @@ public final class JobMachine {
   }
 
   /**
+   * J14: an offer of the name has no target, so the reservation replaces the wait, as at a stop.
+   */
+  public void offered() {
+    if (isReserved && !leads()) {
+      reservedUntilNanos = now.nanos();
+    }
+  }
+
+  /**
    * Returns for how much longer drains wait: zero if not at all, {@link Long#MAX_VALUE} for a run.
    */
   public long holdNanos() {

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.LeaderOnly;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.acme.Contexts;
 import org.junit.jupiter.api.Test;
@@ -20,6 +23,8 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** {@code election.resign-when-unhealthy} on a database, with the health classes of Boot 3. */
 class UnhealthyReplicaTest {
@@ -47,6 +52,21 @@ class UnhealthyReplicaTest {
     }
   }
 
+  @EnableScheduling
+  static class Reports {
+    private final CountDownLatch ran = new CountDownLatch(1);
+
+    @Scheduled(cron = "* * * * * *")
+    @LeaderOnly("reports")
+    void write() {
+      ran.countDown();
+    }
+
+    boolean awaitRun() throws InterruptedException {
+      return ran.await(1, TimeUnit.MINUTES);
+    }
+  }
+
   static class FailingElectionCheck {
     @Bean
     HealthIndicator electionHealthIndicator() {
@@ -59,6 +79,8 @@ class UnhealthyReplicaTest {
         List.of(beans),
         "url=" + url,
         "election.engine=jdbc",
+        "election.schedule.max-clock-skew=2m",
+        "election.drain-timeout=3m",
         "election.resign-when-unhealthy=true");
   }
 
@@ -74,8 +96,9 @@ class UnhealthyReplicaTest {
   }
 
   @Test
-  void healthyReplicaTakesAllNames() throws InterruptedException {
-    var first = replica(Shop.class);
+  void healthyReplicaTakesAllNamesWithoutWaitingForTheClockSkew() throws InterruptedException {
+    var first = replica(Shop.class, Reports.class);
+    assertThat(first.getBean(Reports.class).awaitRun()).isTrue();
     awaitLeads(elections(first));
     List<Election> ofSecond = elections(replica(Shop.class));
     assertThat(ofSecond).noneMatch(Election::isLeader);
