@@ -79,6 +79,7 @@ public final class JobDriver {
 
   // Used by the loop alone.
   private final JobReads reads;
+  private final StoreRecovery recovery;
   private final List<Sent> underWay = new ArrayList<>(MOST_CALLS + 1);
   private final Set<ScheduledJob> running = new LinkedHashSet<>();
   private final Set<ScheduledJob> others = new LinkedHashSet<>();
@@ -98,6 +99,7 @@ public final class JobDriver {
     this.limit = Math.max(1, Math.min(store.concurrency(), MOST_CALLS));
     this.tickNanos = runner.pollInterval().toNanos() / TICKS_PER_POLL;
     this.reads = new JobReads(store, marks, platform);
+    this.recovery = new StoreRecovery(platform);
     this.nextTickNanos = platform.nanos();
     this.quietUntilNanos = nextTickNanos;
     this.outageCountsUntilNanos = nextTickNanos;
@@ -415,6 +417,7 @@ public final class JobDriver {
   private void deliver(Sent sent) {
     try {
       sent.answer().get().run();
+      sent.calls().forEach(recovery::succeeded);
     } catch (ExecutionException failure) {
       sent.calls()
           .forEach(
@@ -452,6 +455,7 @@ public final class JobDriver {
         outageCountsUntilNanos = platform.nanos() + JobRunner.LONGEST_TTL.toNanos();
       }
       machine.failed(call, cause);
+      recovery.failed(job, call);
       warn(failure);
     }
   }
@@ -470,6 +474,7 @@ public final class JobDriver {
     if (platform.nanos() - quietUntilNanos >= 0) {
       quietUntilNanos = platform.nanos() + QUIET_NANOS;
       if (failure instanceof LeaseException) {
+        recovery.reported();
         platform.log(
             Level.WARNING,
             "the job store fails, and firings wait for it: " + failure.getMessage(),

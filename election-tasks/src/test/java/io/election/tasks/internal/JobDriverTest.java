@@ -9,6 +9,7 @@ import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.fixtures.LogLines;
 import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobRunner;
 import java.time.Duration;
@@ -144,6 +145,20 @@ class JobDriverTest {
   void unreachableStoreIsNoMissingStore() {
     failure = new LeaseException("connection refused", null);
     assertThat(runs(one, "job", DUE)).isFalse();
+  }
+
+  @Test
+  void endOfAnOutageIsLoggedOnce() {
+    try (LogLines log = LogLines.open()) {
+      failure = new LeaseException("connection refused", null);
+      assertThat(runs(one, "job", DUE)).isFalse();
+      assertThat(log.told()).noneMatch(line -> line.contains("works again"));
+
+      failure = null;
+      assertThat(runs(one, "job", DUE.plusSeconds(1))).isTrue();
+
+      assertThat(log.told()).containsOnlyOnce("INFO the job store works again");
+    }
   }
 
   @Test
