@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,9 @@ final class TableSetup {
 
   /** Never changes once it is set. */
   private final AtomicReference<@Nullable Table> pinned = new AtomicReference<>();
+
+  /** Several calls may create the table at once. */
+  private final AtomicBoolean hasNamedPublication = new AtomicBoolean();
 
   private volatile boolean exists;
 
@@ -291,16 +295,16 @@ final class TableSetup {
             SqlFailures.forbidsCreation(refused));
       }
     }
-    publication.ifPresent(
-        name ->
-            LOG.log(
-                Level.WARNING,
-                table.shown()
-                    + " is new, and the publication "
-                    + name
-                    + " includes it; a subscriber that lacks the table stops replicating, so "
-                    + script(table)
-                    + " on each subscriber"));
+    if (publication.isPresent() && !hasNamedPublication.getAndSet(true)) {
+      LOG.log(
+          Level.WARNING,
+          table.shown()
+              + " is new, and the publication "
+              + publication.get()
+              + " includes it; a subscriber that lacks the table stops replicating, so "
+              + script(table)
+              + " on each subscriber");
+    }
     return pin(call, table);
   }
 

@@ -7,6 +7,7 @@ import io.election.api.lease.LeaseException;
 import io.election.fixtures.servers.PostgreSql;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,22 @@ class PostgreSqlPublicationTest extends DatabaseTestBase {
             line -> assertThat(line).contains("public.election_lease", "postgresql.sql"),
             line -> assertThat(line).contains("public.election_job", "postgresql-job.sql"),
             line -> assertThat(line).contains("public.election_fence", "postgresql-fence.sql"));
+  }
+
+  @Test
+  void simultaneousCreationsGiveOneWarning() throws Exception {
+    String url = publishing("ALL TABLES");
+    Servers.execute(
+        url,
+        "CREATE FUNCTION linger() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.5); END'",
+        "CREATE EVENT TRIGGER slow ON ddl_command_start EXECUTE FUNCTION linger()");
+    TableSetup setup = setup(TableKind.LEASES, url, JdbcOptions.defaults());
+    FutureTask<?> other = new FutureTask<>(setup::table);
+
+    new Thread(other).start();
+
+    assertThat(setup.table()).isEqualTo(other.get());
+    assertThat(warnings()).hasSize(1);
   }
 
   @Test
