@@ -19,7 +19,8 @@ public interface ElectionKeys {
   /**
    * {@code raft}: a cluster of nodes decides who leads. An application can instead name an engine
    * on its class path, such as {@code jdbc}, {@code etcd} or {@code kubernetes}, and then runs no
-   * node.
+   * node. Without this key, Spring Boot and Jakarta EE use {@code jdbc} unless other keys choose a
+   * cluster.
    */
   // Spring (no default): Chooses what decides who leads: jdbc, etcd, kubernetes, or raft for a
   // client or a member of a cluster. By default the other keys choose, and else the DataSource
@@ -273,8 +274,8 @@ public interface ElectionKeys {
     ConfigValue ttl();
 
     /**
-     * The name that others see for this holder; by default the {@code node.id}, or else host and
-     * process id.
+     * The name that others see for this holder; by default host and process id, or the {@code
+     * node.id} of a member.
      */
     ConfigValue name();
 
