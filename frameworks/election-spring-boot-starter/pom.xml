@@ -11,7 +11,7 @@
 
   <artifactId>election-spring-boot-starter</artifactId>
   <name>Election: Spring Boot starter</name>
-  <description>Elects one leader among the replicas of a Spring Boot 3.5 or 4 application.</description>
+  <description>Elects one leader among the replicas of a Spring Boot 3.2 or later application.</description>
 
   <properties>
     <module.name>election.spring.boot.starter</module.name>

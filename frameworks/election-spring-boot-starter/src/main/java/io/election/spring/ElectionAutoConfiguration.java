@@ -20,9 +20,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
-import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
-import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -178,8 +175,11 @@ public class ElectionAutoConfiguration {
     @Bean
     @ConditionalOnAvailableEndpoint
     ElectionEndpoint electionEndpoint(
-        ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs) {
-      return new ElectionEndpoint(monitor, holder, jobs);
+        ElectionMonitor monitor,
+        RuntimeHolder holder,
+        ScheduledJobs jobs,
+        ConfigurableApplicationContext context) {
+      return new ElectionEndpoint(monitor, holder, jobs, new EndpointAccess(context));
     }
 
     @Bean
@@ -187,14 +187,12 @@ public class ElectionAutoConfiguration {
     ElectionWebEndpoint electionWebEndpoint(
         ElectionAdmin admin,
         ObjectProvider<ElectionWebEndpoint.CallerCheck> callers,
-        ObjectProvider<EndpointAccessResolver> resolvers,
         ConfigurableApplicationContext context) {
-      EndpointAccessResolver resolver = resolvers.getIfUnique(() -> (id, byDefault) -> byDefault);
       ClassLoader loader = context.getClassLoader();
       return new ElectionWebEndpoint(
           admin,
           callers.getIfUnique(() -> (method, page) -> Optional.empty()),
-          resolver.accessFor(EndpointId.of("election"), Access.READ_ONLY),
+          new EndpointAccess(context).allowsChanges(),
           ClassUtils.isPresent("org.glassfish.jersey.servlet.ServletContainer", loader)
               && !context.containsBean("dispatcherServlet"));
     }

@@ -22,11 +22,14 @@ class ElectionEndpoint {
   private final ElectionMonitor monitor;
   private final RuntimeHolder holder;
   private final ScheduledJobs jobs;
+  private final EndpointAccess access;
 
-  ElectionEndpoint(ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs) {
+  ElectionEndpoint(
+      ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs, EndpointAccess access) {
     this.monitor = Candidacy.passive(monitor);
     this.holder = holder;
     this.jobs = jobs;
+    this.access = access;
   }
 
   @ReadOperation
@@ -57,6 +60,9 @@ class ElectionEndpoint {
   /** See {@link ElectionRuntime#transfer}. */
   @WriteOperation
   public void transfer(String to) {
+    if (!access.isEnforcedByActuator() && !access.allowsChanges()) {
+      throw new InvalidEndpointRequestException(EndpointAccess.HINT, EndpointAccess.HINT);
+    }
     try {
       holder
           .application()

@@ -7,7 +7,6 @@ import io.election.api.internal.DashboardFile;
 import io.election.api.json.JsonValue;
 import io.election.framework.admin.AdminRoutes;
 import java.util.Optional;
-import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -34,15 +33,16 @@ class ElectionWebEndpoint {
   private final CallerCheck callers;
   private final AdminRoutes routes;
 
-  ElectionWebEndpoint(ElectionAdmin admin, CallerCheck callers, Access access, boolean isOnJersey) {
+  ElectionWebEndpoint(
+      ElectionAdmin admin, CallerCheck callers, boolean mayChange, boolean isOnJersey) {
     this.admin = admin;
     this.callers = callers;
     String hint = null;
     if (isOnJersey) {
       // It also takes the arguments from a query without a body, which any site's page can send.
       hint = "changes need Spring MVC or WebFlux, and Jersey serves this Actuator";
-    } else if (access != Access.UNRESTRICTED) {
-      hint = "changes are off; allow them with management.endpoint.election.access=unrestricted";
+    } else if (!mayChange) {
+      hint = EndpointAccess.HINT;
     }
     this.routes = new AdminRoutes(admin, hint);
   }

@@ -65,14 +65,16 @@ class HostVersionsTest {
     }
   }
 
-  /** A condition keeps each version of Boot from loading the health classes for the other. */
+  /** A condition keeps each version of Boot from loading the classes for other versions. */
   @ParameterizedTest
-  @CsvSource({"3.5.0, Boot4Health", "4.2.0, Boot3Health"})
+  @CsvSource({"3.2.0, Boot4Health EndpointAccess$SinceBoot34", "4.2.0, Boot3Health"})
   void springBoot(String version, String unused) throws IOException {
     List<String> modules = List.of("election-node", "frameworks/election-spring-boot-starter");
 
     try (URLClassLoader loader = load("spring-boot", version, modules)) {
-      assertThat(problems(loader, modules)).containsOnlyKeys("io/election/spring/" + unused);
+      assertThat(problems(loader, modules))
+          .containsOnlyKeys(
+              Stream.of(unused.split(" ")).map("io/election/spring/"::concat).toList());
     }
   }
 

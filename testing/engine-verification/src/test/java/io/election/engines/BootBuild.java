@@ -18,6 +18,7 @@ import java.util.zip.ZipFile;
  */
 final class BootBuild {
 
+  static final String OLDEST = "3.2.12";
   static final String BOOT_3 = "3.5.16";
   static final String BOOT_4 = "4.2.0";
   static final List<String> VERSIONS = List.of(BOOT_3, BOOT_4);
@@ -168,7 +169,7 @@ final class BootBuild {
   }
 
   private static List<String> dependencies(Variant variant) {
-    boolean isBoot3 = variant.boot().equals(BOOT_3);
+    boolean isBoot3 = variant.boot().startsWith("3.");
     String starter = "org.springframework.boot:spring-boot-starter";
     List<String> artifacts = new ArrayList<>(List.of(starter));
     if (!List.of(Kind.BARE, Kind.MEMBER, Kind.BACKENDS).contains(variant.kind())) {
