@@ -225,7 +225,7 @@ final class CdiApplication {
       LeaderOnlyMethod method =
           application.guard(
               use.method(),
-              use.annotation().onFollower(),
+              use.onFollower(),
               expanded(written),
               election,
               CdiRules.SHARED);

@@ -57,7 +57,7 @@ final class CdiRules {
     for (GuardedUse use : uses) {
       reason(use)
           .map(reason -> LeaderOnlyRules.refusal(use.description(), reason))
-          .or(() -> SHARED.problem(use.bean(), use.method(), use.annotation()))
+          .or(() -> SHARED.problem(use.bean(), use.method(), use.onFollower()))
           .ifPresent(problems::add);
     }
     Class<?> bean = type.getJavaClass();

@@ -1,5 +1,6 @@
 package io.election.cdi;
 
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyRules;
 import jakarta.enterprise.context.Initialized;
@@ -128,6 +129,11 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
 
   boolean isScheduled() {
     return isTimer() || hasRunAt();
+  }
+
+  /** Each call with {@code runAt} is a firing, which a follower skips whatever it would return. */
+  OnFollower onFollower() {
+    return hasRunAt() ? CdiRules.SHARED.ofScheduled(method(), annotation.onFollower()) : annotation.onFollower();
   }
 
   boolean isOfEjb() {

@@ -139,7 +139,7 @@ final class FiringAdvice implements MethodInterceptor {
   public @Nullable Object invoke(MethodInvocation call) throws Exception {
     Use use = advisor.use(call);
     if (List.of(SpringRules.MONO, SpringRules.FLUX)
-        .contains(use.method().getReturnType().getName())) {
+        .contains(SpringRules.advisedType(use.method()))) {
       return ReactorCalls.firings(
           LeaderOnlyAdvisor.proceed(call),
           advisor.guard(use),

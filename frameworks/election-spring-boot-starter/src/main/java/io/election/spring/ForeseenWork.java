@@ -89,7 +89,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   }
 
   private static boolean isJob(Use use) {
-    return GuardedMethods.isScheduled(use.method()) && !LeaderOnlyCheck.isListener(use.method());
+    return GuardedMethods.isJob(use.method());
   }
 
   private boolean fires(Use job) {

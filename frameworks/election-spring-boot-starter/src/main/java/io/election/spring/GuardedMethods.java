@@ -92,6 +92,10 @@ final class GuardedMethods {
         || AnnotatedElementUtils.isAnnotated(method, Schedules.class);
   }
 
+  static boolean isJob(Method method) {
+    return isScheduled(method) && !LeaderOnlyCheck.isListener(method);
+  }
+
   static StartRefusedException refusal(String method, String reason) {
     return new StartRefusedException("%s", LeaderOnlyRules.refusal(method, reason));
   }
@@ -187,7 +191,7 @@ final class GuardedMethods {
       return new Use(
           bean,
           method,
-          annotation.onFollower(),
+          SpringRules.onFollower(bean, method, annotation),
           isFenced(method),
           name.isEmpty() ? "" : ElectionName.check(name));
     } catch (IllegalArgumentException unusable) {

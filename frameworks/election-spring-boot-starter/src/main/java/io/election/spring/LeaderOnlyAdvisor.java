@@ -107,7 +107,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     Use use = use(call);
     LeaderOnlyMethod guard = guard(use);
     // Each subscription passes the rest of the chain anew.
-    return switch (use.method().getReturnType().getName()) {
+    return switch (SpringRules.advisedType(use.method())) {
       case SpringRules.MONO -> ReactorCalls.mono(guard, drainTimeout(), () -> proceed(copy(call)));
       case SpringRules.FLUX -> ReactorCalls.flux(guard, drainTimeout(), () -> proceed(copy(call)));
       default -> guard.call(() -> proceed(call));

@@ -1,5 +1,7 @@
 package io.election.spring;
 
+import org.springframework.util.ClassUtils;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyRules;
 import java.lang.reflect.Method;
@@ -21,6 +23,7 @@ import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 
@@ -56,7 +59,26 @@ final class SpringRules {
         .or(() -> whyNotCovered(bean, method))
         .or(() -> whyNeverLeading(bean, method))
         .map(why -> LeaderOnlyRules.refusal(LeaderOnlyRules.describe(bean, method), why))
-        .or(() -> of(bean, method).problem(bean, method, annotation));
+        .or(() -> of(bean, method).problem(bean, method, KotlinDetector.isSuspendingFunction(method) ? OnFollower.THROW : onFollower(bean, method, annotation)));
+  }
+
+  /** Returns how a follower answers a direct call. */
+  static OnFollower onFollower(Class<?> bean, Method method, LeaderOnly annotation) {
+    return GuardedMethods.isJob(method) && !suspendsFor(method, "kotlin.Unit")
+        ? of(bean, method).ofScheduled(method, annotation.onFollower())
+        : annotation.onFollower();
+  }
+
+  /** Returns the type of the result that advice sees. A proxy turns a coroutine into a Mono. */
+  static String advisedType(Method method) {
+    return KotlinDetector.isSuspendingFunction(method) ? MONO : method.getReturnType().getName();
+  }
+
+  /** The result type of a suspending function stands in its last parameter. */
+  private static boolean suspendsFor(Method method, String result) {
+    return KotlinDetector.isSuspendingFunction(method)
+        && ResolvableType.forMethodParameter(method, method.getParameterCount() - 1)
+            .getGeneric(0).toClass().getName().equals(result);
   }
 
   /** Whether Spring itself calls the method on the bare object. */
@@ -97,7 +119,7 @@ final class SpringRules {
   private static Optional<String> whyNotCovered(Class<?> bean, Method method) {
     Class<?> returned = method.getReturnType();
     if (KotlinDetector.isSuspendingFunction(method)) {
-      return Optional.of("it is a suspending function; let it block, or return a Mono");
+      return whyNotSuspending(bean, method);
     }
     if (returned == void.class || of(bean, method).covers(returned.getName())) {
       return Optional.empty();
@@ -112,6 +134,18 @@ final class SpringRules {
                 + returned.getName()
                 + ", whose work is not checked against the lease; return a CompletableFuture, a Mono or a Flux")
         : Optional.empty();
+  }
+
+  /** The check for calls past the proxy cannot follow a coroutine, so only jobs may suspend. */
+  private static Optional<String> whyNotSuspending(Class<?> bean, Method method) {
+    if (!GuardedMethods.isJob(method)) {
+      return Optional.of("it is a suspending function without @Scheduled; let it block, or return a Mono");
+    } else if (of(bean, method).equals(ASYNC) || suspendsFor(method, "kotlinx.coroutines.flow.Flow")) {
+      return Optional.of("its work would outlast the suspending function; use neither @Async nor a Flow as its result");
+    }
+    return ClassUtils.isPresent("kotlinx.coroutines.reactor.MonoKt", bean.getClassLoader())
+        ? Optional.empty()
+        : Optional.of("it is a suspending function; add kotlinx-coroutines-reactor");
   }
 
   private static Optional<String> whyNeverLeading(Class<?> bean, Method method) {

@@ -152,7 +152,7 @@ final class TaskInspection {
           @Override
           public @Nullable MethodVisitor visitMethod(
               int access, String name, String type, String signature, String[] thrown) {
-            return name.equals(frame.getMethodName()) ? counter : null;
+            return name.equals(frame.getMethodName()) && type.equals(frame.getDescriptor()) ? counter : null;
           }
         };
     Class<?> type = frame.getDeclaringClass();

@@ -50,6 +50,14 @@ public final class LeaderOnlyRules {
     return type.equals("void") || (covers(type) && argument.equals(Void.class.getName()));
   }
 
+  private boolean canBeSkipped(Method method) {
+    String argument =
+        method.getGenericReturnType() instanceof ParameterizedType generic
+            ? generic.getActualTypeArguments()[0].getTypeName()
+            : "";
+    return canBeSkipped(method.getReturnType().getName(), argument);
+  }
+
   /** Describes a method that is to be skipped and returns a value. */
   public String cannotBeSkipped(String method, String returned) {
     String stages =
@@ -65,21 +73,28 @@ public final class LeaderOnlyRules {
             + ", or write @LeaderOnly(onFollower = THROW)");
   }
 
+  /**
+   * Returns how a follower answers a direct call of a scheduled method. A scheduler ignores the
+   * result, but any other caller needs one, so it gets an exception.
+   */
+  public OnFollower ofScheduled(Method method, OnFollower written) {
+    return canBeSkipped(method) ? written : OnFollower.THROW;
+  }
+
   /** Applies all rules to a loaded method of a bean class. */
   public Optional<String> problem(Class<?> bean, Method method, LeaderOnly annotation) {
+    return problem(bean, method, annotation.onFollower());
+  }
+
+  /** The same with the answer that a follower really gives. */
+  public Optional<String> problem(Class<?> bean, Method method, OnFollower onFollower) {
     String name = describe(bean, method);
     Optional<String> unreachable = whyNotIntercepted(method.getModifiers());
     if (unreachable.isPresent()) {
       return Optional.of(refusal(name, unreachable.get()));
     }
-    Type returned = method.getGenericReturnType();
-    String argument =
-        returned instanceof ParameterizedType generic
-            ? generic.getActualTypeArguments()[0].getTypeName()
-            : "";
-    return annotation.onFollower() == OnFollower.SKIP
-            && !canBeSkipped(method.getReturnType().getName(), argument)
-        ? Optional.of(cannotBeSkipped(name, returned.getTypeName()))
+    return onFollower == OnFollower.SKIP && !canBeSkipped(method)
+        ? Optional.of(cannotBeSkipped(name, method.getGenericReturnType().getTypeName()))
         : Optional.empty();
   }
 
