@@ -1,7 +1,7 @@
 package io.election.cdi;
 
-import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
@@ -133,7 +133,9 @@ record GuardedUse(Class<?> bean, AnnotatedMethod<?> annotated, LeaderOnly annota
 
   /** Each call with {@code runAt} is a firing, which a follower skips whatever it would return. */
   OnFollower onFollower() {
-    return hasRunAt() ? CdiRules.SHARED.ofScheduled(method(), annotation.onFollower()) : annotation.onFollower();
+    return hasRunAt()
+        ? CdiRules.SHARED.ofScheduled(method(), annotation.onFollower())
+        : annotation.onFollower();
   }
 
   boolean isOfEjb() {

@@ -1,8 +1,7 @@
 package io.election.spring;
 
-import org.springframework.util.ClassUtils;
-import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -26,6 +25,7 @@ import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ClassUtils;
 
 /** Adds Spring's own reasons to the {@link LeaderOnlyRules}. */
 final class SpringRules {
@@ -59,7 +59,15 @@ final class SpringRules {
         .or(() -> whyNotCovered(bean, method))
         .or(() -> whyNeverLeading(bean, method))
         .map(why -> LeaderOnlyRules.refusal(LeaderOnlyRules.describe(bean, method), why))
-        .or(() -> of(bean, method).problem(bean, method, KotlinDetector.isSuspendingFunction(method) ? OnFollower.THROW : onFollower(bean, method, annotation)));
+        .or(
+            () ->
+                of(bean, method)
+                    .problem(
+                        bean,
+                        method,
+                        KotlinDetector.isSuspendingFunction(method)
+                            ? OnFollower.THROW
+                            : onFollower(bean, method, annotation)));
   }
 
   /** Returns how a follower answers a direct call. */
@@ -78,7 +86,10 @@ final class SpringRules {
   private static boolean suspendsFor(Method method, String result) {
     return KotlinDetector.isSuspendingFunction(method)
         && ResolvableType.forMethodParameter(method, method.getParameterCount() - 1)
-            .getGeneric(0).toClass().getName().equals(result);
+            .getGeneric(0)
+            .toClass()
+            .getName()
+            .equals(result);
   }
 
   /** Whether Spring itself calls the method on the bare object. */
@@ -139,9 +150,12 @@ final class SpringRules {
   /** The check for calls past the proxy cannot follow a coroutine, so only jobs may suspend. */
   private static Optional<String> whyNotSuspending(Class<?> bean, Method method) {
     if (!GuardedMethods.isJob(method)) {
-      return Optional.of("it is a suspending function without @Scheduled; let it block, or return a Mono");
-    } else if (of(bean, method).equals(ASYNC) || suspendsFor(method, "kotlinx.coroutines.flow.Flow")) {
-      return Optional.of("its work would outlast the suspending function; use neither @Async nor a Flow as its result");
+      return Optional.of(
+          "it is a suspending function without @Scheduled; let it block, or return a Mono");
+    } else if (of(bean, method).equals(ASYNC)
+        || suspendsFor(method, "kotlinx.coroutines.flow.Flow")) {
+      return Optional.of(
+          "its work would outlast the suspending function; use neither @Async nor a Flow as its result");
     }
     return ClassUtils.isPresent("kotlinx.coroutines.reactor.MonoKt", bean.getClassLoader())
         ? Optional.empty()
