@@ -41,12 +41,21 @@ public final class DurationFormat {
    * @throws IllegalArgumentException if it is not one; the message says what to write
    */
   public static Duration parse(String text) {
-    String lowerCase = text.toLowerCase(Locale.ROOT);
-    Duration duration = WITH_UNITS.matcher(lowerCase).matches() ? sum(lowerCase) : iso(text);
+    Duration duration = parseAnyLength(text);
     if (duration.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException("write at most one day");
     }
     return duration;
+  }
+
+  /**
+   * Like {@link #parse} without its limit. A number with a unit counts as at most 292 years.
+   *
+   * @throws IllegalArgumentException if it is no duration; the message says what to write
+   */
+  public static Duration parseAnyLength(String text) {
+    String lowerCase = text.toLowerCase(Locale.ROOT);
+    return WITH_UNITS.matcher(lowerCase).matches() ? sum(lowerCase) : iso(text);
   }
 
   /** In milliseconds, without needless decimals: {@code 500 ms}, {@code 2.5 ms}. */
@@ -69,7 +78,7 @@ public final class DurationFormat {
 
   private static Duration of(BigDecimal number, ChronoUnit unit) {
     BigDecimal nanos = number.multiply(BigDecimal.valueOf(unit.getDuration().toNanos()));
-    BigDecimal tooLong = BigDecimal.valueOf(LONGEST.toNanos() + 1);
+    BigDecimal tooLong = BigDecimal.valueOf(Long.MAX_VALUE);
     return Duration.ofNanos(nanos.min(tooLong).setScale(0, RoundingMode.HALF_UP).longValueExact());
   }
 

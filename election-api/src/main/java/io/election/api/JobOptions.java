@@ -35,4 +35,10 @@ public @interface JobOptions {
 
   /** Whether a run may begin while an earlier one goes on in the same replica. */
   boolean overlap() default false;
+
+  /**
+   * Whether the job also runs each time its replica comes to lead, unless it is paused. This suits
+   * a job that prepares its own process, such as one that renews a login.
+   */
+  boolean runOnLeadership() default false;
 }

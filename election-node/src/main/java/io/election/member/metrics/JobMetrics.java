@@ -17,6 +17,9 @@ public interface JobMetrics {
   /** Shows the results of a job's runs. */
   default void showRuns(String job, Runs runs) {}
 
+  /** Removes the meters of a job that was cancelled. */
+  default void hideJob(String job) {}
+
   /** The figures of one job, from memory. */
   interface Runs {
     /** Returns how many runs have thrown on this replica. */

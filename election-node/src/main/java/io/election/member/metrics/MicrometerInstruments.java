@@ -11,6 +11,7 @@ import io.election.engine.driver.NamedTally;
 import io.election.member.peer.ObservedTransport;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -87,6 +88,21 @@ public class MicrometerInstruments implements Instruments {
       @Override
       public void showRuns(String job, Runs runs) {
         registerRuns(registry, job, runs);
+      }
+
+      @Override
+      public void hideJob(String job) {
+        for (String name :
+            List.of("overdue", "missed", "failed", "abandoned", "paused", "last.success")) {
+          // Only the name and the tags identify a meter.
+          registry.removeByPreFilterId(
+              new Meter.Id(
+                  "election.schedule." + name,
+                  Tags.of("method", job),
+                  null,
+                  null,
+                  Meter.Type.OTHER));
+        }
       }
 
       @Override

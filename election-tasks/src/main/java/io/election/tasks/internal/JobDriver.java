@@ -97,7 +97,7 @@ public final class JobDriver {
     this.platform = platform;
     this.limit = Math.max(1, Math.min(store.concurrency(), MOST_CALLS));
     this.tickNanos = runner.pollInterval().toNanos() / TICKS_PER_POLL;
-    this.reads = new JobReads(store, marks, platform);
+    this.reads = new JobReads(store, marks, runner, platform);
     this.nextTickNanos = platform.nanos();
     this.quietUntilNanos = nextTickNanos;
     this.outageCountsUntilNanos = nextTickNanos;
@@ -150,7 +150,8 @@ public final class JobDriver {
     return platform.nanos() - outageCountsUntilNanos < 0;
   }
 
-  boolean isStopping() {
+  /** Returns whether {@link #beginStop} was called. */
+  public boolean isStopping() {
     return stopNanos != null;
   }
 

@@ -106,6 +106,7 @@ final class JobLog {
 
   void ignoresOptions(JobSpec job, boolean timerOverlaps) {
     if (job.retries() > 0
+        || job.runsOnLeadership()
         || !job.catchUp().equals(JobSpec.USUAL_CATCH_UP)
         || !job.name().equals(job.method())
         || (job.mayOverlap() && !timerOverlaps)) {

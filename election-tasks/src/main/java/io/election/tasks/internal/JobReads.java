@@ -5,7 +5,9 @@ import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.schedule.FormerRecords;
 import io.election.tasks.schedule.JobCall;
+import io.election.tasks.schedule.JobRunner;
 import io.election.tasks.schedule.JobSpec;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -29,6 +31,7 @@ final class JobReads {
 
   private final JobStore store;
   private final LeaderMarks marks;
+  private final JobRunner runner;
   private final JobPlatform platform;
 
   private final Set<ScheduledJob> wanted = new LinkedHashSet<>();
@@ -36,9 +39,10 @@ final class JobReads {
   private int groupSize = 1;
   private long retryNanos;
 
-  JobReads(JobStore store, LeaderMarks marks, JobPlatform platform) {
+  JobReads(JobStore store, LeaderMarks marks, JobRunner runner, JobPlatform platform) {
     this.store = store;
     this.marks = marks;
+    this.runner = runner;
     this.platform = platform;
     this.retryNanos = platform.nanos();
   }
@@ -90,6 +94,7 @@ final class JobReads {
         store.read(calls.keySet().stream().map(ScheduledJob::id).distinct().toList());
     Map<String, Optional<Long>> unmarked = new HashMap<>(Map.of("", Optional.empty()));
     Map<ScheduledJob, Answer> answers = new HashMap<>();
+    Map<JobTimer.Marks, Optional<Long>> ofTimers = new HashMap<>();
     Set<String> ids = null;
     for (Map.Entry<ScheduledJob, JobCall.Read> call : calls.entrySet()) {
       JobSpec spec = call.getKey().spec();
@@ -103,18 +108,39 @@ final class JobReads {
       }
       FormerRecords former = FormerRecords.NONE;
       if (call.getValue().leads() && FormerRecords.areNeeded(spec, entry)) {
-        ids = ids == null ? unlessRefused(store::ids, Set.of()) : ids;
-        former =
-            former(
-                call.getKey(),
-                entry != null,
-                FormerRecords.candidates(spec, call.getKey().bean, ids));
+        if (!call.getKey().timer.hasFixedId()) {
+          ids = ids == null ? unlessRefused(store::ids, Set.of()) : ids;
+          former =
+              former(
+                  call.getKey(),
+                  entry != null,
+                  FormerRecords.candidates(spec, call.getKey().bean, ids));
+        }
       }
-      answers.put(
-          call.getKey(),
-          new Answer(entry, former, unmarked.getOrDefault(spec.election(), Optional.empty())));
+      Optional<Long> until = unmarked.getOrDefault(spec.election(), Optional.empty());
+      Optional<Long> ofTimer = unmarkedUntil(call.getKey(), ofTimers);
+      // A follower still reports the job as overdue, since that leader may not run it at all.
+      if (call.getValue().leads()
+          && ofTimer.isPresent()
+          && (until.isEmpty() || ofTimer.get() - until.get() > 0)) {
+        until = ofTimer;
+      }
+      answers.put(call.getKey(), new Answer(entry, former, until));
     }
     return answers;
+  }
+
+  private Optional<Long> unmarkedUntil(ScheduledJob job, Map<JobTimer.Marks, Optional<Long>> known)
+      throws LeaseException {
+    JobTimer.Marks own = job.timer.marks();
+    if (own != null && !known.containsKey(own)) {
+      Optional<Duration> since =
+          unlessRefused(
+              () -> own.sinceUnmarkedLeader(store, runner, job.spec().election()),
+              Optional.empty());
+      known.put(own, since.map(time -> platform.nanos() - time.toNanos()));
+    }
+    return known.getOrDefault(own, Optional.empty());
   }
 
   private FormerRecords former(ScheduledJob job, boolean hasRecord, List<String> candidates)

@@ -6,9 +6,15 @@ import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSettings;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -25,15 +31,25 @@ public final class JobSet {
 
   static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Each job may wake the loop, which looks at all. A rest in between keeps that work linear. */
+  private static final int JOBS_PER_MILLI_OF_REST = 10;
+
   final JobPlatform platform;
   final JobSettings settings;
   final Function<Election, Optional<JobRecords>> records;
   final Supplier<Optional<FenceStore>> fences;
   final Runnable wake;
 
-  private final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
+  private final Queue<ScheduledJob> jobs = new ConcurrentLinkedQueue<>();
+
+  /** The schedules of each method. Guarded by this. */
+  private final Map<Object, List<ScheduledJob>> byMethod = new HashMap<>();
+
   private final AtomicBoolean hasReportedNoStore = new AtomicBoolean();
   private volatile boolean hasStarted;
+
+  /** Used by the loop alone. */
+  private long restsUntilNanos;
 
   /**
    * Makes a set whose jobs do not look at their elections before {@link #start}.
@@ -50,6 +66,7 @@ public final class JobSet {
     this.settings = settings;
     this.records = records;
     this.fences = fences;
+    this.restsUntilNanos = platform.nanos();
     this.wake = platform.loop("election-jobs", this::look);
   }
 
@@ -63,10 +80,11 @@ public final class JobSet {
       JobSpec spec, Supplier<Election> election, JobTimer timer, Consumer<JobEvent> listener) {
     ScheduledJob job;
     synchronized (this) {
-      Object method = timer.method();
-      ScheduledJob sibling =
-          jobs.stream().filter(other -> other.method.equals(method)).findAny().orElse(null);
+      List<ScheduledJob> siblings =
+          byMethod.computeIfAbsent(timer.method(), method -> new ArrayList<>());
+      ScheduledJob sibling = siblings.isEmpty() ? null : siblings.get(0);
       job = new ScheduledJob(this, spec, election, timer, listener, sibling);
+      siblings.add(job);
       jobs.add(job);
     }
     if (hasStarted) {
@@ -93,21 +111,50 @@ public final class JobSet {
   }
 
   private long look() {
+    long rest = restsUntilNanos - platform.nanos();
+    if (rest > 0) {
+      return rest;
+    }
     long nanos = LOOK_NANOS;
-    for (ScheduledJob job : List.copyOf(jobs)) {
+    for (Iterator<ScheduledJob> each = jobs.iterator(); each.hasNext(); ) {
+      ScheduledJob job = each.next();
       try {
         long hold = job.look();
         nanos = hold > 0 ? Math.min(nanos, hold) : nanos;
         if (hold == 0 && job.isClosed()) {
-          jobs.remove(job);
-          job.leaveSiblings();
+          each.remove();
+          leaveSiblings(job);
         }
       } catch (RuntimeException failure) {
         platform.log(
             Level.ERROR, "a scheduled job could not be checked against its election", failure);
       }
     }
+    restsUntilNanos =
+        platform.nanos() + TimeUnit.MILLISECONDS.toNanos(jobs.size() / JOBS_PER_MILLI_OF_REST);
     return jobs.isEmpty() ? JobPlatform.UNTIL_WOKEN : nanos;
+  }
+
+  private synchronized void leaveSiblings(ScheduledJob job) {
+    job.leaveSiblings();
+    Objects.requireNonNull(byMethod.get(job.method)).remove(job);
+    byMethod.remove(job.method, List.of());
+  }
+
+  /** The page shows an id with its election. Removing that here would change released records. */
+  void warnOfCopiedId(JobSpec job) {
+    if (job.name().startsWith(job.election() + "/")) {
+      platform.log(
+          Level.WARNING,
+          "job "
+              + job.id()
+              + " has its election twice in its id; if you mean the record "
+              + job.name()
+              + ", write the id without '"
+              + job.election()
+              + "/'",
+          null);
+    }
   }
 
   void reportNoStore(Level level, String cause) {

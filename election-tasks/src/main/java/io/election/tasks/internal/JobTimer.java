@@ -1,6 +1,11 @@
 package io.election.tasks.internal;
 
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.tasks.schedule.JobRunner;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The framework's timer of one schedule. No method may block. */
@@ -33,5 +38,24 @@ public interface JobTimer {
   /** Returns whether it fires during an earlier run. That counts only without a store (rule J1). */
   default boolean overlaps() {
     return false;
+  }
+
+  /**
+   * Returns whether the application states the whole id, so that it inherits nothing (rule J18).
+   */
+  default boolean hasFixedId() {
+    return false;
+  }
+
+  /** Returns null unless a leader that keeps records may still run this job without one. */
+  default @Nullable Marks marks() {
+    return null;
+  }
+
+  /** Tells such leaders of one election from the others (rule J14). */
+  interface Marks {
+    /** Returns how long ago one may last have led. It is called with each read, and may block. */
+    Optional<Duration> sinceUnmarkedLeader(JobStore store, JobRunner runner, String election)
+        throws LeaseException;
   }
 }

@@ -47,11 +47,11 @@ public final class ScheduledJob implements AutoCloseable {
 
   final Object method;
   final String bean;
+  final JobTimer timer;
 
   private final JobSet set;
   private final JobSpec declared;
   private final @Nullable Supplier<Election> source;
-  private final JobTimer timer;
   private final Consumer<JobEvent> listener;
   private final JobLog log;
   private final MethodLock lock;
@@ -270,6 +270,7 @@ public final class ScheduledJob implements AutoCloseable {
             if (!next.equals(driver)) {
               spec = declared.in(defaultElection);
               id = spec.id();
+              set.warnOfCopiedId(spec);
               job.connect(spec, next.runner, next.hadOutage());
               driver = next;
               isDriven = true;

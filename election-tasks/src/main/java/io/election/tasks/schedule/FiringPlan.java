@@ -233,7 +233,8 @@ final class FiringPlan {
     } else if (fired != null) {
       return unplanned;
     }
-    return record.runRequested() ? unplanned : null;
+    boolean owesFirstRun = spec.runsOnLeadership() && !readiness.hasRun() && isWarm(now);
+    return record.runRequested() || owesFirstRun ? unplanned : null;
   }
 
   /** J8: downtime moves a fixed rate, and waiting for a thread does not. */

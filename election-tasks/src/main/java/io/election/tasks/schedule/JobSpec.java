@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * @param retries how often an abandoned firing is repeated
  * @param mayOverlap whether runs may overlap within one replica
  * @param firesOnDemand whether the framework can begin a run at any time
+ * @param runsOnLeadership whether each leadership owes one run
  */
 public record JobSpec(
     String method,
@@ -30,7 +31,8 @@ public record JobSpec(
     Duration catchUp,
     int retries,
     boolean mayOverlap,
-    boolean firesOnDemand) {
+    boolean firesOnDemand,
+    boolean runsOnLeadership) {
 
   /** The window of a job without options. */
   public static final Duration USUAL_CATCH_UP = Duration.ofMinutes(10);
@@ -40,6 +42,30 @@ public record JobSpec(
 
   private static final int HASH_BYTES = 8;
   private static final Pattern UNSTORABLE = Pattern.compile("[\\p{Cc}\\p{Cs}]");
+
+  /** Makes a job that only follows its schedule. */
+  public JobSpec(
+      String method,
+      String election,
+      String name,
+      String qualifier,
+      JobSchedule schedule,
+      Duration catchUp,
+      int retries,
+      boolean mayOverlap,
+      boolean firesOnDemand) {
+    this(
+        method,
+        election,
+        name,
+        qualifier,
+        schedule,
+        catchUp,
+        retries,
+        mayOverlap,
+        firesOnDemand,
+        false);
+  }
 
   /** Returns the id of the record. */
   public String id() {
@@ -71,7 +97,8 @@ public record JobSpec(
             catchUp,
             retries,
             mayOverlap,
-            firesOnDemand)
+            firesOnDemand,
+            runsOnLeadership)
         : this;
   }
 
@@ -86,7 +113,23 @@ public record JobSpec(
         catchUp,
         retries,
         mayOverlap || overlaps,
-        onDemand);
+        onDemand,
+        runsOnLeadership);
+  }
+
+  /** Returns this job with other due times. */
+  public JobSpec withSchedule(JobSchedule other) {
+    return new JobSpec(
+        method,
+        election,
+        name,
+        qualifier,
+        other,
+        catchUp,
+        retries,
+        mayOverlap,
+        firesOnDemand,
+        runsOnLeadership);
   }
 
   /** Appends a hash to a text that had to change, so that different texts stay different. */

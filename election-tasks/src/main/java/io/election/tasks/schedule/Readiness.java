@@ -18,6 +18,7 @@ final class Readiness {
 
   private final Deque<Period> periods = new ArrayDeque<>();
   private boolean wasReady;
+  private boolean hasRun;
   private long leadsSinceNanos;
 
   Readiness(JobTime start) {
@@ -25,6 +26,7 @@ final class Readiness {
   }
 
   void leadershipChanged(JobTime now) {
+    hasRun = false;
     leadsSinceNanos = now.nanos();
     wasReady = false;
   }
@@ -41,6 +43,15 @@ final class Readiness {
       periods.add(present);
     }
     wasReady = isReady;
+  }
+
+  void runBegins() {
+    hasRun = true;
+  }
+
+  /** Returns whether a run has begun in this leadership. */
+  boolean hasRun() {
+    return hasRun;
   }
 
   long leadsSinceNanos() {

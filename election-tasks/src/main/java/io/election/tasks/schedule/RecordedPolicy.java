@@ -297,6 +297,7 @@ final class RecordedPolicy {
     waiting = null;
     plan.settle(claim.due(), now);
     method.begun(this);
+    readiness.runBegins();
   }
 
   void end(JobRequest request, Outcome outcome, String error) {
