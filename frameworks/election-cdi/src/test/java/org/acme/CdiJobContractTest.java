@@ -27,6 +27,7 @@ import java.time.Month;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -112,7 +113,9 @@ class CdiJobContractTest extends JobContract {
         })
     @LeaderOnly("fields")
     @JobOptions(id = ID)
-    void fields() {}
+    CompletableFuture<String> fields() {
+      return CompletableFuture.completedFuture("a result that a follower cannot skip");
+    }
   }
 
   @BeforeAll

@@ -5,6 +5,7 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
+import io.election.api.LeaderScheduler;
 import io.election.api.MembersControl;
 import io.election.api.Registration;
 import io.election.api.admin.ElectionAdmin;
@@ -18,6 +19,7 @@ import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.internal.ObserverEvents;
+import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
 import io.election.member.keys.KeySource;
@@ -59,6 +61,7 @@ final class CdiApplication {
   private final Map<String, MethodGuard> guardsByMethod = new HashMap<>();
   private final List<Registration> subscriptions = new ArrayList<>();
   private @Nullable JobGuards jobs;
+  private @Nullable CodeScheduler scheduler;
   private boolean hasStarted;
   private boolean hasStopped;
 
@@ -83,6 +86,7 @@ final class CdiApplication {
     addDefault(missing, ElectionMonitor.class, () -> runtime().monitor());
     addDefault(missing, MembersControl.class, () -> runtime().members());
     addDefault(missing, ElectionAdmin.class, this::admin);
+    addDefault(missing, LeaderScheduler.class, this::scheduler);
     for (String written : found.names().keySet()) {
       if (!found.hasOwn(written)) {
         missing.add(
@@ -224,11 +228,7 @@ final class CdiApplication {
       Election election = election(written);
       LeaderOnlyMethod method =
           application.guard(
-              use.method(),
-              use.onFollower(),
-              expanded(written),
-              election,
-              CdiRules.SHARED);
+              use.method(), use.onFollower(), expanded(written), election, CdiRules.SHARED);
       if (use.annotated().isAnnotationPresent(Fenced.class)) {
         method.wrap(
             application
@@ -295,6 +295,15 @@ final class CdiApplication {
     return jobs;
   }
 
+  private synchronized CodeScheduler scheduler() {
+    if (scheduler == null) {
+      scheduler =
+          application.scheduler(
+              Settings.unchecked(keys), jobs(), new ServerSchedulerHost(container, this::election));
+    }
+    return scheduler;
+  }
+
   void startBegins() {
     container.startBegins();
   }
@@ -325,6 +334,7 @@ final class CdiApplication {
       uses.values().forEach(ofClass -> ofClass.forEach(this::guard));
       jobs().start();
       application.start();
+      scheduler().start();
       hasStarted = true;
       return true;
     } catch (RuntimeException refused) {
@@ -361,6 +371,9 @@ final class CdiApplication {
     application.stop();
     synchronized (this) {
       subscriptions.forEach(Registration::close);
+      if (scheduler != null) {
+        scheduler.stop();
+      }
       if (jobs != null) {
         jobs.close();
       }

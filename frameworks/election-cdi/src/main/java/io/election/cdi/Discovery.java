@@ -3,6 +3,7 @@ package io.election.cdi;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
+import io.election.api.LeaderScheduler;
 import io.election.api.MembersControl;
 import io.election.api.admin.ElectionAdmin;
 import io.election.framework.Candidacy;
@@ -65,6 +66,7 @@ final class Discovery {
               Elections.class,
               ElectionMonitor.class,
               MembersControl.class,
+              LeaderScheduler.class,
               ElectionAdmin.class)
           .filter(bean.getTypes()::contains)
           .forEach(ownDefaults::add);

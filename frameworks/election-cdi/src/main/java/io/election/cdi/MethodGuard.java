@@ -3,6 +3,7 @@ package io.election.cdi;
 import io.election.api.Election;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.jobs.UnrecordedCalls;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.schedule.JobSchedule;
 import jakarta.interceptor.InvocationContext;
@@ -35,6 +36,7 @@ final class MethodGuard {
   private final @Nullable ServerJob other;
 
   private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final UnrecordedCalls unrecorded = new UnrecordedCalls();
 
   /**
    * Guards a method that has passed the rules.
@@ -72,6 +74,9 @@ final class MethodGuard {
 
   @Nullable Object call(InvocationContext context) throws Exception {
     if (hasRunAt) {
+      if (!Objects.requireNonNull(other).hasRecord()) {
+        unrecorded.warn(use.description(), "has a runAt schedule without a record");
+      }
       // A follower returns null, since any other result ends the schedule for good.
       return run(
           Objects.requireNonNull(other)
@@ -111,6 +116,9 @@ final class MethodGuard {
     }
     Optional<EjbCalendar> calendar = EjbTimers.calendar(timer);
     ServerJob job = calendar.map(automatic::get).orElse(other);
+    if (job == null || !job.hasRecord()) {
+      unrecorded.warn(use.description(), "has a timer without a record");
+    }
     // Interval and single-action timers have no due time on which the replicas agree.
     if (job == null || calendar.isEmpty()) {
       callDirectly(context);

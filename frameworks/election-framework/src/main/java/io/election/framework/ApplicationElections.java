@@ -10,7 +10,9 @@ import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.GuardedCall;
@@ -149,6 +151,19 @@ public final class ApplicationElections {
     return election instanceof RestartableElection && LeaderCalls.of(election) != null
         ? existing().map(ElectionRuntime::jobRecords)
         : Optional.empty();
+  }
+
+  /** Makes the scheduler of jobs in code. A stop interrupts their runs after the drain. */
+  public CodeScheduler scheduler(Settings settings, JobGuards guards, SchedulerHost host) {
+    return new CodeScheduler(
+        guards,
+        host,
+        name -> {
+          Election election = host.election(name);
+          guarding.add(election);
+          return new CodeScheduler.Entered(election, SchedulerMark.of(name, election, settings));
+        },
+        this::jobRecords);
   }
 
   /** Returns the operator's interface. It makes no runtime. */

@@ -442,6 +442,7 @@ public final class ElectionRuntime {
       if (host != null) {
         return hosted(host, settings, openings);
       }
+      QuarkusOnlyKeys.warn(settings);
       ClientKeys client = new ClientKeys(settings);
       if (isInProcess) {
         checkName(openings.name());

@@ -2,6 +2,7 @@ package io.election.quarkus;
 
 import io.election.api.LeaderOnly;
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.jobs.UnrecordedCalls;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.GuardedCall;
 import io.smallrye.mutiny.Context;
@@ -49,6 +50,7 @@ class LeaderOnlyInterceptor {
 
   @AroundInvoke
   @Nullable Object call(InvocationContext context) throws Exception {
+    UnrecordedCalls.note(context.getMethod());
     return context.getMethod().getReturnType() == Uni.class
         ? Uni.createFrom().context(Unchecked.function(shared -> whenSubscribed(context, shared)))
         : method(context).call(context::proceed);

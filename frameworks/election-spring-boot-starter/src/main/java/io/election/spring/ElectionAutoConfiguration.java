@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
+import io.election.api.LeaderScheduler;
 import io.election.api.MembersControl;
 import io.election.api.admin.ElectionAdmin;
 import io.election.framework.ElectionRuntime;
@@ -28,6 +29,7 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -126,6 +128,12 @@ public class ElectionAutoConfiguration {
       RuntimeHolder holder,
       ConfigurableEnvironment environment) {
     return new ScheduledJobs(beans, holder, Settings.unchecked(new EnvironmentKeys(environment)));
+  }
+
+  @Bean
+  @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  LeaderScheduler electionLeaderScheduler(ScheduledJobs jobs) {
+    return jobs.inCode;
   }
 
   @Bean

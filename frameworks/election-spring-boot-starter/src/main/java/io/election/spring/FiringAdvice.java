@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.jobs.UnrecordedCalls;
 import io.election.spring.GuardedMethods.Use;
 import io.election.tasks.GuardedCall;
 import java.util.Arrays;
@@ -138,6 +139,7 @@ final class FiringAdvice implements MethodInterceptor {
   @Override
   public @Nullable Object invoke(MethodInvocation call) throws Exception {
     Use use = advisor.use(call);
+    UnrecordedCalls.note(use.method());
     if (List.of(SpringRules.MONO, SpringRules.FLUX)
         .contains(SpringRules.advisedType(use.method()))) {
       return ReactorCalls.firings(

@@ -102,7 +102,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   }
 
   /** The usual name spares the start a search through all beans. */
-  private boolean isSchedulingOn() {
+  boolean isSchedulingOn() {
     return beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)
         || beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
             > 0;

@@ -21,6 +21,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
@@ -44,6 +46,9 @@ final class GuardedTask implements SchedulingAwareRunnable {
   private final Queue<Instant> dueTimes = new ConcurrentLinkedQueue<>();
 
   private final Demands timer = new Demands();
+  private final long madeNanos = System.nanoTime();
+  private final AtomicLong calls = new AtomicLong();
+  private final AtomicBoolean hasRepeated = new AtomicBoolean();
   private volatile @Nullable JobMethod method;
   private volatile @Nullable Supplier<JobSchedule> schedule;
   private volatile @Nullable ScheduledJob job;
@@ -102,15 +107,18 @@ final class GuardedTask implements SchedulingAwareRunnable {
 
   synchronized boolean cancel(boolean interrupts) {
     isCancelled = true;
-    Optional.ofNullable(job).ifPresent(ScheduledJob::close);
-    jobs.forget(this);
+    jobs.forget(this, job);
     Optional.ofNullable(timer.latest).ifPresent(demand -> demand.cancel(interrupts));
     return firings != null && firings.cancel(interrupts);
   }
 
   @Override
   public void run() {
-    Instant due = Objects.requireNonNullElseGet(dueTimes.poll(), Instant::now);
+    Instant planned = dueTimes.poll();
+    if (hasTrigger ? planned == null : isAheadOfInterval()) {
+      warnOfRepetition();
+    }
+    Instant due = Objects.requireNonNullElseGet(planned, Instant::now);
     if (job != null) {
       job.fire(due, null).ifPresent(this::carryOut);
     } else {
@@ -118,6 +126,32 @@ final class GuardedTask implements SchedulingAwareRunnable {
           CallScope.enter(new FiringAdvice.Offer(called -> adopt(called, due)))) {
         task.run();
       }
+    }
+  }
+
+  /** Counts a call of the timer, and returns whether its interval cannot explain so many. */
+  private boolean isAheadOfInterval() {
+    long earlier = calls.getAndIncrement();
+    ScheduledJob known = job;
+    return known != null
+        && known.declared().schedule() instanceof JobSchedule.Interval interval
+        && earlier > (System.nanoTime() - madeNanos) / Math.max(1, interval.period().toNanos());
+  }
+
+  /** The run has ended with the first call, so the record refuses the others. */
+  private void warnOfRepetition() {
+    ScheduledJob known = job;
+    if (known != null
+        && !known.declared().schedule().isFrequent()
+        && !known.declared().schedule().isLocal()
+        && known.usesRecord()
+        && !hasRepeated.getAndSet(true)) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "the scheduler calls "
+                  + known.declared().method()
+                  + " several times for one firing, and only the first call runs; if the calls serve tenants, loop over them in the method, or schedule a job for each with LeaderScheduler");
     }
   }
 
@@ -132,7 +166,7 @@ final class GuardedTask implements SchedulingAwareRunnable {
             .log(
                 Level.WARNING,
                 called.use().description()
-                    + " is called directly by a scheduled task, so its firings are neither recorded nor caught up; let the task only call one void @LeaderOnly method without parameters");
+                    + " is called directly by a scheduled task, so its firings are neither recorded nor caught up; schedule it with LeaderScheduler");
         return null;
       }
       // The order of the first firings differs between replicas, so it cannot number the schedules.

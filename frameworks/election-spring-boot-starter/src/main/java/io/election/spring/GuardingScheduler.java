@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 
-/** Puts a {@link GuardedTask} around each task that may be a job. All others pass unchanged. */
+/** Puts a {@link GuardedTask} around each task that may be a job. */
 final class GuardingScheduler implements TaskScheduler {
 
   /** An interval like {@code Long.MAX_VALUE} is the usual way to ask for one run at each start. */
@@ -33,7 +33,7 @@ final class GuardingScheduler implements TaskScheduler {
   @Override
   public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
     GuardedTask guarded = jobs.guard(task, scheduler);
-    return guarded == null ? scheduler.schedule(task, trigger) : guarded.begin(trigger);
+    return guarded == null ? scheduler.schedule(jobs.watch(task), trigger) : guarded.begin(trigger);
   }
 
   @Override
@@ -77,7 +77,7 @@ final class GuardingScheduler implements TaskScheduler {
       Function<Runnable, ScheduledFuture<?>> timer) {
     GuardedTask guarded = jobs.guard(task, scheduler);
     if (guarded == null) {
-      return timer.apply(task);
+      return timer.apply(jobs.watch(task));
     }
     guarded.plan(
         () -> {

@@ -77,7 +77,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
   /** Returns the election that guards a method. A named one is entered. */
   Election election(Use use) {
     try {
-      return use.election().isEmpty() ? beans.getBean(Election.class) : named(use.election());
+      return election(use.election());
     } catch (NoUniqueBeanDefinitionException several) {
       throw GuardedMethods.refusal(
           use.description(),
@@ -85,6 +85,10 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
               + several.getBeanNamesFound()
               + " could decide who runs it; mark one @Primary");
     }
+  }
+
+  Election election(String name) {
+    return name.isEmpty() ? beans.getBean(Election.class) : named(name);
   }
 
   private Election named(String name) {

@@ -2,11 +2,14 @@ package io.election.spring;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
+import io.election.api.thread.CallScope;
 import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionHealth;
 import io.election.framework.calls.LeaderOnlyMethod;
+import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.UnrecordedCalls;
 import io.election.member.keys.Settings;
 import io.election.spring.FiringAdvice.JobMethod;
 import io.election.spring.GuardedMethods.Use;
@@ -16,11 +19,13 @@ import io.election.tasks.schedule.JobSchedule;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -37,6 +42,10 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
   private final LeaderOnlyAdvisor advisor;
   private final ApplicationElections application;
   private final JobGuards guards;
+  private final SpringSchedulerHost host;
+
+  final CodeScheduler inCode;
+  final UnrecordedCalls unrecorded = new UnrecordedCalls();
 
   /** The method and the qualifier of each job. */
   private final Map<List<String>, GuardedTask> declared;
@@ -52,6 +61,8 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     this.application = parent == null ? holder.application() : parent.application;
     this.declared = parent == null ? new ConcurrentHashMap<>() : parent.declared;
     this.guards = application.jobs(settings, holder::metrics);
+    this.host = new SpringSchedulerHost(beans);
+    this.inCode = application.scheduler(settings, guards, host);
   }
 
   @Override
@@ -60,6 +71,8 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     if (scheduler != null) {
       registrar.setTaskScheduler(new GuardingScheduler(scheduler, this));
       guards.start();
+      host.use(scheduler);
+      inCode.start();
     }
   }
 
@@ -79,6 +92,31 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     return guarded;
   }
 
+  /**
+   * Lets a method that runs on every replica warn of its guarded calls. A scheduler may look into
+   * the task for another library's annotation, as ShedLock's does, so such a task stays as it is.
+   */
+  Runnable watch(Runnable task) {
+    ScheduledMethodRunnable found = TaskInspection.method(task).orElseThrow();
+    if (!Stream.of(found.getMethod().getAnnotations())
+        .allMatch(each -> each.annotationType().getName().startsWith("org.springframework."))) {
+      return task;
+    }
+    return new ScheduledMethodRunnable(found.getTarget(), found.getMethod()) {
+      @Override
+      public void run() {
+        try (CallScope watched = CallScope.enter(unrecorded)) {
+          task.run();
+        }
+      }
+
+      @Override
+      public @Nullable String getQualifier() {
+        return task instanceof SchedulingAwareRunnable aware ? aware.getQualifier() : null;
+      }
+    };
+  }
+
   LeaderOnlyMethod guard(JobMethod method) {
     return advisor.guard(method.use());
   }
@@ -96,11 +134,17 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
         number++) {
       qualifier = (first + " " + number).strip();
     }
+    if (schedule.isLocal() && !schedule.countsFromStart()) {
+      unrecorded.warn(use.description(), "has a custom trigger");
+    }
     Election election = advisor.election(use);
     return guards.job(methods.declaration(use, qualifier, schedule), () -> election, timer);
   }
 
-  void forget(GuardedTask task) {
+  void forget(GuardedTask task, @Nullable ScheduledJob job) {
+    if (job != null) {
+      guards.cancel(job);
+    }
     declared.values().remove(task);
     jobBeans.remove(task);
   }
@@ -111,6 +155,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
 
   @Override
   public void close() {
+    inCode.stop();
     guards.close();
   }
 }

@@ -102,6 +102,10 @@ final class TaskInspection {
           "it computes a job's due times in the scheduler's zone");
     }
     ZoneId zone = fields(trigger, ZoneId.class).stream().findAny().orElse(clock.getZone());
+    return cron(cron, zone, owedFrom);
+  }
+
+  static JobSchedule.Cron cron(CronExpression cron, ZoneId zone, Instant owedFrom) {
     return new JobSchedule.Cron(
         "cron " + cron + " " + (zone.normalized().equals(ZoneOffset.UTC) ? "UTC" : zone),
         after -> Optional.ofNullable(cron.next(after.atZone(zone))).map(ZonedDateTime::toInstant),
@@ -152,7 +156,9 @@ final class TaskInspection {
           @Override
           public @Nullable MethodVisitor visitMethod(
               int access, String name, String type, String signature, String[] thrown) {
-            return name.equals(frame.getMethodName()) && type.equals(frame.getDescriptor()) ? counter : null;
+            return name.equals(frame.getMethodName()) && type.equals(frame.getDescriptor())
+                ? counter
+                : null;
           }
         };
     Class<?> type = frame.getDeclaringClass();

@@ -4,9 +4,11 @@ import static io.election.fixtures.servers.LocalHost.await;
 import static io.election.layers.JobWork.SECOND;
 import static io.election.layers.JobWork.YEARLY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.election.api.Elections;
 import io.election.api.LeaderCall;
+import io.election.api.LeaderScheduler;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
 import io.election.api.lease.JobRecord;
@@ -19,8 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -214,6 +218,94 @@ public abstract class JobContract {
         .filteredOn(job -> job.id().equals(id))
         .extracting(Overview.Job::mayRun)
         .containsExactly(firesOnDemand());
+  }
+
+  /** Rule J6. */
+  @Test
+  public void jobsInCodeAreCaughtUpBeforeTheyHaveEverFired() {
+    LeaderScheduler scheduler = bean(LeaderScheduler.class);
+    Map<String, LeaderScheduler.Builder> jobs =
+        Map.of(
+            "tenant", scheduler.job("tenant").cron("0 0 0 1 1 *").zone(ZoneOffset.UTC),
+            "stored",
+                scheduler
+                    .job("stored")
+                    .cron(() -> "0 0 0 1 1 *", Duration.ofMillis(100))
+                    .zone(ZoneOffset.UTC));
+    jobs.forEach(
+        (id, job) ->
+            job.election("code")
+                .catchUp(Duration.ofDays(400))
+                .schedule(() -> runs(id).add(LeaderCall.current())));
+    JobBackend backend = bean(JobBackend.class);
+    jobs.keySet()
+        .forEach(id -> assertThat(backend.record("code/" + id).nextDue()).isEqualTo(newYear(-1)));
+
+    bean(Elections.class).leave("code");
+    jobs.keySet()
+        .forEach(
+            id ->
+                backend.edit(
+                    "code/" + id, record -> record.withPlan(record.schedule(), newYear(0))));
+    bean(Elections.class).election("code");
+
+    for (String id : jobs.keySet()) {
+      await(() -> backend.record("code/" + id).lastSuccess() != null);
+      assertThat(runs(id)).map(LeaderCall::due).containsExactly(Optional.of(newYear(0)));
+      assertThat(scheduler.cancel(id)).isTrue();
+    }
+  }
+
+  /** Rule J13. */
+  @Test
+  public void jobInCodeIncludesItsGuardedCallsAndRecordsItsFailure() {
+    LeaderScheduler scheduler = bean(LeaderScheduler.class);
+    JobWork work = bean(JobWork.class);
+    scheduler
+        .job("failing")
+        .election(SECOND)
+        .fixedDelay(Duration.ofDays(1))
+        .schedule(
+            () -> {
+              work.inner(work.runs("failing"));
+              throw new IllegalStateException("its own");
+            });
+
+    String id = SECOND + "/failing";
+    assertThat(awaitRun("failing").job()).hasValue(id);
+    await(() -> String.valueOf(bean(JobBackend.class).record(id).result()).contains("its own"));
+    assertThat(bean(ElectionAdmin.class).overview().jobs()).map(Overview.Job::id).contains(id);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> scheduler.job("failing").cron("0 0 0 1 1 *").schedule(() -> {}))
+        .withMessageContaining("its id is taken");
+    assertThat(scheduler.cancel("failing")).isTrue();
+    assertThat(scheduler.cancel("failing")).isFalse();
+  }
+
+  @Test
+  public void wrongJobInCodeIsRefused() {
+    LeaderScheduler scheduler = bean(LeaderScheduler.class);
+    Map<String, Supplier<LeaderScheduler.Builder>> wrong =
+        Map.of(
+            "not blank", () -> scheduler.job(" "),
+            "no schedule", () -> scheduler.job("wrong"),
+            "'soon' is no cron", () -> scheduler.job("wrong").cron("soon"),
+            "is empty", () -> scheduler.job("wrong").cron(() -> "", Duration.ofDays(1)),
+            "two schedules",
+                () -> scheduler.job("wrong").cron("soon").fixedRate(Duration.ofDays(1)),
+            "not from 1 ms", () -> scheduler.job("wrong").fixedRate(Duration.ZERO),
+            "not after",
+                () -> scheduler.job("wrong").trigger("constant", after -> Optional.of(newYear(-1))),
+            "retries = -1", () -> scheduler.job("wrong").retries(-1),
+            "the same job id",
+                () -> scheduler.job(JobWork.ID).election(YEARLY).cron("0 0 0 1 1 *"));
+
+    wrong.forEach(
+        (cause, job) ->
+            assertThatIllegalArgumentException()
+                .isThrownBy(() -> job.get().schedule(() -> {}))
+                .withMessageContaining(cause));
+    assertThat(scheduler.ids()).doesNotContain("wrong", JobWork.ID);
   }
 
   @Test

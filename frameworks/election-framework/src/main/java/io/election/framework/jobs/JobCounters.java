@@ -2,11 +2,13 @@ package io.election.framework.jobs;
 
 import io.election.api.lease.JobRecord;
 import io.election.member.metrics.JobMetrics;
+import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobEvent;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The figures of one method, over all its schedules and overloads. */
@@ -15,10 +17,14 @@ final class JobCounters implements JobMetrics.Runs {
   final AtomicLong missed = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong abandoned = new AtomicLong();
-  private final Supplier<Stream<JobRecord>> records;
+  final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
 
-  JobCounters(Supplier<Stream<JobRecord>> records) {
-    this.records = records;
+  private Stream<JobRecord> records() {
+    return jobs.stream().flatMap(job -> job.record().stream());
+  }
+
+  boolean isOverdue() {
+    return jobs.stream().anyMatch(job -> job.problem().isPresent());
   }
 
   void count(JobEvent event) {
@@ -47,14 +53,13 @@ final class JobCounters implements JobMetrics.Runs {
 
   @Override
   public Optional<Instant> lastSuccess() {
-    return records
-        .get()
+    return records()
         .flatMap(record -> Stream.ofNullable(record.lastSuccess()))
         .max(Instant::compareTo);
   }
 
   @Override
   public boolean isPaused() {
-    return records.get().anyMatch(JobRecord::paused);
+    return records().anyMatch(JobRecord::paused);
   }
 }

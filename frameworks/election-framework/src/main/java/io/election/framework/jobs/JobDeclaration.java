@@ -42,10 +42,6 @@ public final class JobDeclaration {
     try {
       String id = NameTemplate.expandText(options.id(), keys).strip();
       Duration catchUp = window(NameTemplate.expandText(options.catchUp(), keys).strip());
-      if (options.retries() < 0 || options.retries() > MOST_RETRIES) {
-        throw new IllegalArgumentException(
-            "retries = " + options.retries() + " is not from 0 to " + MOST_RETRIES);
-      }
       return new JobSpec(
           method,
           election,
@@ -53,9 +49,10 @@ public final class JobDeclaration {
           qualifier,
           schedule,
           catchUp,
-          options.retries(),
+          retries(options.retries()),
           options.overlap(),
-          true);
+          true,
+          options.runOnLeadership());
     } catch (IllegalArgumentException wrong) {
       throw new StartRefusedException(
           wrong, "@JobOptions on %s cannot be used: %s", method, wrong.getMessage());
@@ -69,20 +66,26 @@ public final class JobDeclaration {
         + " cannot be used: the method must be scheduled and @LeaderOnly";
   }
 
+  static int retries(int retries) {
+    if (retries < 0 || retries > MOST_RETRIES) {
+      throw new IllegalArgumentException(
+          "retries = " + retries + " is not from 0 to " + MOST_RETRIES);
+    }
+    return retries;
+  }
+
   private static Duration window(String text) {
     try {
       return switch (text.toLowerCase(Locale.ROOT)) {
         case "none" -> Duration.ZERO;
         case "always" -> JobSpec.ALWAYS;
-        // A monthly job may want more than the single day that the keys allow.
-        default ->
-            text.matches("[0-9]{1,5}d") ? Duration.parse("P" + text) : DurationFormat.parse(text);
+        default -> DurationFormat.parseAnyLength(text);
       };
     } catch (IllegalArgumentException wrong) {
       throw new IllegalArgumentException(
           "catchUp = '"
               + text
-              + "' is no window; write none, always, a duration up to 24h, or days like 7d",
+              + "' is no window; write none, always, or a duration like 90m, 48h or 7d",
           wrong);
     }
   }

@@ -37,6 +37,8 @@ public final class JobGuards implements AutoCloseable {
   /** A method may have several schedules or overloads, and has one counter. */
   private final Map<String, JobCounters> counters = new ConcurrentHashMap<>();
 
+  private final Map<List<String>, JobSpec> ids = new ConcurrentHashMap<>();
+
   /** See {@link JobSet#JobSet}. */
   public JobGuards(
       Settings settings,
@@ -72,34 +74,64 @@ public final class JobGuards implements AutoCloseable {
    * @throws StartRefusedException if the id is taken, or the timer cannot follow an option
    */
   public ScheduledJob job(JobSpec declared, Supplier<Election> election, JobTimer timer) {
-    if (declared.retries() > 0 && !declared.firesOnDemand()) {
+    if ((declared.retries() > 0 || declared.runsOnLeadership()) && !declared.firesOnDemand()) {
       throw new StartRefusedException(
-          "@JobOptions on %s cannot be used: its timer cannot fire on demand, so remove retries",
-          declared.method());
+          "@JobOptions on %s cannot be used: its timer cannot fire on demand, so remove %s",
+          declared.method(), declared.retries() > 0 ? "retries" : "runOnLeadership");
     }
-    for (JobSpec other : jobs.jobs().map(ScheduledJob::declared).toList()) {
-      if (other.election().equals(declared.election())
-          && other.qualifiedName().equals(declared.qualifiedName())) {
-        throw new StartRefusedException(
-            "%s and %s have the same job id '%s'; give each its own in @JobOptions",
-            other.method(), declared.method(), declared.qualifiedName());
-      }
+    JobSpec other = ids.putIfAbsent(key(declared), declared);
+    if (other != null) {
+      throw new StartRefusedException(
+          "%s and %s have the same job id '%s'; give each its own in @JobOptions",
+          other.method(), declared.method(), declared.qualifiedName());
     }
-    return jobs.add(declared, election, timer, counter(declared.method())::count);
+    if (!declared.schedule().isShared() && !declared.catchUp().equals(JobSpec.USUAL_CATCH_UP)) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "catchUp of "
+                  + declared.method()
+                  + " has no effect on its schedule '"
+                  + declared.schedule().text()
+                  + "'; it limits only the firings of a cron job");
+    }
+    JobCounters counter = counter(declared.method());
+    ScheduledJob job = jobs.add(declared, election, timer, counter::count);
+    counter.jobs.add(job);
+    return job;
+  }
+
+  static List<String> key(JobSpec job) {
+    return List.of(job.election(), job.qualifiedName());
   }
 
   private JobCounters counter(String method) {
-    Supplier<Stream<ScheduledJob>> own =
-        () -> jobs.jobs().filter(job -> job.declared().method().equals(method));
-    JobCounters counter = new JobCounters(() -> own.get().flatMap(job -> job.record().stream()));
+    JobCounters counter = new JobCounters();
     JobCounters known = counters.putIfAbsent(method, counter);
     if (known != null) {
       return known;
     }
     metrics.get().showMissedFirings(method, counter.missed::get);
     metrics.get().showRuns(method, counter);
-    metrics.get().showOverdue(method, () -> own.get().anyMatch(job -> job.problem().isPresent()));
+    metrics.get().showOverdue(method, counter::isOverdue);
     return counter;
+  }
+
+  /** Ends a job and frees its id. The meters stay, for a job that takes its place. */
+  public void cancel(ScheduledJob job) {
+    job.close();
+    JobCounters counter = counters.get(job.declared().method());
+    if (counter != null && counter.jobs.remove(job)) {
+      ids.remove(key(job.declared()));
+    }
+  }
+
+  /** Removes the meters of a method, unless it still has a job. */
+  void hide(String method) {
+    JobCounters counter = counters.get(method);
+    if (counter != null && counter.jobs.isEmpty() && counters.remove(method, counter)) {
+      metrics.get().hideJob(method);
+    }
   }
 
   /** Returns the jobs, once the application has started. */
@@ -125,6 +157,6 @@ public final class JobGuards implements AutoCloseable {
   /** Ends all jobs. The thread ends when the last cron run has held the lease for long enough. */
   @Override
   public void close() {
-    jobs.jobs().forEach(ScheduledJob::close);
+    jobs.jobs().forEach(this::cancel);
   }
 }

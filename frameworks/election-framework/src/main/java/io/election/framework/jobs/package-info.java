@@ -1,6 +1,6 @@
 /**
- * Reads the options and keys of scheduled jobs, and counts their events. It serves the framework
- * layers and is no API for applications.
+ * Reads the options and keys of scheduled jobs, counts their events, and schedules jobs in code. It
+ * serves the framework layers and is no API for applications.
  */
 @NullMarked
 package io.election.framework.jobs;

@@ -14,7 +14,9 @@ import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
+import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
 import io.quarkus.arc.InjectableBean;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the beans of a Quarkus application to the runtime that all frameworks share. */
 @Singleton
@@ -40,6 +43,7 @@ public class ElectionBeans {
   private final Instance<Election> elections;
   private final Instance<Elections> named;
   private final Queue<Consumer<UsedElections>> waiting = new ArrayDeque<>();
+  private @Nullable JobGuards guards;
 
   ElectionBeans(
       Instance<ElectionRuntime.Builder> description,
@@ -112,9 +116,22 @@ public class ElectionBeans {
     return isOfExtension(written) ? expanded(written) : written;
   }
 
-  /** Makes the guards of scheduled methods. */
-  public JobGuards jobs(Settings settings, JobMetrics metrics) {
-    return application.jobs(settings, () -> metrics);
+  /** Returns the guards of all jobs, and makes them at the first call. */
+  public synchronized JobGuards jobs(Settings settings, JobMetrics metrics) {
+    if (guards == null) {
+      guards = application.jobs(settings, () -> metrics);
+    }
+    return guards;
+  }
+
+  /** See {@link ApplicationElections#scheduler}. */
+  public CodeScheduler scheduler(Settings settings, JobGuards jobs, SchedulerHost host) {
+    return application.scheduler(settings, jobs, host);
+  }
+
+  /** Like {@link #election}, for a name that need not stand in any annotation. */
+  public Election electionInCode(String name) {
+    return select(name).isUnsatisfied() ? application.declared(named.get(), name) : election(name);
   }
 
   /** Returns the operator's interface. A replica without work may have needed no runtime yet. */

@@ -68,6 +68,13 @@ class MicrometerMeasures implements Measures.Factory {
   }
 
   @Override
+  public void hideJob(String job) {
+    if (registries.isResolvable()) {
+      MicrometerInstruments.factory(registries.get()).hideJob(job);
+    }
+  }
+
+  @Override
   public void showPartitions(Partitions group) {
     if (registries.isResolvable()) {
       MicrometerInstruments.factory(registries.get()).showPartitions(group);

@@ -107,7 +107,8 @@ class ScheduledJobsProcessor {
     }
     beans.produce(
         AdditionalBeanBuildItem.builder()
-            .addBeanClasses(NotLeader.class, LeaderJobs.class, JobInvokers.class)
+            .addBeanClasses(
+                NotLeader.class, LeaderJobs.class, JobInvokers.class, QuarkusSchedulerHost.class)
             .setDefaultScope(DotName.createSimple(Singleton.class))
             .setUnremovable()
             .build());

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderScheduler;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.BlockingOperationControl;
+import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
@@ -21,7 +23,9 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,7 +40,20 @@ class ScheduledJobsTest {
           .withApplicationRoot(
               classes ->
                   classes.addClasses(
-                      TestElection.class, TestElections.class, Jobs.class, Always.class))
+                      TestElection.class,
+                      TestElections.class,
+                      Jobs.class,
+                      Always.class,
+                      Caller.class))
+          .setLogRecordPredicate(
+              line -> String.valueOf(line.getMessage()).contains("LeaderScheduler"))
+          .assertLogRecords(
+              lines ->
+                  assertThat(lines)
+                      .map(LogRecord::getMessage)
+                      .singleElement()
+                      .asString()
+                      .contains("Caller.guarded() is called by a scheduled method"))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("daily.every", "24h")
           .overrideConfigKey("daily.id", "daily");
@@ -44,6 +61,7 @@ class ScheduledJobsTest {
   @Inject TestElection own;
   @Inject TestElections named;
   @Inject Jobs jobs;
+  @Inject Caller caller;
   @Inject Scheduler scheduler;
 
   @Singleton
@@ -51,6 +69,26 @@ class ScheduledJobsTest {
 
   @Singleton
   static class TestElections extends FakeElections {}
+
+  @Singleton
+  static class Caller {
+    final CompletableFuture<Boolean> hadRequest = new CompletableFuture<>();
+
+    void start(@Observes StartupEvent startup, LeaderScheduler inCode) {
+      inCode
+          .job("early")
+          .fixedRate(Duration.ofDays(1))
+          .schedule(() -> hadRequest.complete(Arc.container().requestContext().isActive()));
+    }
+
+    @Scheduled(every = "1s")
+    void unguarded() {
+      guarded();
+    }
+
+    @LeaderOnly
+    void guarded() {}
+  }
 
   /** No bean, so it is made by its constructor. */
   public static class Always implements SkipPredicate {
@@ -113,6 +151,8 @@ class ScheduledJobsTest {
     named.election("billing").grant();
     await().atMost(HANG_GUARD).until(() -> jobs.done.contains("reactive"));
     assertThat(jobs.runs).containsExactly("daily on a worker", "reactive on a loop");
+
+    assertThat(caller.hadRequest).succeedsWithin(HANG_GUARD).isEqualTo(true);
 
     scheduler.resume("paused");
     await().atMost(HANG_GUARD).until(() -> jobs.done.contains("paused"));

@@ -1,6 +1,8 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.Registration;
+import io.election.api.thread.CallScope;
+import io.election.framework.jobs.UnrecordedCalls;
 import io.election.tasks.GuardedCall;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.SkippedExecution;
@@ -34,6 +36,8 @@ public class JobInvokers {
   /** Each claim on its way from the skip predicate to the method's invoker. */
   private final Map<ScheduledExecution, CompletableFuture<Optional<GuardedCall>>> claims =
       Collections.synchronizedMap(new IdentityHashMap<>());
+
+  private final UnrecordedCalls unrecorded = new UnrecordedCalls();
 
   /** A proxy also passes on the methods that a later Quarkus adds. */
   @Produces
@@ -78,7 +82,9 @@ public class JobInvokers {
       throws Exception {
     CompletableFuture<Optional<GuardedCall>> claim = claims.remove(execution);
     if (claim == null) {
-      return method.invoke(execution);
+      try (CallScope watched = CallScope.enter(unrecorded)) {
+        return method.invoke(execution);
+      }
     } else if (claim.isDone()) {
       return run(method, execution, claim.join());
     }

@@ -35,6 +35,10 @@ final class QuarkusSchedules {
     ZoneId zone =
         Objects.requireNonNullElse(
             SchedulerUtils.parseCronTimeZone(schedule), ZoneId.systemDefault());
+    return cron(cron, zone, type, maxDelay.plus(initialDelay(schedule)));
+  }
+
+  static JobSchedule.Cron cron(String cron, ZoneId zone, CronType type, Duration maxDelay) {
     ExecutionTime times = ExecutionTime.forCron(new CronParser(type).parse(cron));
     return new JobSchedule.Cron(
         cron + " " + zone,
@@ -43,7 +47,7 @@ final class QuarkusSchedules {
                 .nextExecution(after.truncatedTo(ChronoUnit.SECONDS).atZone(zone))
                 .map(Instant::from),
         Instant.MAX,
-        maxDelay.plus(initialDelay(schedule)));
+        maxDelay);
   }
 
   static Duration initialDelay(Scheduled schedule) {

@@ -1,0 +1,33 @@
+package io.election.cdi;
+
+import io.election.api.Election;
+import io.election.framework.jobs.SchedulerHost;
+import io.election.tasks.schedule.JobSchedule;
+import java.time.ZoneId;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+
+/** Runs jobs in code on the server's scheduled executor, with a request context. */
+record ServerSchedulerHost(ServerContainer container, Function<String, Election> elections)
+    implements SchedulerHost {
+
+  @Override
+  public JobSchedule.Cron cron(String expression, ZoneId zone) {
+    if (!OptionalApis.CONCURRENCY) {
+      throw new IllegalArgumentException(
+          "its parser is missing; add jakarta.enterprise.concurrent-api");
+    }
+    return Calendars.of(expression, zone, false)
+        .orElseThrow(() -> new IllegalArgumentException("the server's CronTrigger cannot read it"));
+  }
+
+  @Override
+  public Future<?> submit(Runnable task) {
+    return container.submit(task);
+  }
+
+  @Override
+  public Election election(String name) {
+    return elections.apply(name);
+  }
+}

@@ -1,0 +1,224 @@
+package io.election.framework.jobs;
+
+import io.election.api.Registration;
+import io.election.tasks.GuardedCall;
+import io.election.tasks.internal.Firing;
+import io.election.tasks.internal.JobTimer;
+import io.election.tasks.internal.ScheduledJob;
+import io.election.tasks.schedule.JobSchedule;
+import io.election.tasks.schedule.JobSpec;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The timer and the task of one job that is scheduled in code. Safe for use by any thread. */
+final class CodeJob implements JobTimer {
+
+  /** A schedule that is read again and again. */
+  record Source(Supplier<JobSchedule> schedule, Duration refresh) {}
+
+  private final CodeScheduler scheduler;
+  private final JobDispatcher steps;
+  private final String id;
+  private final Runnable task;
+  private final @Nullable Source source;
+  private final JobDispatcher.Step onTime = () -> claim(fire());
+  private final JobDispatcher.Step onDemand =
+      () -> claim(declared().flatMap(ScheduledJob::fireOnDemand));
+  private final JobDispatcher.Step onRefresh = this::refresh;
+
+  private volatile JobSpec spec;
+  private volatile @Nullable Instant next;
+  private volatile CodeScheduler.@Nullable Entered entered;
+  private volatile boolean isSourceFailing;
+
+  // Guarded by this.
+  private @Nullable ScheduledJob job;
+  private long nextNanos;
+  private boolean isCancelled;
+
+  CodeJob(CodeScheduler scheduler, JobSpec spec, Runnable task, @Nullable Source source) {
+    this.scheduler = scheduler;
+    this.steps = scheduler.dispatcher;
+    this.id = spec.name();
+    this.spec = spec;
+    this.task = task;
+    this.source = source;
+  }
+
+  /** Declares the job. It may be repeated. */
+  void start() {
+    // Not under the lock: the framework may take its own locks to find the election.
+    entered = scheduler.enter(spec.election());
+    synchronized (this) {
+      if (job == null && !isCancelled) {
+        scheduler.cancelled.remove(spec);
+        declare();
+        planRefresh();
+      }
+    }
+  }
+
+  private synchronized void declare() {
+    job = scheduler.guards.job(spec, Objects.requireNonNull(entered)::election, this);
+    Instant now = scheduler.platform.wall();
+    plan(spec.schedule().countsFromStart() ? now : spec.schedule().after(now));
+  }
+
+  private synchronized Optional<ScheduledJob> declared() {
+    return Optional.ofNullable(job);
+  }
+
+  private synchronized void plan(@Nullable Instant due) {
+    steps.cancel(onTime);
+    next = due;
+    if (due != null && job != null) {
+      Duration delay = Duration.between(scheduler.platform.wall(), due);
+      nextNanos = scheduler.platform.nanos() + TimeUnit.NANOSECONDS.convert(delay);
+      steps.plan(onTime, delay);
+    }
+  }
+
+  private synchronized Optional<Firing> fire() {
+    ScheduledJob fired = job;
+    Instant due = next;
+    long lateNanos = scheduler.platform.nanos() - nextNanos;
+    // The schedule may have changed since this step was taken.
+    if (fired == null || due == null || lateNanos < 0) {
+      return Optional.empty();
+    }
+    Instant now = scheduler.platform.wall();
+    if (spec.schedule() instanceof JobSchedule.Interval interval) {
+      plan(now.plus(interval.period()).minusNanos(lateNanos % interval.period().toNanos()));
+      return fired.fire(now, null);
+    }
+    plan(spec.schedule().after(now.isAfter(due) ? now : due));
+    return fired.fire(due, null);
+  }
+
+  private @Nullable Runnable claim(Optional<Firing> firing) {
+    GuardedCall call = firing.flatMap(owed -> owed.awaitClaim("the job " + id)).orElse(null);
+    return call == null ? null : () -> run(call);
+  }
+
+  private void run(GuardedCall call) {
+    // Without a record, nothing else keeps two runs apart.
+    boolean excludes = call.job().isEmpty() && !spec.mayOverlap();
+    if (!call.leads() || (excludes && !scheduler.unrecordedRuns.add(id))) {
+      call.end();
+      return;
+    }
+    try (Registration inCall = call.enter()) {
+      task.run();
+    } catch (Throwable failure) {
+      call.fail(failure);
+      if (scheduler.host.reportsFailures()) {
+        throw failure;
+      }
+      scheduler.platform.log(Level.ERROR, "a run of job " + id + " failed", failure);
+    } finally {
+      if (excludes) {
+        scheduler.unrecordedRuns.remove(id);
+      }
+      call.end();
+      if (spec.schedule() instanceof JobSchedule.Interval interval && interval.countsFromEnd()) {
+        plan(scheduler.platform.wall().plus(interval.period()));
+      }
+    }
+  }
+
+  private synchronized void planRefresh() {
+    if (source != null && !isCancelled) {
+      steps.plan(onRefresh, source.refresh());
+    }
+  }
+
+  private @Nullable Runnable refresh() {
+    try {
+      follow(Objects.requireNonNull(source).schedule().get());
+      isSourceFailing = false;
+    } catch (Exception failure) {
+      if (!isSourceFailing) {
+        scheduler.platform.log(
+            Level.WARNING,
+            "job "
+                + id
+                + " keeps its schedule '"
+                + spec.schedule().text()
+                + "', since the present one cannot be read: "
+                + failure,
+            null);
+      }
+      isSourceFailing = true;
+    } finally {
+      planRefresh();
+    }
+    return null;
+  }
+
+  /** The record sees a new schedule as it does after a deployment (rule J7). */
+  private synchronized void follow(JobSchedule schedule) {
+    if (job != null && !schedule.text().equals(spec.schedule().text())) {
+      scheduler.guards.cancel(job);
+      spec = spec.withSchedule(schedule);
+      declare();
+    }
+  }
+
+  /** Ends the job on this replica, as a stop does. */
+  synchronized void close() {
+    isCancelled = true;
+    declared().ifPresent(scheduler.guards::cancel);
+    job = null;
+    List.of(onTime, onDemand, onRefresh).forEach(steps::cancel);
+  }
+
+  /** Also removes its meters, and the next due time from its record. */
+  synchronized void cancel() {
+    ScheduledJob ended = job;
+    if (ended != null && ended.usesRecord()) {
+      scheduler.cancelled.add(spec, Objects.requireNonNull(entered).election());
+    }
+    close();
+    if (ended != null) {
+      scheduler.guards.hide(id);
+    }
+  }
+
+  @Override
+  public @Nullable Instant nextFiring() {
+    return next;
+  }
+
+  @Override
+  public void demandFiring() {
+    steps.plan(onDemand, Duration.ZERO);
+  }
+
+  @Override
+  public boolean overlaps() {
+    return spec.mayOverlap();
+  }
+
+  /** A schedule does not wait for the one that it replaces: they share one record. */
+  @Override
+  public Object method() {
+    return List.of(this, spec);
+  }
+
+  @Override
+  public boolean hasFixedId() {
+    return true;
+  }
+
+  @Override
+  public JobTimer.@Nullable Marks marks() {
+    return Objects.requireNonNull(entered).marks();
+  }
+}

@@ -1,0 +1,125 @@
+package io.election.framework.jobs;
+
+import io.election.api.Election;
+import io.election.api.LeaderScheduler;
+import io.election.tasks.internal.JobPlatform;
+import io.election.tasks.internal.JobRecords;
+import io.election.tasks.internal.JobThreads;
+import io.election.tasks.internal.JobTimer;
+import java.lang.System.Logger.Level;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link LeaderScheduler} of all frameworks. It declares each job to the {@link JobGuards},
+ * like an annotated one. Safe for use by any thread.
+ */
+public final class CodeScheduler implements LeaderScheduler {
+
+  /** An election that has had a job. */
+  public record Entered(Election election, JobTimer.@Nullable Marks marks) {}
+
+  final JobGuards guards;
+  final SchedulerHost host;
+  final JobPlatform platform = new JobThreads(System::nanoTime);
+  final JobDispatcher dispatcher;
+  final CancelledJobs cancelled;
+
+  /** The ids that run without a record. A run may outlast its job, and meet the next of that id. */
+  final Set<String> unrecordedRuns = ConcurrentHashMap.newKeySet();
+
+  private final Function<String, Entered> entering;
+  private final Map<String, Entered> elections = new ConcurrentHashMap<>();
+  private final Map<String, CodeJob> jobs = new ConcurrentHashMap<>();
+  private final AtomicBoolean hasHadJob = new AtomicBoolean();
+  private volatile boolean hasStarted;
+  private volatile boolean hasStopped;
+
+  /** Makes a scheduler that only collects jobs until {@link #start}. */
+  public CodeScheduler(
+      JobGuards guards,
+      SchedulerHost host,
+      Function<String, Entered> entering,
+      Function<Election, Optional<JobRecords>> records) {
+    this.guards = guards;
+    this.host = host;
+    this.entering = entering;
+    this.dispatcher = new JobDispatcher(platform, host::submit);
+    this.cancelled = new CancelledJobs(dispatcher, records);
+  }
+
+  @Override
+  public LeaderScheduler.Builder job(String id) {
+    return new CodeJobBuilder(id, this);
+  }
+
+  /** Returns false if the id is taken. */
+  boolean add(String id, CodeJob job) {
+    if (jobs.putIfAbsent(id, job) != null) {
+      return false;
+    }
+    if (!hasHadJob.getAndSet(true)) {
+      host.whyOff()
+          .ifPresent(
+              cause ->
+                  platform.log(
+                      Level.WARNING,
+                      "the jobs of LeaderScheduler do not run on this replica: " + cause,
+                      null));
+    }
+    try {
+      if (hasStarted && !hasStopped) {
+        job.start();
+      }
+      return true;
+    } catch (RuntimeException refused) {
+      cancel(id);
+      throw refused;
+    }
+  }
+
+  /** Not {@code computeIfAbsent}: making the election's bean may schedule a job. */
+  Entered enter(String name) {
+    Entered known = elections.get(name);
+    if (known != null) {
+      return known;
+    }
+    Entered made = entering.apply(name);
+    return Objects.requireNonNullElse(elections.putIfAbsent(name, made), made);
+  }
+
+  @Override
+  public boolean cancel(String id) {
+    CodeJob job = jobs.get(id);
+    if (job == null) {
+      return false;
+    }
+    // The id stays taken until its meters are gone.
+    job.cancel();
+    return jobs.remove(id, job);
+  }
+
+  @Override
+  public Set<String> ids() {
+    return Set.copyOf(jobs.keySet());
+  }
+
+  /** To be called when the application has started, unless scheduling is off. */
+  public void start() {
+    hasStarted = true;
+    jobs.values().forEach(CodeJob::start);
+  }
+
+  /** Ends all timers, and leaves the records to the other replicas. */
+  public void stop() {
+    hasStopped = true;
+    jobs.values().forEach(CodeJob::close);
+    cancelled.close();
+  }
+}

@@ -1,0 +1,161 @@
+package io.election.framework.jobs;
+
+import io.election.tasks.internal.JobPlatform;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the steps of jobs to the framework's threads when they are due, the oldest first. A timer
+ * of the framework for each job would fill its pool with threads that wait for their claims, and
+ * would stay in its queue when it is cancelled. Its one thread exists only while a step is planned.
+ * Safe for use by any thread.
+ */
+final class JobDispatcher {
+
+  static final Duration LONGEST = Duration.ofDays(36_525);
+
+  /** At most so many threads prepare a step. Running tasks do not count. */
+  static final int MOST_PREPARING = 8;
+
+  /** After this time, a slow step or a task that the framework has dropped gives up its place. */
+  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Some work of a job. */
+  interface Step {
+    /** May wait for the store, and returns the task that this thread then runs, if any. */
+    @Nullable Runnable prepare();
+  }
+
+  private record Planned(Step step, long nanos, long number) {}
+
+  private final JobPlatform platform;
+  private final Function<Runnable, Future<?>> threads;
+  private final long startNanos;
+  private final Runnable wake;
+
+  // Guarded by this.
+  private final Map<Step, Planned> planned = new HashMap<>();
+  private final TreeSet<Planned> queue =
+      new TreeSet<>(Comparator.comparingLong(Planned::nanos).thenComparingLong(Planned::number));
+  private final List<Turn> turns = new ArrayList<>();
+  private long count;
+
+  JobDispatcher(JobPlatform platform, Function<Runnable, Future<?>> threads) {
+    this.platform = platform;
+    this.threads = threads;
+    this.startNanos = platform.nanos();
+    this.wake = platform.loop("election-job-timers", this::dispatch);
+  }
+
+  /** Returns the nanoseconds since it was made. */
+  long now() {
+    return platform.nanos() - startNanos;
+  }
+
+  /** Plans a step, unless it is planned already. */
+  synchronized void plan(Step step, Duration delay) {
+    Planned next =
+        new Planned(
+            step,
+            now() + Math.min(TimeUnit.NANOSECONDS.convert(delay), LONGEST.toNanos()),
+            count++);
+    if (planned.putIfAbsent(step, next) == null) {
+      queue.add(next);
+      wake.run();
+    }
+  }
+
+  synchronized void cancel(Step step) {
+    Planned found = planned.remove(step);
+    if (found != null) {
+      queue.remove(found);
+      wake.run();
+    }
+  }
+
+  private long dispatch() {
+    Turn turn;
+    synchronized (this) {
+      turns.removeIf(Turn::isLost);
+      if (queue.isEmpty()) {
+        return JobPlatform.UNTIL_WOKEN;
+      }
+      // Each turn that has not begun will take one step.
+      Iterator<Planned> steps = queue.iterator();
+      for (Turn sent : turns) {
+        if (!sent.hasBegun && steps.hasNext()) {
+          steps.next();
+        }
+      }
+      long wait =
+          steps.hasNext() && turns.size() < MOST_PREPARING
+              ? steps.next().nanos() - now()
+              : PATIENCE_NANOS;
+      if (wait > 0) {
+        return Math.min(wait, PATIENCE_NANOS);
+      }
+      turn = new Turn();
+      turns.add(turn);
+    }
+    try {
+      turn.submitted = threads.apply(turn);
+    } catch (RejectedExecutionException | IllegalStateException stopping) {
+      // The framework is full, suspended or stopping. The step stays planned.
+    }
+    return 0;
+  }
+
+  private synchronized @Nullable Step take(Turn turn) {
+    turn.hasBegun = true;
+    if (queue.isEmpty() || queue.first().nanos() > now()) {
+      return null;
+    }
+    Step step = queue.first().step();
+    cancel(step);
+    return step;
+  }
+
+  private synchronized void release(Turn turn) {
+    turns.remove(turn);
+    if (!queue.isEmpty()) {
+      wake.run();
+    }
+  }
+
+  /** One task in the framework's queue. It refers to no job until it has a thread. */
+  private final class Turn implements Runnable {
+    private final long sentNanos = now();
+    private volatile @Nullable Future<?> submitted;
+    private volatile boolean hasBegun;
+
+    boolean isLost() {
+      Future<?> future = submitted;
+      return now() - sentNanos >= PATIENCE_NANOS && (hasBegun || future == null || future.isDone());
+    }
+
+    @Override
+    public void run() {
+      Runnable task;
+      try {
+        Step step = take(this);
+        task = step == null ? null : step.prepare();
+      } finally {
+        release(this);
+      }
+      if (task != null) {
+        task.run();
+      }
+    }
+  }
+}

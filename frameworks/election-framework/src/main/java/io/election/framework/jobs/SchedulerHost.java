@@ -1,0 +1,34 @@
+package io.election.framework.jobs;
+
+import io.election.api.Election;
+import io.election.tasks.schedule.JobSchedule;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.concurrent.Future;
+
+/** The parts of a framework that a {@link CodeScheduler} needs. */
+public interface SchedulerHost {
+
+  /**
+   * Reads an expression with the framework's own parser.
+   *
+   * @throws IllegalArgumentException if it is wrong
+   */
+  JobSchedule.Cron cron(String expression, ZoneId zone);
+
+  /** Has one of the framework's threads run a task soon. It must not block. */
+  Future<?> submit(Runnable task);
+
+  /** Returns the same object that guards the methods of this name; empty for the default. */
+  Election election(String name);
+
+  /** Returns whether the framework reports the exception of a task. */
+  default boolean reportsFailures() {
+    return false;
+  }
+
+  /** Returns the cause and the remedy if scheduling is switched off. */
+  default Optional<String> whyOff() {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,60 @@
+package io.election.spring;
+
+import io.election.api.Election;
+import io.election.framework.jobs.SchedulerHost;
+import io.election.tasks.schedule.JobSchedule;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.support.CronExpression;
+
+/**
+ * Runs jobs in code on the scheduler of {@code @Scheduled}, with its decorator and error handler.
+ */
+final class SpringSchedulerHost implements SchedulerHost {
+
+  private final ConfigurableListableBeanFactory beans;
+  private volatile @Nullable TaskScheduler scheduler;
+
+  SpringSchedulerHost(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  void use(TaskScheduler chosen) {
+    scheduler = chosen;
+  }
+
+  @Override
+  public JobSchedule.Cron cron(String expression, ZoneId zone) {
+    return TaskInspection.cron(CronExpression.parse(expression), zone, Instant.MAX);
+  }
+
+  @Override
+  public Future<?> submit(Runnable task) {
+    TaskScheduler threads = Objects.requireNonNull(scheduler);
+    // That time has passed on any clock that the scheduler may have.
+    return threads.schedule(task, Instant.EPOCH);
+  }
+
+  @Override
+  public Election election(String name) {
+    return beans.getBean(LeaderOnlyAdvisor.class).election(name);
+  }
+
+  @Override
+  public boolean reportsFailures() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> whyOff() {
+    return new ForeseenWork(beans).isSchedulingOn()
+        ? Optional.empty()
+        : Optional.of("scheduling is off; add @EnableScheduling");
+  }
+}

@@ -1,0 +1,113 @@
+package io.election.quarkus.runtime;
+
+import io.election.api.Election;
+import io.election.api.LeaderScheduler;
+import io.election.engine.loop.Container;
+import io.election.framework.jobs.CodeScheduler;
+import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.SchedulerHost;
+import io.election.member.keys.Settings;
+import io.election.quarkus.KeyValues;
+import io.election.quarkus.StartRefused;
+import io.election.quarkus.internal.ElectionBeans;
+import io.election.quarkus.metrics.Measures;
+import io.election.tasks.schedule.JobSchedule;
+import io.quarkus.arc.DefaultBean;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.scheduler.common.runtime.SchedulerContext;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
+
+/** Offers the {@link LeaderScheduler}, whose jobs run on the worker pool. It is no API. */
+public class QuarkusSchedulerHost implements SchedulerHost {
+
+  private final Config config;
+  private final SchedulerContext context;
+  private final ElectionBeans beans;
+  private final ScheduledExecutorService workers;
+  private final Container container;
+
+  // Guarded by this. An application that never asks for the scheduler has neither.
+  private @Nullable JobGuards guards;
+  private @Nullable CodeScheduler scheduler;
+  private boolean hasStarted;
+
+  QuarkusSchedulerHost(
+      Config config,
+      SchedulerContext context,
+      ElectionBeans beans,
+      ScheduledExecutorService workers,
+      Container container) {
+    this.config = config;
+    this.context = context;
+    this.beans = beans;
+    this.workers = workers;
+    this.container = container;
+  }
+
+  @Produces
+  @DefaultBean
+  @Singleton
+  synchronized LeaderScheduler scheduler(Instance<Measures.Factory> measures) {
+    Settings settings = KeyValues.unchecked(config);
+    Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
+    guards = StartRefused.translate(() -> beans.jobs(settings, meters));
+    CodeScheduler made = beans.scheduler(settings, guards, this);
+    scheduler = made;
+    startIfReady();
+    return made;
+  }
+
+  /** Last of all, so that no catch-up finds the application half started. */
+  synchronized void start(@Observes @Priority(Integer.MAX_VALUE) StartupEvent startup) {
+    hasStarted = true;
+    startIfReady();
+  }
+
+  private synchronized void startIfReady() {
+    if (hasStarted && guards != null && scheduler != null && whyOff().isEmpty()) {
+      guards.start();
+      scheduler.start();
+    }
+  }
+
+  synchronized void stop(@Observes ShutdownEvent shutdown) {
+    if (scheduler != null) {
+      scheduler.stop();
+    }
+  }
+
+  @Override
+  public JobSchedule.Cron cron(String expression, ZoneId zone) {
+    return QuarkusSchedules.cron(expression, zone, context.getCronType(), Duration.ZERO);
+  }
+
+  @Override
+  public Future<?> submit(Runnable task) {
+    return workers.submit(() -> container.run(task));
+  }
+
+  @Override
+  public Election election(String name) {
+    return beans.electionInCode(name);
+  }
+
+  @Override
+  public Optional<String> whyOff() {
+    return config
+        .getOptionalValue("quarkus.scheduler.enabled", Boolean.class)
+        .filter(isOn -> !isOn)
+        .map(off -> "quarkus.scheduler.enabled is false");
+  }
+}
