@@ -141,7 +141,7 @@ class TenantJobsTest {
 
   /** Two replicas whose scheduler would start any number of threads. The first round warms up. */
   @ParameterizedTest
-  @ValueSource(ints = {1_000, 100, 1_000})
+  @ValueSource(ints = {100, 100, 1_000})
   void jobsThatAreDueTogetherRunOnceEach(int tenants) {
     String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
     List<LeaderScheduler> schedulers =
@@ -174,8 +174,14 @@ class TenantJobsTest {
     }
     long scheduling = Duration.between(began, Instant.now()).toMillis();
 
-    await("all have run", () -> total.get() >= tenants);
+    await("they are due", () -> Instant.now().isAfter(due));
+    long processorBefore = processorMillis();
+    while (total.get() < tenants) {
+      int before = total.get();
+      await("more have run", () -> total.get() > Math.min(before, tenants - 1));
+    }
 
+    long processor = processorMillis() - processorBefore;
     long running = Duration.between(due, Instant.now()).toMillis();
     JdbcTemplate database = new JdbcTemplate(new DriverManagerDataSource(url));
     await("all are recorded", () -> count(database, "outcome = 'SUCCEEDED'") == tenants);
@@ -185,15 +191,20 @@ class TenantJobsTest {
     schedulers.forEach(scheduler -> scheduler.ids().forEach(scheduler::cancel));
     System.out.printf(
         Locale.ROOT,
-        "%d jobs on two replicas: scheduled in %d ms, run in %d ms, cancelled in %d ms; %d KiB with H2's rows, at most %d more threads%n",
+        "%d jobs on two replicas: scheduled in %d ms, run in %d ms (processor %d ms), cancelled in %d ms; %d KiB with H2's rows, at most %d more threads%n",
         tenants,
         scheduling,
         running,
+        processor,
         Duration.between(cancelled, Instant.now()).toMillis(),
         bytes / 1024,
         threads);
     assertThat(IntStream.range(0, tenants).map(runs::get)).containsOnly(1);
     assertThat(threads).isLessThan(100);
+  }
+
+  private static long processorMillis() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
   }
 
   private static long heap() {

@@ -231,7 +231,8 @@ public final class JobDriver {
         remove(job);
         reads.forget(job);
       } else if (job.isDrivenBy(this)) {
-        look(job, poll);
+        look(
+            job, poll == JobMachine.Poll.ACTIVE && reads.isCrowded() ? JobMachine.Poll.NONE : poll);
       }
     }
     // Renewals come first, and claims leave one call free for them.

@@ -29,6 +29,8 @@ final class JobReads {
   record Answer(
       JobStore.@Nullable Entry entry, FormerRecords former, Optional<Long> unmarkedUntilNanos) {}
 
+  private static final int MOST_ACTIVE = 100;
+
   private final JobStore store;
   private final LeaderMarks marks;
   private final JobRunner runner;
@@ -49,6 +51,11 @@ final class JobReads {
 
   void want(ScheduledJob job) {
     wanted.add(job);
+  }
+
+  /** Further active jobs wait for the full read, or a long backlog would slow its own claims. */
+  boolean isCrowded() {
+    return wanted.size() >= MOST_ACTIVE;
   }
 
   /** A write tells the job all that a read would. */

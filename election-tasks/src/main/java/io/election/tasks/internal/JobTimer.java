@@ -17,6 +17,11 @@ public interface JobTimer {
   /** Has one of the job's usual threads call {@link ScheduledJob#fireOnDemand} soon. */
   void demandFiring();
 
+  /** Returns whether a firing is sure to come soon, so that the job need not compute a demand. */
+  default boolean hasFiringQueued() {
+    return false;
+  }
+
   /** Returns a key that is equal for all schedules of one method and bean (rule J17). */
   default Object method() {
     return this;

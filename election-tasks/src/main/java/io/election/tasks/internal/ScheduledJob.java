@@ -228,7 +228,7 @@ public final class ScheduledJob implements AutoCloseable {
   }
 
   void demand() {
-    if (set.hasStarted() && ask(JobMachine::demands)) {
+    if (set.hasStarted() && !timer.hasFiringQueued() && ask(JobMachine::demands)) {
       timer.demandFiring();
     }
   }

@@ -202,6 +202,12 @@ final class CodeJob implements JobTimer {
   }
 
   @Override
+  public boolean hasFiringQueued() {
+    // A short interval may always be due, and its timer does not serve every demand.
+    return steps.isDue(onDemand) || (spec.schedule().isShared() && steps.isDue(onTime));
+  }
+
+  @Override
   public boolean overlaps() {
     return spec.mayOverlap();
   }

@@ -76,6 +76,11 @@ final class JobDispatcher {
     }
   }
 
+  synchronized boolean isDue(Step step) {
+    Planned found = planned.get(step);
+    return found != null && found.nanos() <= now();
+  }
+
   synchronized void cancel(Step step) {
     Planned found = planned.remove(step);
     if (found != null) {
