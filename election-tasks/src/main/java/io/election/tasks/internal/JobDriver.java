@@ -98,8 +98,8 @@ public final class JobDriver {
     this.platform = platform;
     this.limit = Math.max(1, Math.min(store.concurrency(), MOST_CALLS));
     this.tickNanos = runner.pollInterval().toNanos() / TICKS_PER_POLL;
-    this.reads = new JobReads(store, marks, platform);
     this.recovery = new StoreRecovery(platform);
+    this.reads = new JobReads(store, marks, runner, platform);
     this.nextTickNanos = platform.nanos();
     this.quietUntilNanos = nextTickNanos;
     this.outageCountsUntilNanos = nextTickNanos;
@@ -152,7 +152,8 @@ public final class JobDriver {
     return platform.nanos() - outageCountsUntilNanos < 0;
   }
 
-  boolean isStopping() {
+  /** Returns whether {@link #beginStop} was called. */
+  public boolean isStopping() {
     return stopNanos != null;
   }
 
@@ -232,7 +233,8 @@ public final class JobDriver {
         remove(job);
         reads.forget(job);
       } else if (job.isDrivenBy(this)) {
-        look(job, poll);
+        look(
+            job, poll == JobMachine.Poll.ACTIVE && reads.isCrowded() ? JobMachine.Poll.NONE : poll);
       }
     }
     // Renewals come first, and claims leave one call free for them.
