@@ -79,6 +79,7 @@ public final class JobDriver {
 
   // Used by the loop alone.
   private final JobReads reads;
+  private final StoreRecovery recovery;
   private final List<Sent> underWay = new ArrayList<>(MOST_CALLS + 1);
   private final Set<ScheduledJob> running = new LinkedHashSet<>();
   private final Set<ScheduledJob> others = new LinkedHashSet<>();
@@ -97,7 +98,8 @@ public final class JobDriver {
     this.platform = platform;
     this.limit = Math.max(1, Math.min(store.concurrency(), MOST_CALLS));
     this.tickNanos = runner.pollInterval().toNanos() / TICKS_PER_POLL;
-    this.reads = new JobReads(store, marks, platform);
+    this.recovery = new StoreRecovery(platform);
+    this.reads = new JobReads(store, marks, runner, platform);
     this.nextTickNanos = platform.nanos();
     this.quietUntilNanos = nextTickNanos;
     this.outageCountsUntilNanos = nextTickNanos;
@@ -150,7 +152,8 @@ public final class JobDriver {
     return platform.nanos() - outageCountsUntilNanos < 0;
   }
 
-  boolean isStopping() {
+  /** Returns whether {@link #beginStop} was called. */
+  public boolean isStopping() {
     return stopNanos != null;
   }
 
@@ -230,7 +233,8 @@ public final class JobDriver {
         remove(job);
         reads.forget(job);
       } else if (job.isDrivenBy(this)) {
-        look(job, poll);
+        look(
+            job, poll == JobMachine.Poll.ACTIVE && reads.isCrowded() ? JobMachine.Poll.NONE : poll);
       }
     }
     // Renewals come first, and claims leave one call free for them.
@@ -416,6 +420,7 @@ public final class JobDriver {
   private void deliver(Sent sent) {
     try {
       sent.answer().get().run();
+      sent.calls().forEach(recovery::succeeded);
     } catch (ExecutionException failure) {
       sent.calls()
           .forEach(
@@ -453,6 +458,7 @@ public final class JobDriver {
         outageCountsUntilNanos = platform.nanos() + JobRunner.LONGEST_TTL.toNanos();
       }
       machine.failed(call, cause);
+      recovery.failed(job, call);
       warn(failure);
     }
   }
@@ -471,6 +477,7 @@ public final class JobDriver {
     if (platform.nanos() - quietUntilNanos >= 0) {
       quietUntilNanos = platform.nanos() + QUIET_NANOS;
       if (failure instanceof LeaseException) {
+        recovery.reported();
         platform.log(
             Level.WARNING,
             "the job store fails, and firings wait for it: " + failure.getMessage(),

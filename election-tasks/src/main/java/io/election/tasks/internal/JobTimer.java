@@ -1,6 +1,11 @@
 package io.election.tasks.internal;
 
+import io.election.api.lease.JobStore;
+import io.election.api.lease.LeaseException;
+import io.election.tasks.schedule.JobRunner;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The framework's timer of one schedule. No method may block. */
@@ -11,6 +16,11 @@ public interface JobTimer {
 
   /** Has one of the job's usual threads call {@link ScheduledJob#fireOnDemand} soon. */
   void demandFiring();
+
+  /** Returns whether a firing is sure to come soon, so that the job need not compute a demand. */
+  default boolean hasFiringQueued() {
+    return false;
+  }
 
   /** Returns a key that is equal for all schedules of one method and bean (rule J17). */
   default Object method() {
@@ -33,5 +43,24 @@ public interface JobTimer {
   /** Returns whether it fires during an earlier run. That counts only without a store (rule J1). */
   default boolean overlaps() {
     return false;
+  }
+
+  /**
+   * Returns whether the application states the whole id, so that it inherits nothing (rule J18).
+   */
+  default boolean hasFixedId() {
+    return false;
+  }
+
+  /** Returns null unless a leader that keeps records may still run this job without one. */
+  default @Nullable Marks marks() {
+    return null;
+  }
+
+  /** Tells such leaders of one election from the others (rule J14). */
+  interface Marks {
+    /** Returns how long ago one may last have led. It is called with each read, and may block. */
+    Optional<Duration> sinceUnmarkedLeader(JobStore store, JobRunner runner, String election)
+        throws LeaseException;
   }
 }

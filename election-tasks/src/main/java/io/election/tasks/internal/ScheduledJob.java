@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.GivesWay;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.ClaimedRun;
 import io.election.tasks.GuardedCall;
@@ -48,11 +49,11 @@ public final class ScheduledJob implements AutoCloseable {
 
   final Object method;
   final String bean;
+  final JobTimer timer;
 
   private final JobSet set;
   private final JobSpec declared;
   private final @Nullable Supplier<Election> source;
-  private final JobTimer timer;
   private final Consumer<JobEvent> listener;
   private final JobLog log;
   private final MethodLock lock;
@@ -230,7 +231,7 @@ public final class ScheduledJob implements AutoCloseable {
   }
 
   void demand() {
-    if (set.hasStarted() && ask(JobMachine::demands)) {
+    if (set.hasStarted() && !timer.hasFiringQueued() && ask(JobMachine::demands)) {
       timer.demandFiring();
     }
   }
@@ -298,6 +299,7 @@ public final class ScheduledJob implements AutoCloseable {
             if (!next.equals(driver)) {
               spec = declared.in(defaultElection);
               id = spec.id();
+              set.warnOfCopiedId(spec);
               job.connect(spec, next.runner, next.hadOutage());
               driver = next;
               isDriven = true;
@@ -424,6 +426,9 @@ public final class ScheduledJob implements AutoCloseable {
       observe(false);
       if (!firings.isEmpty()) {
         firings.values().removeIf(firing -> firing.reportEnd(machine));
+      }
+      if (election instanceof GivesWay ours && ours.hasOffered()) {
+        machine.offered();
       }
       result = input.apply(machine);
       // An event stays until it is carried out, so a full heap cannot lose the answer to a claim.

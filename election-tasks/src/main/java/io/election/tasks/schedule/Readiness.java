@@ -19,6 +19,7 @@ final class Readiness {
 
   private final Deque<Period> periods = new ArrayDeque<>();
   private boolean wasReady;
+  private boolean hasRun;
   private long leadsSinceNanos;
   private long readySinceNanos;
 
@@ -34,6 +35,7 @@ final class Readiness {
 
   /** On demand, a grant only makes the known record old. */
   void granted(JobTime now) {
+    hasRun = false;
     leadsSinceNanos = now.nanos();
   }
 
@@ -54,6 +56,15 @@ final class Readiness {
       periods.add(present);
     }
     wasReady = isReady;
+  }
+
+  void runBegins() {
+    hasRun = true;
+  }
+
+  /** Returns whether a run has begun in this leadership. */
+  boolean hasRun() {
+    return hasRun;
   }
 
   long leadsSinceNanos() {

@@ -110,8 +110,7 @@ public final class ElectionRuntime {
     this.used = new UsedElections(defaultName, election, elections);
     election.candidacy.onUse = used::refresh;
     elections.onChange = used::refresh;
-    this.monitor =
-        new RuntimeMonitor(() -> latestMonitor, election.candidacy::begin, used::hasDefault);
+    this.monitor = new RuntimeMonitor(() -> latestMonitor, election.candidacy::begin, used);
     this.metrics = builder.metrics;
   }
 
@@ -220,7 +219,9 @@ public final class ElectionRuntime {
     elections.attach(opened.elections());
     if (campaign == CampaignChoice.NEVER) {
       QueuedLogger.create().log(Level.INFO, "this replica leads nothing: election.campaign=never");
-    } else if (showsDefault && Candidacy.isIdle(election)) {
+    } else if (showsDefault
+        && Candidacy.isIdle(election)
+        && elections.ifEntered(defaultName).isEmpty()) {
       QueuedLogger.create()
           .log(
               Level.INFO,
@@ -327,7 +328,7 @@ public final class ElectionRuntime {
    */
   public void transfer(String target) {
     try {
-      RuntimeAdmin.require(running()).participant().leaders().transfer(defaultName, target);
+      RuntimeAdmin.require(running()).transfer(defaultName, target);
     } catch (AdminException failure) {
       throw failure.kind() == AdminException.Kind.UNAVAILABLE
           ? new IllegalStateException(failure.getMessage(), failure)
@@ -443,6 +444,7 @@ public final class ElectionRuntime {
       if (host != null) {
         return hosted(host, settings, openings);
       }
+      QuarkusOnlyKeys.warn(settings);
       ClientKeys client = new ClientKeys(settings);
       if (isInProcess) {
         checkName(openings.name());

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.Engine;
+import io.election.api.LeaderScheduler;
 import io.election.api.MembersControl;
 import io.election.api.admin.ElectionAdmin;
 import io.election.framework.ElectionRuntime;
@@ -20,14 +21,12 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
-import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
-import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -129,6 +128,12 @@ public class ElectionAutoConfiguration {
   }
 
   @Bean
+  @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  LeaderScheduler electionLeaderScheduler(ScheduledJobs jobs) {
+    return jobs.inCode;
+  }
+
+  @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static GuardedMethods electionGuardedMethods(ConfigurableEnvironment environment) {
     return new GuardedMethods(environment);
@@ -178,8 +183,11 @@ public class ElectionAutoConfiguration {
     @Bean
     @ConditionalOnAvailableEndpoint
     ElectionEndpoint electionEndpoint(
-        ElectionMonitor monitor, RuntimeHolder holder, ScheduledJobs jobs) {
-      return new ElectionEndpoint(monitor, holder, jobs);
+        ElectionMonitor monitor,
+        RuntimeHolder holder,
+        ScheduledJobs jobs,
+        ConfigurableApplicationContext context) {
+      return new ElectionEndpoint(monitor, holder, jobs, new EndpointAccess(context));
     }
 
     @Bean
@@ -187,14 +195,12 @@ public class ElectionAutoConfiguration {
     ElectionWebEndpoint electionWebEndpoint(
         ElectionAdmin admin,
         ObjectProvider<ElectionWebEndpoint.CallerCheck> callers,
-        ObjectProvider<EndpointAccessResolver> resolvers,
         ConfigurableApplicationContext context) {
-      EndpointAccessResolver resolver = resolvers.getIfUnique(() -> (id, byDefault) -> byDefault);
       ClassLoader loader = context.getClassLoader();
       return new ElectionWebEndpoint(
           admin,
           callers.getIfUnique(() -> (method, page) -> Optional.empty()),
-          resolver.accessFor(EndpointId.of("election"), Access.READ_ONLY),
+          new EndpointAccess(context).allowsChanges(),
           ClassUtils.isPresent("org.glassfish.jersey.servlet.ServletContainer", loader)
               && !context.containsBean("dispatcherServlet"));
     }
