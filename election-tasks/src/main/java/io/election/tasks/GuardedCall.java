@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -448,12 +447,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   /** Describes the failure of a call that has ended; empty for any other outcome. */
   public String error() {
     Throwable thrown = failure;
-    return outcome() != Outcome.FAILED
-        ? ""
-        : String.valueOf(
-            thrown instanceof CompletionException && thrown.getCause() != null
-                ? thrown.getCause()
-                : thrown);
+    return outcome() == Outcome.FAILED && thrown != null ? FailureText.of(thrown) : "";
   }
 
   /** Ends the call after a delay, for work that goes on and will not report its end. */
