@@ -107,13 +107,22 @@ final class EtcdBatches {
   /** Reads one key for each name. A key that does not exist has no result. */
   Results<KeyValue> read(Collection<String> names, Function<String, ByteString> keys)
       throws LeaseException {
-    Map<String, List<RequestOp>> reads = new LinkedHashMap<>();
-    names.forEach(name -> reads.put(name, List.of(EtcdKeys.range(keys.apply(name)))));
-    Results<Answer> answers = run(reads, false);
+    Results<List<KeyValue>> answers = ranges(names, name -> EtcdKeys.range(keys.apply(name)));
     Map<String, KeyValue> found = new LinkedHashMap<>();
+    answers.byName().forEach((name, range) -> range.forEach(key -> found.put(name, key)));
+    return new Results<>(found, answers.failure());
+  }
+
+  /** Reads one range of keys for each name. */
+  Results<List<KeyValue>> ranges(Collection<String> names, Function<String, RequestOp> range)
+      throws LeaseException {
+    Map<String, List<RequestOp>> reads = new LinkedHashMap<>();
+    names.forEach(name -> reads.put(name, List.of(range.apply(name))));
+    Results<Answer> answers = run(reads, false);
+    Map<String, List<KeyValue>> found = new LinkedHashMap<>();
     for (Map.Entry<String, Answer> answer : answers.byName().entrySet()) {
-      Optional.ofNullable(key(answer.getValue().operations().get(0)))
-          .ifPresent(key -> found.put(answer.getKey(), key));
+      found.put(
+          answer.getKey(), answer.getValue().operations().get(0).getResponseRange().getKvsList());
     }
     return new Results<>(found, answers.failure());
   }

@@ -1,6 +1,7 @@
 package io.election.etcd;
 
 import com.google.protobuf.ByteString;
+import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
@@ -24,11 +25,13 @@ final class EtcdJobs implements JobStore {
 
   private final EtcdBatches batches;
   private final CompactionCheck compaction;
+  private final EtcdHistories history;
 
   /**
    * The batches must be the store's own, since those of the leases report failures as elections'.
    */
-  EtcdJobs(EtcdBatches batches, CompactionCheck compaction) {
+  EtcdJobs(EtcdBatches batches, CompactionCheck compaction, EtcdHistories history) {
+    this.history = history;
     this.compaction = compaction;
     this.batches = batches;
   }
@@ -84,5 +87,15 @@ final class EtcdJobs implements JobStore {
           : new LeaseException(refusal, failure);
     }
     return results.all();
+  }
+
+  @Override
+  public Optional<JobHistoryStore> history() {
+    return Optional.of(history);
+  }
+
+  @Override
+  public Optional<String> location(String id) {
+    return Optional.of("the key " + PREFIX + id);
   }
 }

@@ -87,7 +87,10 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
     this.holdings = new EtcdHoldings(etcd, batches, reservations);
     this.marks = new EtcdMarks(etcd, clock);
     this.jobs =
-        new EtcdJobs(new EtcdBatches(etcd, clock, ttl.multipliedBy(2)), new CompactionCheck(etcd));
+        new EtcdJobs(
+            new EtcdBatches(etcd, clock, ttl.multipliedBy(2)),
+            new CompactionCheck(etcd),
+            new EtcdHistories(new EtcdBatches(etcd, clock, ttl.multipliedBy(2))));
     this.restores = new EtcdRestores(clock, ttl);
     this.outages = new Outages(clock);
     outages.useTtl(ttl);

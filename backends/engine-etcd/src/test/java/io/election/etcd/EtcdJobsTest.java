@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import io.election.api.lease.JobHistoryEvent.Kind;
+import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.client.LeasedElections;
+import io.election.contracts.lease.JobHistoryContract;
 import io.election.contracts.lease.JobStoreContract;
 import io.election.fixtures.servers.EtcdServers;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -22,11 +25,15 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -163,6 +170,71 @@ class EtcdJobsTest extends JobStoreContract {
       assertThatThrownBy(() -> store.write(RECORD, JobStore.NO_VERSION))
           .hasMessageContaining("/election/job/billing");
       assertThat(store.read(List.of("audit"))).containsOnlyKeys("audit");
+    }
+  }
+
+  @Nested
+  class AsHistory extends JobHistoryContract {
+
+    @Override
+    protected JobStore newStore() {
+      return store(etcd);
+    }
+
+    @Override
+    protected void damageHistory(String id) throws LeaseException {
+      ByteString key = ByteString.copyFromUtf8("/election/history/" + id + "|event/a");
+      send(EtcdKeys.put(key, ByteString.copyFromUtf8("{"), EtcdKeys.NO_LEASE).toBuilder());
+    }
+
+    @AfterEach
+    void deleteHistories() throws LeaseException {
+      send(
+          RequestOp.newBuilder()
+              .setRequestDeleteRange(
+                  DeleteRangeRequest.newBuilder()
+                      .setKey(ByteString.copyFromUtf8("/election/history/"))
+                      .setRangeEnd(ByteString.copyFromUtf8("/election/history0"))));
+    }
+
+    @Test
+    void eventTakesOneWriteWhoseBytesDoNotGrow() throws LeaseException {
+      try (FaultyEtcd counted = new FaultyEtcd(cluster())) {
+        AtomicInteger bytes = new AtomicInteger();
+        counted.onReply =
+            (request, reply) -> {
+              bytes.addAndGet(request.getSerializedSize() + reply.answer().getSerializedSize());
+              return reply;
+            };
+        JobHistoryStore histories = store(counted).history().orElseThrow();
+        List<Integer> sizes = new ArrayList<>();
+        for (int number = 0; number < 30; number++) {
+          histories.append(JOB, List.of(event(Kind.FAILED, number)));
+          sizes.add(bytes.getAndSet(0));
+        }
+        // The numbers of revisions may gain a byte each.
+        assertThat(Collections.max(sizes)).isLessThan(sizes.get(1) + 30);
+        assertThat(counted.rounds.stream().flatMap(List::stream).filter(FaultyEtcd::isChange))
+            .hasSize(30);
+        assertThat(
+                send(EtcdKeys.under(ByteString.copyFromUtf8("/election/history/")).toBuilder())
+                    .getResponseRange()
+                    .getCount())
+            .isEqualTo(25);
+      }
+    }
+
+    @Test
+    void deniedPermissionIsPermanent() throws LeaseException {
+      Etcd.Reply denied = etcd.ask(List.of(EtcdKeys.of("secret").leaderIn(0))).get(0);
+      try (FaultyEtcd faulty = new FaultyEtcd(cluster())) {
+        faulty.onReply = (request, reply) -> denied;
+        JobHistoryStore histories = store(faulty).history().orElseThrow();
+        assertThatExceptionOfType(LeaseException.class)
+            .isThrownBy(() -> histories.append(JOB, List.of(event(Kind.FAILED, 0))))
+            .withMessageContaining("/election/history/")
+            .matches(LeaseException::isPermanent);
+      }
     }
   }
 }

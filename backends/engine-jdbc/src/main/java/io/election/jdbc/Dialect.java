@@ -88,6 +88,11 @@ abstract class Dialect {
     return "TIMESTAMP(3) WITH TIME ZONE";
   }
 
+  /** The type of a column for a text of more than 64 KiB. */
+  String longTextType() {
+    return "VARCHAR(1000000)";
+  }
+
   Object timeParameter(Instant time) {
     return time.atOffset(ZoneOffset.UTC);
   }

@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.api.internal.JobStoreFactory.OpenStore;
+import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
@@ -35,10 +36,11 @@ final class JobTable implements JobStore {
           "the job records",
           "firings until it is back are not caught up, unless a restore brings it back");
 
-  private static final long RETRY_NANOS = 20_000_000;
+  static final long RETRY_NANOS = 20_000_000;
 
   private final DatabaseThreads threads;
   private final TableSetup setup;
+  private final JobHistoryTable history;
 
   /** Long enough for a racing replica to commit, and short because other jobs wait meanwhile. */
   private final Duration lockWait;
@@ -46,6 +48,7 @@ final class JobTable implements JobStore {
   JobTable(DatabaseThreads threads, TableSetup setup, JdbcTimeouts deadlines) {
     this.threads = threads;
     this.setup = setup;
+    this.history = new JobHistoryTable(threads, setup.sibling(JobHistoryTable.KIND));
     this.lockWait = deadlines.statement().dividedBy(8);
   }
 
@@ -115,8 +118,7 @@ final class JobTable implements JobStore {
   @Override
   public Optional<String> write(JobRecord record, String version) throws LeaseException {
     Table table = setup.table();
-    // A counter would repeat a version after a deletion or a restore. An operator can still add 1.
-    long next = UUID.randomUUID().getLeastSignificantBits() & (Long.MAX_VALUE >> 1);
+    long next = newVersion();
     Map<String, @Nullable Object> values = new JobColumns(table.dialect()).values(record);
     values.put("version", next);
     VersionedRow row = new VersionedRow(record.id(), values);
@@ -137,7 +139,7 @@ final class JobTable implements JobStore {
   }
 
   /** Returns false if the row has another version or is locked. */
-  private static boolean write(DatabaseCall call, Table table, VersionedRow row, String version)
+  static boolean write(DatabaseCall call, Table table, VersionedRow row, String version)
       throws SQLException {
     boolean isNew = version.equals(NO_VERSION);
     try {
@@ -172,5 +174,22 @@ final class JobTable implements JobStore {
   @Override
   public int concurrency() {
     return DatabaseThreads.MOST_CALLS - 1;
+  }
+
+  /**
+   * A counter would repeat a version after a deletion or a restore. An operator can still add 1.
+   */
+  static long newVersion() {
+    return UUID.randomUUID().getLeastSignificantBits() & (Long.MAX_VALUE >> 1);
+  }
+
+  @Override
+  public Optional<JobHistoryStore> history() {
+    return Optional.of(history);
+  }
+
+  @Override
+  public Optional<String> location(String id) {
+    return setup.found().map(table -> "the row '" + id + "' of " + table.shown());
   }
 }

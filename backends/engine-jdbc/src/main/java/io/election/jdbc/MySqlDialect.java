@@ -81,6 +81,11 @@ final class MySqlDialect extends CountingDialect {
   }
 
   @Override
+  String longTextType() {
+    return "MEDIUMTEXT";
+  }
+
+  @Override
   Object timeParameter(Instant time) {
     return time.toString().replace("Z", "");
   }

@@ -52,6 +52,6 @@ record TableKind(
   /** Returns the path of the shipped script, relative to this package. */
   String script(Dialect dialect) {
     String product = dialect.product().toLowerCase(Locale.ROOT);
-    return "schema/" + product + (isLeases() ? "" : "-" + suffix) + ".sql";
+    return "schema/" + product + (isLeases() ? "" : "-" + suffix.replace('_', '-')) + ".sql";
   }
 }

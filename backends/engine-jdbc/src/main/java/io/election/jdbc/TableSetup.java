@@ -176,6 +176,11 @@ final class TableSetup {
     }
   }
 
+  /** Returns the table if a call has found it. */
+  Optional<Table> found() {
+    return Optional.ofNullable(pinned.get());
+  }
+
   /** Returns the table, which existed when it was last used. */
   Table table() throws LeaseException {
     Table table = pinned.get();

@@ -4,11 +4,15 @@ import static io.election.api.lease.JobStore.NO_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.lease.JobHistoryEvent;
+import io.election.api.lease.JobHistoryEvent.Kind;
+import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.client.LeasedElections;
 import io.election.client.finder.LeaderSearch.Attempt;
+import io.election.contracts.lease.JobHistoryContract;
 import io.election.contracts.lease.JobStoreContract;
 import io.election.tasks.schedule.JobActions;
 import java.io.IOException;
@@ -25,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -122,6 +127,46 @@ abstract class JobTableContract extends DatabaseTestBase {
         assertThat(SqlFailures.isMissingTable(failure)).isTrue();
         return false;
       }
+    }
+  }
+
+  @Nested
+  class AsHistory extends JobHistoryContract {
+
+    @Override
+    protected JobStore newStore() throws Exception {
+      return jobs(table(url));
+    }
+
+    @Override
+    protected void damageHistory(String id) throws SQLException {
+      Servers.execute(url, "UPDATE election_job_history SET events = '{'");
+    }
+
+    @Test
+    void userWithoutDdlRightsKeepsTheRecordsAndNeedsNoDelete() throws Exception {
+      String user = Servers.newName();
+      String login = newUser(user);
+      runScript("");
+      runScript("-job");
+      String grant = "GRANT SELECT, INSERT, UPDATE ON election_";
+      Servers.execute(url, grant + "lease TO " + user, grant + "job TO " + user);
+      JobStore store = jobs(table(login));
+      JobHistoryStore histories = store.history().orElseThrow();
+      assertFails(() -> read(histories), true, product() + "-job-history.sql");
+      assertThat(store.write(RUNNING, create(store))).isPresent();
+
+      runScript("-job-history");
+      Servers.execute(url, grant + "job_history TO " + user);
+      List<JobHistoryEvent> longest =
+          IntStream.range(0, 25)
+              .mapToObj(
+                  number ->
+                      event(number < 5 ? Kind.FAILED : Kind.PAUSED, number, 1, "€".repeat(255)))
+              .toList();
+      histories.append(JOB, List.of(event(Kind.SUCCEEDED, 0)));
+      histories.append(JOB, longest);
+      assertThat(read(histories).events()).isEqualTo(longest);
     }
   }
 

@@ -13,9 +13,6 @@ import org.junit.jupiter.api.Test;
 /** Logical replication stops at the first row of a published table that the subscriber lacks. */
 class PostgreSqlPublicationTest extends DatabaseTestBase {
 
-  private static final TableKind FURTHER =
-      new TableKind("further", "further rows", dialect -> "token BIGINT", "its rows", "restore it");
-
   @Test
   void releasedTablesAreCreatedWithOneWarningEach() throws Exception {
     String url = publishing("ALL TABLES");
@@ -35,7 +32,7 @@ class PostgreSqlPublicationTest extends DatabaseTestBase {
   @Test
   void furtherTableIsCreatedOnlyOnRequest() throws Exception {
     String url = publishing("ALL TABLES");
-    TableSetup unasked = setup(FURTHER, url, JdbcOptions.defaults());
+    TableSetup unasked = setup(JobHistoryTable.KIND, url, JdbcOptions.defaults());
 
     assertThatThrownBy(unasked::table)
         .hasMessageContaining("the publication reports")
@@ -43,8 +40,8 @@ class PostgreSqlPublicationTest extends DatabaseTestBase {
             LeaseException.class, refusal -> assertThat(refusal.isPermanent()).isTrue());
     assertThat(unasked.isMissing()).isTrue();
 
-    setup(FURTHER, url, JdbcOptions.defaults().createTable(true)).table();
-    assertThat(unasked.table().name()).isEqualTo("election_further");
+    setup(JobHistoryTable.KIND, url, JdbcOptions.defaults().createTable(true)).table();
+    assertThat(unasked.table().name()).isEqualTo("election_job_history");
   }
 
   @Test

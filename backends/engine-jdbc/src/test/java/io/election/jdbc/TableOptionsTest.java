@@ -85,6 +85,8 @@ class TableOptionsTest extends DatabaseTestBase {
           .isEqualTo(TableKind.LEASES.definition(dialect.getValue(), "election_lease"));
       assertThat(DatabaseTestBase.script(JobTable.KIND.script(dialect.getValue())))
           .isEqualTo(JobTable.KIND.definition(dialect.getValue(), "election_job"));
+      assertThat(DatabaseTestBase.script(JobHistoryTable.KIND.script(dialect.getValue())))
+          .isEqualTo(JobHistoryTable.KIND.definition(dialect.getValue(), "election_job_history"));
     }
   }
 

@@ -6,6 +6,7 @@ import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
@@ -32,15 +33,17 @@ final class JobObjects implements JobStore {
   private static final int GETS_AT_ONCE = 8;
 
   /** The answers of a role and of an admission policy. */
-  private static final Set<Integer> REFUSALS = Set.of(400, HTTP_FORBIDDEN, 422);
+  static final Set<Integer> REFUSALS = Set.of(400, HTTP_FORBIDDEN, 422);
 
   private final LeaseRequests requests;
+  private final HistoryAnnotations history;
 
   /** An update needs the object's uid, and keeps the fields of other tools. */
   private final Map<String, ObjectNode> latest = LeaseObjects.cache();
 
   JobObjects(LeaseRequests requests) {
     this.requests = requests;
+    this.history = new HistoryAnnotations(requests, this::fetch);
   }
 
   /** The object of an election never has a dot in its name. */
@@ -119,8 +122,7 @@ final class JobObjects implements JobStore {
     if (isNew) {
       requireMayUpdate(name, lease.deepCopy());
     }
-    ApiReply reply =
-        isNew ? requests.create(lease.toString()) : requests.update(name, lease.toString());
+    ApiReply reply = isNew ? requests.create(lease.toString()) : history.update(record.id(), lease);
     if (reply.status() == HTTP_CONFLICT || (reply.status() == HTTP_NOT_FOUND && !isNew)) {
       return Optional.empty();
     }
@@ -159,5 +161,15 @@ final class JobObjects implements JobStore {
 
   private static String annotation(JsonNode lease) {
     return lease.at("/metadata/annotations").path(JOB).asText("");
+  }
+
+  @Override
+  public Optional<JobHistoryStore> history() {
+    return Optional.of(history);
+  }
+
+  @Override
+  public Optional<String> location(String id) {
+    return Optional.of("the Lease " + objectName(id) + " in the namespace " + requests.namespace());
   }
 }

@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -76,6 +77,9 @@ final class ApiServer implements LeaseServer {
 
   /** Changes a Lease before it is stored. */
   volatile Consumer<ObjectNode> admission = lease -> {};
+
+  /** Refuses a Lease as a validating policy does. */
+  volatile Predicate<ObjectNode> policyDenies = lease -> false;
 
   private record Answer(int status, ObjectNode body) {}
 
@@ -172,6 +176,9 @@ final class ApiServer implements LeaseServer {
                 || !LeaseFormat.version(before).equals(LeaseFormat.version(sent));
     if (isConflict) {
       return failure(409);
+    }
+    if (policyDenies.test(sent)) {
+      return failure(422);
     }
     admission.accept(sent);
     metadata.put("uid", before == null ? "uid-" + versions : before.at("/metadata/uid").asText());

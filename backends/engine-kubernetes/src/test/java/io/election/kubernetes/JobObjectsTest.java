@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.election.api.internal.LeaderMarks;
+import io.election.api.lease.JobHistoryEvent;
+import io.election.api.lease.JobHistoryEvent.Kind;
+import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.RecordBackend;
+import io.election.contracts.lease.JobHistoryContract;
 import io.election.contracts.lease.JobStoreContract;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -148,5 +153,78 @@ class JobObjectsTest extends JobStoreContract {
         .withMessageContaining("the Lease job.billing")
         .matches(LeaseException::isPermanent);
     assertThat(server.isEmpty()).isTrue();
+  }
+
+  @Nested
+  class AsHistory extends JobHistoryContract implements JobHistoryStore.Backlog {
+    private final List<JobHistoryEvent> waiting = new ArrayList<>(List.of(event(Kind.FAILED, 0)));
+
+    @Override
+    protected JobStore newStore() {
+      return JobObjectsTest.this.newStore();
+    }
+
+    @Override
+    protected void damageHistory(String id) throws IOException {
+      annotate(id, "election/history", "{");
+    }
+
+    @Override
+    public List<JobHistoryEvent> unstored(String id) {
+      return List.copyOf(waiting);
+    }
+
+    @Override
+    public void stored(String id, List<JobHistoryEvent> events) {
+      waiting.removeAll(events);
+    }
+
+    private JobHistoryStore updateRecordTwice() throws LeaseException {
+      JobStore store = newStore();
+      JobHistoryStore histories = store.history().orElseThrow();
+      assertThat(histories.writeWithRecords(this)).isTrue();
+      String version = store.write(RECORD, NO_VERSION).orElseThrow();
+      server.requests.clear();
+      assertThat(store.write(RECORD, store.write(RECORD, version).orElseThrow())).isPresent();
+      return histories;
+    }
+
+    @Test
+    void eventOfARunNeedsNoRequest() throws LeaseException {
+      JobHistoryStore histories = updateRecordTwice();
+      assertThat(server.requests).containsExactly("PUT", "PUT");
+      assertThat(waiting).isEmpty();
+      assertThat(read(histories).events()).containsExactly(event(Kind.FAILED, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void policyAgainstTheAnnotationLeavesTheRecordWritable(boolean denies) throws LeaseException {
+      server.policyDenies = lease -> denies && lease.toString().contains("election/history");
+      server.admission =
+          lease -> lease.withObject("/metadata/annotations").remove("election/history");
+      JobHistoryStore histories = updateRecordTwice();
+      assertThat(waiting).hasSize(1);
+      assertThatExceptionOfType(LeaseException.class)
+          .isThrownBy(() -> histories.append(JOB, waiting))
+          .matches(LeaseException::isPermanent);
+    }
+
+    @Test
+    void pageOfLeasesWithLongErrorsStaysReadable() throws Exception {
+      JobHistoryStore histories = newHistories();
+      List<JobHistoryEvent> events =
+          IntStream.range(0, 20)
+              .mapToObj(
+                  number ->
+                      event(number < 10 ? Kind.FAILED : Kind.PAUSED, number, 1, "€".repeat(70)))
+              .toList();
+      histories.append(JOB, events);
+      assertThat(server.lease("job.billing").toString().length() * LeaseRequests.LEASES_A_PAGE)
+          .isLessThan(3 << 20);
+      assertThat(read(histories).events())
+          .containsAll(events.subList(5, 10))
+          .endsWith(events.get(19));
+    }
   }
 }

@@ -65,4 +65,14 @@ public interface JobStore {
   default int concurrency() {
     return 8;
   }
+
+  /** Returns the histories of these jobs. Without them, each replica shows what it has seen. */
+  default Optional<JobHistoryStore> history() {
+    return Optional.empty();
+  }
+
+  /** Names the row, key or object of a record for an operator. It sends nothing. */
+  default Optional<String> location(String id) {
+    return Optional.empty();
+  }
 }

@@ -1,6 +1,7 @@
 package io.election.engines;
 
 import io.election.api.lease.JobStore;
+import io.election.contracts.lease.JobHistoryContract;
 import io.election.contracts.lease.JobStoreContract;
 import io.election.kubernetes.LeaseObjects;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
@@ -66,5 +68,21 @@ class KubernetesJobsTest extends JobStoreContract {
   @Override
   protected boolean hasJobData() {
     return !kubernetes.administrator().leases().list().getItems().isEmpty();
+  }
+
+  @Nested
+  class AsHistory extends JobHistoryContract {
+
+    @Override
+    protected JobStore newStore() {
+      return KubernetesJobsTest.this.newStore();
+    }
+
+    @Override
+    protected void damageHistory(String id) {
+      Lease lease = kubernetes.administrator().leases().withName("job." + id).get();
+      lease.getMetadata().getAnnotations().put("election/history", "{");
+      kubernetes.administrator().resource(lease).update();
+    }
   }
 }

@@ -1,0 +1,133 @@
+package io.election.etcd;
+
+import com.google.protobuf.ByteString;
+import io.election.api.lease.JobHistory;
+import io.election.api.lease.JobHistoryEvent;
+import io.election.api.lease.JobHistoryStore;
+import io.election.api.lease.LeaseException;
+import io.election.client.lease.internal.JobHistoryJson;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RequestOp;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a job's history in two rings of keys, one for all events and one for its troubles. An event
+ * overwrites the key after the newest one, so its bytes do not grow with the history. The revisions
+ * give the order.
+ */
+final class EtcdHistories implements JobHistoryStore {
+
+  /** Every version lists the keys below {@code /election/job/} as records. */
+  private static final String PREFIX = "/election/history/";
+
+  private static final int MOST_TRIES = 5;
+
+  private final EtcdBatches batches;
+
+  private record Ring(String prefix, int size) {
+    ByteString key(int slot) {
+      return ByteString.copyFromUtf8(prefix + (char) ('a' + Math.floorMod(slot, size)));
+    }
+
+    ByteString keyAfter(ByteString key) {
+      return key(key.byteAt(key.size() - 1) - 'a' + 1);
+    }
+  }
+
+  EtcdHistories(EtcdBatches batches) {
+    this.batches = batches;
+  }
+
+  /** The bar ends the id, so that no job's prefix includes the keys of another. */
+  private static String prefix(String id) {
+    return PREFIX + id.replace("%", "%25").replace("|", "%7C") + "|";
+  }
+
+  private static RequestOp under(String prefix) {
+    return EtcdKeys.under(ByteString.copyFromUtf8(prefix));
+  }
+
+  private static RequestOp newestUnder(String prefix) {
+    RequestOp.Builder read = under(prefix).toBuilder();
+    read.getRequestRangeBuilder()
+        .setSortTarget(RangeRequest.SortTarget.MOD)
+        .setSortOrder(RangeRequest.SortOrder.DESCEND)
+        .setLimit(1);
+    return read.build();
+  }
+
+  @Override
+  public Map<String, JobHistory> read(Collection<String> ids) throws LeaseException {
+    Map<String, JobHistory> found = new HashMap<>();
+    all(batches.ranges(ids, id -> under(prefix(id))))
+        .forEach((id, keys) -> found.put(id, history(keys)));
+    return found;
+  }
+
+  private static JobHistory history(List<KeyValue> keys) {
+    return JobHistoryJson.read(
+        keys.stream()
+            .sorted(Comparator.comparingLong(KeyValue::getModRevision))
+            .map(key -> key.getValue().toStringUtf8())
+            .collect(Collectors.joining("\n")));
+  }
+
+  @Override
+  public void append(String id, List<JobHistoryEvent> events) throws LeaseException {
+    for (JobHistoryEvent event : events) {
+      for (int tries = 1; !put(id, event); tries++) {
+        if (tries == MOST_TRIES) {
+          throw new LeaseException("the keys below " + prefix(id) + " keep changing", null);
+        }
+      }
+    }
+  }
+
+  /** Returns false if another replica has written one of the keys first. */
+  private boolean put(String id, JobHistoryEvent event) throws LeaseException {
+    List<Ring> rings = new ArrayList<>();
+    rings.add(new Ring(prefix(id) + "event/", JobHistory.MOST_EVENTS));
+    if (event.kind().isTrouble()) {
+      rings.add(new Ring(prefix(id) + "trouble/", JobHistory.MOST_TROUBLES));
+    }
+    Map<String, List<KeyValue>> found =
+        all(batches.ranges(rings.stream().map(Ring::prefix).toList(), EtcdHistories::newestUnder));
+    ByteString value = ByteString.copyFromUtf8(JobHistoryJson.write(List.of(event)));
+    List<Compare> unchanged = new ArrayList<>();
+    List<RequestOp> puts = new ArrayList<>();
+    for (Ring ring : rings) {
+      ByteString key = ring.key(0);
+      long revision = 0;
+      for (KeyValue newest : found.getOrDefault(ring.prefix(), List.of())) {
+        boolean isReplaced = history(List.of(newest)).events().stream().anyMatch(event::replaces);
+        key = isReplaced ? newest.getKey() : ring.keyAfter(newest.getKey());
+        revision = newest.getModRevision();
+      }
+      unchanged.add(
+          EtcdKeys.writtenIn(key, revision + 1).toBuilder()
+              .setResult(Compare.CompareResult.LESS)
+              .build());
+      puts.add(EtcdKeys.put(key, value, EtcdKeys.NO_LEASE));
+    }
+    RequestOp step = EtcdKeys.step(unchanged, puts.toArray(RequestOp[]::new));
+    return all(batches.change(Map.of(id, step))).getOrDefault(id, 0L) != 0;
+  }
+
+  private static <T> Map<String, T> all(EtcdBatches.Results<T> results) throws LeaseException {
+    if (EtcdFailure.has(results.failure(), Status.Code.PERMISSION_DENIED)) {
+      throw LeaseException.permanent(
+          "etcd refuses the keys below " + PREFIX + "; let the user read and write them",
+          results.failure());
+    }
+    return results.all();
+  }
+}

@@ -1,0 +1,51 @@
+package io.election.api.lease;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest events of one job.
+ *
+ * @param events the oldest first
+ * @param isStored false if it has only what one replica has seen since its start
+ * @param note one line that says why events may be missing; otherwise null
+ */
+public record JobHistory(List<JobHistoryEvent> events, boolean isStored, @Nullable String note) {
+
+  /** A history keeps this many of its latest events. */
+  public static final int MOST_EVENTS = 20;
+
+  /** It also keeps this many of its latest failures, abandoned runs and misses, at any age. */
+  public static final int MOST_TROUBLES = 5;
+
+  /** A stored history without events. */
+  public static final JobHistory EMPTY = new JobHistory(List.of(), true, null);
+
+  /** Copies the list. */
+  public JobHistory {
+    events = List.copyOf(events);
+  }
+
+  /**
+   * Returns this history with further events, and without those that are {@linkplain
+   * JobHistoryEvent#replaces replaced} or beyond its bounds. The order of arrival decides, so a
+   * wrong clock displaces nothing.
+   */
+  public JobHistory plus(List<JobHistoryEvent> later) {
+    List<JobHistoryEvent> all = new ArrayList<>(events);
+    for (JobHistoryEvent event : later) {
+      all.removeIf(event::replaces);
+      all.add(event);
+    }
+    int troubles = 0;
+    int firstRecent = all.size() - MOST_EVENTS;
+    for (int index = all.size() - 1; index >= 0; index--) {
+      boolean isKeptTrouble = all.get(index).kind().isTrouble() && ++troubles <= MOST_TROUBLES;
+      if (index < firstRecent && !isKeptTrouble) {
+        all.remove(index);
+      }
+    }
+    return new JobHistory(all, isStored, note);
+  }
+}

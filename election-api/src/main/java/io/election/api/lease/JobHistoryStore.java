@@ -1,0 +1,46 @@
+package io.election.api.lease;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Stores a bounded history for each job of a {@link JobStore}. No rule depends on it, and no run
+ * waits for it. Its calls block and fail like those of that store. Safe for use by several threads.
+ */
+public interface JobHistoryStore {
+
+  /** The events that a replica has not stored yet. No method blocks. */
+  interface Backlog {
+
+    /** Returns those of one job, the oldest first. */
+    List<JobHistoryEvent> unstored(String id);
+
+    /** Takes these events off the backlog. */
+    void stored(String id, List<JobHistoryEvent> events);
+  }
+
+  /**
+   * Reads histories. It leaves damaged events out, and says so in the history's note.
+   *
+   * @return by id; a job without events may be missing
+   */
+  Map<String, JobHistory> read(Collection<String> ids) throws LeaseException;
+
+  /**
+   * Adds events as {@link JobHistory#plus} does, and loses none that another replica adds
+   * meanwhile. It may drop those of a job without a record. A replica makes one such call at a
+   * time.
+   */
+  void append(String id, List<JobHistoryEvent> events) throws LeaseException;
+
+  /**
+   * Offers the backlog to a store in which {@link #append} changes the version of the job's record,
+   * and so would make the next claim fail.
+   *
+   * @return whether the store adds the backlog to its writes of records from now on
+   */
+  default boolean writeWithRecords(Backlog backlog) {
+    return false;
+  }
+}
