@@ -1,0 +1,166 @@
+package io.election.tasks.internal;
+
+import io.election.api.lease.JobHistory;
+import io.election.api.lease.JobHistoryEvent;
+import io.election.api.lease.JobHistoryEvent.Kind;
+import io.election.api.lease.JobRecord.Claim;
+import io.election.api.lease.JobRecord.Outcome;
+import io.election.tasks.schedule.JobEvent;
+import io.election.tasks.schedule.JobRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the events of one job into its history, and remembers what this replica has seen. It
+ * decides nothing, and ends with its job. Safe for use by any thread.
+ */
+public final class HistoryRecorder {
+
+  private static final String NO_LEASE = "the run lost its lease, or an operator abandoned it";
+
+  // A frequent job's events share their writes.
+  private static final Duration EVENT_DELAY = Duration.ofSeconds(5);
+  private static final Duration SUM_DELAY = Duration.ofMinutes(1);
+
+  // A sum of successes ends after this time, or after such a gap between two runs.
+  private static final Duration LONGEST_SUM = Duration.ofHours(1);
+  private static final Duration LONGEST_GAP = Duration.ofSeconds(3);
+
+  /** Receives each event that is to be stored, and how long its write may wait. */
+  interface Sink {
+    void add(JobHistoryEvent event, Duration delay);
+  }
+
+  private record Begun(Claim claim, Instant firstDue, long nanos, boolean isRecorded) {}
+
+  private record Sum(Begun first, int count, long totalNanos, long endedNanos) {}
+
+  private final JobPlatform platform;
+  private final boolean isFrequent;
+  private final Sink sink;
+
+  // Guarded by this.
+  private final Map<JobRequest, Begun> runs = new HashMap<>();
+  private JobHistory seen = JobHistory.EMPTY;
+  private JobEvent.@Nullable CaughtUp caughtUp;
+  private @Nullable Sum sum;
+  private long missed;
+
+  HistoryRecorder(JobPlatform platform, boolean isFrequent, Sink sink) {
+    this.platform = platform;
+    this.isFrequent = isFrequent;
+    this.sink = sink;
+  }
+
+  synchronized void hear(JobEvent event) {
+    if (event instanceof JobEvent.CaughtUp late) {
+      caughtUp = late;
+    } else if (event instanceof JobEvent.Started run) {
+      Instant due = run.claim().due();
+      Instant first = caughtUp != null && caughtUp.due().equals(due) ? caughtUp.first() : due;
+      runs.put(run.request(), new Begun(run.claim(), first, run.atNanos(), true));
+    } else if (event instanceof JobEvent.StartedUnrecorded run) {
+      Claim claim = new Claim(run.due(), null, 1, "", 0, platform.wall());
+      runs.put(run.request(), new Begun(claim, run.due(), platform.nanos(), false));
+    } else if (event instanceof JobEvent.Missed miss) {
+      add(miss(miss.first(), miss.last(), miss.count(), miss.cause()));
+    } else if (event instanceof JobEvent.MissedUnrecorded miss && miss.total() > missed) {
+      remember(
+          miss(
+              miss.due(),
+              miss.due(),
+              (int) (miss.total() - missed),
+              "this replica did not lead then, and knows no other that did"));
+      missed = miss.total();
+    } else if (event instanceof JobEvent.Abandoned run) {
+      add(abandoned(run.claim(), null, "its replica stopped renewing the run"));
+    } else if (event instanceof JobEvent.Lost run) {
+      // Its code may never end.
+      add(abandoned(run.claim(), null, NO_LEASE));
+    }
+  }
+
+  /** Comes before the machine hears of the end, so a stop finds the event waiting. */
+  synchronized void ended(JobRequest request, Outcome outcome, String error) {
+    Begun run = runs.remove(request);
+    // Without a record, an abandoned run never began, and is reported as missed.
+    if (run == null || (outcome == Outcome.ABANDONED && !run.isRecorded())) {
+      return;
+    }
+    long now = platform.nanos();
+    Sum next = new Sum(run, 1, now - run.nanos(), now);
+    if (outcome == Outcome.SUCCEEDED
+        && sum != null
+        && run.nanos() - sum.endedNanos() < LONGEST_GAP.toNanos()
+        && now - sum.first().nanos() < LONGEST_SUM.toNanos()) {
+      next = new Sum(sum.first(), sum.count() + 1, sum.totalNanos() + next.totalNanos(), now);
+    }
+    Claim claim = run.claim();
+    Duration mean = Duration.ofNanos(next.totalNanos() / next.count());
+    JobHistoryEvent event =
+        outcome == Outcome.ABANDONED
+            ? abandoned(claim, mean, NO_LEASE)
+            : new JobHistoryEvent(
+                outcome == Outcome.FAILED ? Kind.FAILED : Kind.SUCCEEDED,
+                claim.started(),
+                next.first().firstDue(),
+                claim.due(),
+                next.count(),
+                claim.replica(),
+                next.first().claim().attempt(),
+                mean,
+                error,
+                "");
+    if (run.isRecorded()) {
+      add(event);
+    } else {
+      remember(event);
+    }
+    sum = isFrequent && outcome == Outcome.SUCCEEDED ? next : null;
+  }
+
+  private JobHistoryEvent miss(Instant first, Instant last, int count, String cause) {
+    return new JobHistoryEvent(
+        Kind.MISSED, platform.wall(), first, last, count, "", 0, null, cause, "");
+  }
+
+  private static JobHistoryEvent abandoned(Claim claim, @Nullable Duration duration, String cause) {
+    return new JobHistoryEvent(
+        Kind.ABANDONED,
+        claim.started(),
+        claim.due(),
+        claim.due(),
+        1,
+        claim.replica(),
+        claim.attempt(),
+        duration,
+        cause,
+        "");
+  }
+
+  private void add(JobHistoryEvent event) {
+    remember(event);
+    Duration delay = event.count() > 1 ? SUM_DELAY : EVENT_DELAY;
+    sink.add(event, isFrequent ? delay : Duration.ZERO);
+  }
+
+  /** Adds an event to this replica's memory alone. */
+  public synchronized void remember(JobHistoryEvent event) {
+    seen = seen.plus(List.of(event));
+    sum = null;
+  }
+
+  /** Returns what this replica has seen, the oldest first. */
+  public synchronized List<JobHistoryEvent> seen(String replica) {
+    return seen.events().stream().map(event -> named(event, replica)).toList();
+  }
+
+  /** Only a claim tells a job the name of its replica. */
+  static JobHistoryEvent named(JobHistoryEvent event, String replica) {
+    return event.replica().isEmpty() ? event.withReplica(replica) : event;
+  }
+}
