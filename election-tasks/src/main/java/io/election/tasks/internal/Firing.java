@@ -149,8 +149,10 @@ public final class Firing {
     }
     GuardedCall call = call();
     if (call == null) {
+      job.history().ended(request, Outcome.ABANDONED, "");
       machine.end(request, Outcome.ABANDONED, "");
     } else if (call.hasEnded()) {
+      job.history().ended(request, call.outcome(), call.error());
       machine.end(request, call.outcome(), call.error());
     } else {
       return false;

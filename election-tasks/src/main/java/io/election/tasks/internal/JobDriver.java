@@ -73,6 +73,7 @@ public final class JobDriver {
 
   private volatile @Nullable Long stopNanos;
   private volatile long outageCountsUntilNanos;
+  private volatile Optional<StoredHistories> histories = Optional.empty();
 
   // Guarded by this.
   private Set<ScheduledJob> changed = new LinkedHashSet<>();
@@ -107,6 +108,21 @@ public final class JobDriver {
   /** Returns the store, for an operator's reads and changes. */
   public JobStore store() {
     return store;
+  }
+
+  /** Stores the history of jobs from now on, if the store can. */
+  public synchronized void keepHistory() {
+    if (histories.isEmpty()) {
+      histories =
+          store
+              .history()
+              .map(own -> StoredHistories.open(own, runner.ttl(), new JobThreads(platform::nanos)));
+    }
+  }
+
+  /** Returns the histories, if they are stored. */
+  public Optional<StoredHistories> histories() {
+    return histories;
   }
 
   /** Tells the jobs of this id that an operator has abandoned a run. */
@@ -184,6 +200,7 @@ public final class JobDriver {
       jobs.forEach(this::remove);
       wake.run();
     }
+    histories.ifPresent(StoredHistories::close);
   }
 
   /** Waits until a closed job's last run is recorded, since its process may exit next. */

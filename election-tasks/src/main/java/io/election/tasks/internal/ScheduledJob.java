@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
+import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.ClaimedRun;
 import io.election.tasks.GuardedCall;
@@ -54,6 +55,7 @@ public final class ScheduledJob implements AutoCloseable {
   private final JobTimer timer;
   private final Consumer<JobEvent> listener;
   private final JobLog log;
+  private final HistoryRecorder history;
   private final MethodLock lock;
 
   /** The schedules of its method and bean, with itself. */
@@ -95,6 +97,7 @@ public final class ScheduledJob implements AutoCloseable {
     this.bean = timer.bean();
     this.listener = listener;
     this.log = new JobLog(set.platform);
+    this.history = new HistoryRecorder(set.platform, spec.schedule().isFrequent(), this::store);
     this.lock = sibling == null ? new MethodLock() : sibling.lock;
     this.siblings = sibling == null ? new CopyOnWriteArrayList<>() : sibling.siblings;
     this.machine =
@@ -170,6 +173,19 @@ public final class ScheduledJob implements AutoCloseable {
   /** See {@link JobMachine#record}. */
   public Optional<JobRecord> record() {
     return ask(JobMachine::record);
+  }
+
+  /** Returns this replica's part of the job's history. */
+  public HistoryRecorder history() {
+    return history;
+  }
+
+  private void store(JobHistoryEvent event, Duration delay) {
+    JobDriver own = driver;
+    if (own != null) {
+      own.histories()
+          .ifPresent(all -> all.add(id, HistoryRecorder.named(event, own.runner.name()), delay));
+    }
   }
 
   /** See {@link JobMachine#problem}. */
@@ -443,6 +459,7 @@ public final class ScheduledJob implements AutoCloseable {
   }
 
   private void carryOut(JobEvent event) {
+    history.hear(event);
     log.write(id, spec, event);
     listener.accept(event);
     if (event instanceof JobEvent.Reserve reserve) {
