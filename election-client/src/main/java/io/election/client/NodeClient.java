@@ -52,6 +52,9 @@ public final class NodeClient {
   /** Far more than a status needs; a stranger on the port cannot fill the memory. */
   private static final int LONGEST_ANSWER_BYTES = 1 << 20;
 
+  /** An overview has about a kilobyte for each job. */
+  private static final int LONGEST_OVERVIEW_BYTES = 16 << 20;
+
   /** A balancer that takes turns reaches each member of a large cluster within so many. */
   private static final int MOST_CONNECTIONS = 7;
 
@@ -333,12 +336,29 @@ public final class NodeClient {
     JsonValue json = NodeJson.object(answer.body());
     if (answer.isDone() && json.get("jobs").isArray()) {
       return json;
-    } else if (answer.body().length == LONGEST_ANSWER_BYTES) {
-      throw new NodeException(url, Problem.FAILED, "the overview is larger than 1 MiB");
+    } else if (answer.body().length == LONGEST_OVERVIEW_BYTES) {
+      throw new NodeException(url, Problem.FAILED, "the overview is larger than 16 MiB");
     } else if (answer.isDone()) {
       throw new NodeException(url, Problem.NOT_OFFERED, "does not offer " + path);
     }
     throw new HttpRefusal(url, path, answer.httpStatus(), json).explained(access);
+  }
+
+  /** Reads the latest events of a job: {@code GET /election/overview?history=ID}. */
+  public JsonValue history(String job) throws NodeException {
+    String path = "/election/overview?history=" + encoded(job);
+    Answer answer = exchange("GET", path, null, timeout);
+    JsonValue json = NodeJson.object(answer.body());
+    if (!answer.isDone()) {
+      HttpRefusal reply = new HttpRefusal(url, path, answer.httpStatus(), json);
+      throw reply.isOfLogin()
+          ? reply.explained(access)
+          : new NodeException(url, Problem.FAILED, reply.words());
+    } else if (!json.get("events").isArray()) {
+      throw new NodeException(
+          url, Problem.FAILED, "keeps no history of jobs; ask a replica of a version after 0.3.0");
+    }
+    return json;
   }
 
   /**
@@ -498,12 +518,15 @@ public final class NodeClient {
       throws IOException {
     int httpStatus = connection.getResponseCode();
     long uptimeNanos = connection.getHeaderFieldLong(UPTIME_HEADER, -1);
+    boolean isOverview = connection.getURL().getPath().endsWith("/election/overview");
     boolean isError = httpStatus >= HttpURLConnection.HTTP_BAD_REQUEST;
     try (InputStream body = isError ? connection.getErrorStream() : connection.getInputStream()) {
       Answer answer =
           new Answer(
               httpStatus,
-              body == null ? new byte[0] : body.readNBytes(LONGEST_ANSWER_BYTES),
+              body == null
+                  ? new byte[0]
+                  : body.readNBytes(isOverview ? LONGEST_OVERVIEW_BYTES : LONGEST_ANSWER_BYTES),
               uptimeNanos < 0 ? null : uptimeNanos);
       if (mayBeBalancer && isOfFollower.test(answer)) {
         // K8: a kept connection would reach this follower again. No effect once the body is closed.

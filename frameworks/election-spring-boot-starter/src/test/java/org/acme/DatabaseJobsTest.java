@@ -202,7 +202,7 @@ class DatabaseJobsTest {
     assertThat(
             column(
                 "SELECT table_name FROM information_schema.tables WHERE table_schema = 'PUBLIC'"))
-        .containsExactly("ELECTION_JOB");
+        .containsExactlyInAnyOrder("ELECTION_JOB", "ELECTION_JOB_HISTORY");
   }
 
   @Test

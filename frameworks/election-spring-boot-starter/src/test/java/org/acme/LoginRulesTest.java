@@ -5,10 +5,12 @@ import static java.util.stream.Collectors.joining;
 import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Elections;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -24,6 +26,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
@@ -44,6 +47,7 @@ class LoginRulesTest {
   @RegisterExtension final Contexts contexts = new Contexts();
 
   private String base = "";
+  private ConfigurableApplicationContext context;
 
   @EnableAutoConfiguration
   static class Secured {
@@ -78,6 +82,8 @@ class LoginRulesTest {
     assertThat(status(action())).isEqualTo(403);
     assertThat(status(loggedIn(action()))).isEqualTo(ADMITTED);
     assertThat(status(request("/overview"))).isEqualTo(200);
+    assertThat(status(request("/overview?history=x"))).isEqualTo(403);
+    assertThat(status(loggedIn(request("/overview?history=x")))).isEqualTo(404);
     assertThat(atStart).singleElement().asString().contains("extend it to /actuator/election/**");
     assertThat(logged(output, KEY)).isEqualTo(atStart);
   }
@@ -89,6 +95,21 @@ class LoginRulesTest {
     assertThat(status(action())).isEqualTo(401);
     assertThat(status(loggedIn(action()))).isEqualTo(ADMITTED);
     assertThat(logged(output, KEY)).isEmpty();
+  }
+
+  @Test
+  void historyNamesTheLoginAndFallsUnderTheRuleForTheOverview() throws Exception {
+    start(ENDPOINT, "rule.path=/actuator/election/overview", "spring.application.name=shop");
+    context.getBean(Elections.class).runOnce("shop/a#b, c", Instant.now(), () -> {});
+    String pause = "{\"action\":\"pause\",\"name\":\"shop/a#b, c\"}";
+    HttpRequest.Builder history = request("/overview?history=shop%2Fa%23b%2C%20c");
+
+    assertThat(status(loggedIn(action().POST(HttpRequest.BodyPublishers.ofString(pause)))))
+        .isEqualTo(200);
+
+    assertThat(status(history)).isEqualTo(401);
+    assertThat(HTTP.send(loggedIn(history).build(), HttpResponse.BodyHandlers.ofString()).body())
+        .contains("SUCCEEDED", "PAUSED", "\"login\":\"user\"");
   }
 
   @Test
@@ -160,9 +181,11 @@ class LoginRulesTest {
             "url=jdbc:h2:mem:logins;DB_CLOSE_DELAY=-1",
             "management.endpoints.web.exposure.include=election",
             "management.endpoint.election.access=unrestricted"));
+    context =
+        contexts.start(
+            List.of(Secured.class, AdminTest.Database.class), all.toArray(String[]::new));
     base =
-        contexts
-            .start(List.of(Secured.class, AdminTest.Database.class), all.toArray(String[]::new))
+        context
             .getEnvironment()
             .resolveRequiredPlaceholders("http://127.0.0.1:${local.management.port}" + path);
   }

@@ -1,5 +1,12 @@
 package io.election.api.admin;
 
+import io.election.api.lease.JobHistory;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * Shows and controls an application's jobs and elections from one of its replicas. It is a bean in
  * each framework, and using it enters no election. It checks no permission.
@@ -44,6 +51,40 @@ public interface ElectionAdmin {
    *     place
    */
   void abandon(String job, String run);
+
+  /**
+   * Clears the next due time of a job that was removed, so that it is no longer overdue. Its last
+   * claim and its pause stay. It is refused during a run, and if this replica declares the job. A
+   * leader that still has the job plans it anew, and may drop a firing that is due by then.
+   */
+  default void forget(String job) {
+    throw new AdminException(AdminException.Kind.REFUSED, "this ElectionAdmin cannot forget jobs");
+  }
+
+  /** Reads the latest runs, misses and actions of a job, in the order of their times. */
+  default JobHistory history(String job) {
+    return new JobHistory(List.of(), false, "this ElectionAdmin keeps no history");
+  }
+
+  /** Reads the histories of several jobs of the overview at once, by id. */
+  default Map<String, JobHistory> histories(Set<String> jobs) {
+    return jobs.stream().collect(Collectors.toMap(job -> job, this::history));
+  }
+
+  /** Returns the ids of the jobs that this replica schedules. */
+  default Set<String> declaredJobs() {
+    return overview().jobs().stream().map(Overview.Job::id).collect(Collectors.toSet());
+  }
+
+  /** Names the row, key or Lease of a job's record, if its store tells it. */
+  default Optional<String> location(String job) {
+    return Optional.empty();
+  }
+
+  /** Returns a view whose changes name this operator in the history and the log. */
+  default ElectionAdmin withLogin(String login) {
+    return this;
+  }
 
   /**
    * Asks the leader to drain and hand over to a replica. If a backend has no such replica, nobody

@@ -47,6 +47,7 @@ final class KeyTable {
                   entry("election.timeout.ceiling", "10s"),
                   entry("election.schedule.max-clock-skew", "5s"),
                   entry("election.schedule.store", "auto"),
+                  entry("election.schedule.history", "true"),
                   entry("election.named.max-ttl", "15s"),
                   entry("election.named.token-floor", "0"),
                   entry("election.client.urls", ""),

@@ -76,6 +76,18 @@ public final class JobActions {
     return Retries.abandon(record, now);
   }
 
+  /**
+   * Clears the plan of a job that was removed. The claim and the pause stay, since it may return.
+   */
+  public static JobRecord forget(JobRecord record, @Nullable JobSpec spec) {
+    if (spec != null) {
+      throw refusal(record, "is declared on this replica; pause it, or remove it first");
+    } else if (record.run() != null) {
+      throw refusal(record, "has a run; wait for its end, or abandon it first");
+    }
+    return record.withPlan(record.schedule(), null);
+  }
+
   private static AdminException refusal(JobRecord record, String reason) {
     return new AdminException(AdminException.Kind.REFUSED, "job " + record.id() + " " + reason);
   }

@@ -23,6 +23,7 @@ import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.EngineMonitor;
 import io.election.member.runtime.RepeatedLook;
+import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.JobRecords;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ public final class ElectionRuntime {
   private final Supplier<Participant> opening;
   private final Supplier<Instruments.Factory> metrics;
   private final Runnable afterDrain;
+  private final boolean keepsHistory;
   private final String defaultName;
   private final CampaignChoice campaign;
   private final boolean isMember;
@@ -76,6 +78,7 @@ public final class ElectionRuntime {
         openings.needsDatabaseJobs(engine)
             ? openings.withDatabaseJobs(opening, name -> electionsByMark(name, mode))
             : opening;
+    this.keepsHistory = openings.settings().flag("election.schedule.history");
     this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
     this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
@@ -212,6 +215,7 @@ public final class ElectionRuntime {
     watchObstacles(opened);
     participant = opened;
     // Before any election can lead, or a job would run without its record.
+    opened.jobs().filter(driver -> keepsHistory).ifPresent(JobDriver::keepHistory);
     elections.jobs = opened.jobs();
     if (showsDefault) {
       attach(opened);
@@ -336,7 +340,7 @@ public final class ElectionRuntime {
 
   synchronized Optional<RuntimeAdmin.Running> running() {
     return Optional.ofNullable(participant)
-        .map(present -> new RuntimeAdmin.Running(present, elections, used));
+        .map(present -> new RuntimeAdmin.Running(present, elections, used, keepsHistory));
   }
 
   /** Describes a runtime. Not safe for use by several threads. */

@@ -1,5 +1,11 @@
 package io.election.framework;
 
+import static io.election.api.lease.JobHistoryEvent.Kind.ABANDON_REQUESTED;
+import static io.election.api.lease.JobHistoryEvent.Kind.FORGOTTEN;
+import static io.election.api.lease.JobHistoryEvent.Kind.PAUSED;
+import static io.election.api.lease.JobHistoryEvent.Kind.RESUMED;
+import static io.election.api.lease.JobHistoryEvent.Kind.RUN_REQUESTED;
+
 import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.Partitions;
@@ -7,17 +13,25 @@ import io.election.api.admin.AdminException;
 import io.election.api.admin.AdminException.Kind;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
+import io.election.api.lease.JobHistory;
+import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
+import io.election.framework.admin.HistoryAdmin;
 import io.election.framework.admin.JobAdmin;
 import io.election.framework.admin.LeaderAdmin;
 import io.election.framework.jobs.JobGuards;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,8 +46,13 @@ final class RuntimeAdmin implements ElectionAdmin {
 
   private final Supplier<Optional<Running>> running;
   private final List<JobGuards> guards;
+  private final String login;
 
-  record Running(Participant participant, RestartableElections named, UsedElections used) {
+  record Running(
+      Participant participant,
+      RestartableElections named,
+      UsedElections used,
+      boolean keepsHistory) {
     List<String> names() {
       return Stream.concat(Stream.of(participant.leaders().defaultName()), named.names().stream())
           .distinct()
@@ -42,6 +61,11 @@ final class RuntimeAdmin implements ElectionAdmin {
   }
 
   RuntimeAdmin(Supplier<Optional<Running>> running, List<JobGuards> guards) {
+    this(running, guards, "");
+  }
+
+  private RuntimeAdmin(Supplier<Optional<Running>> running, List<JobGuards> guards, String login) {
+    this.login = login;
     this.running = running;
     this.guards = guards;
   }
@@ -116,22 +140,75 @@ final class RuntimeAdmin implements ElectionAdmin {
 
   @Override
   public void pause(String job) {
-    change("pause job " + job, () -> jobs().pause(job));
+    changeJob(job, PAUSED, "pause job " + job, jobs -> jobs.pause(job));
   }
 
   @Override
   public void resume(String job) {
-    change("resume job " + job, () -> jobs().resume(job));
+    changeJob(job, RESUMED, "resume job " + job, jobs -> jobs.resume(job));
   }
 
   @Override
   public void runNow(String job) {
-    change("run job " + job + " now", () -> jobs().runNow(job));
+    changeJob(job, RUN_REQUESTED, "run job " + job + " now", jobs -> jobs.runNow(job));
   }
 
   @Override
   public void abandon(String job, String run) {
-    change("abandon the present run of job " + job, () -> jobs().abandon(job, run));
+    changeJob(
+        job,
+        ABANDON_REQUESTED,
+        "abandon the present run of job " + job,
+        jobs -> jobs.abandon(job, run));
+  }
+
+  @Override
+  public void forget(String job) {
+    changeJob(job, FORGOTTEN, "forget job " + job, jobs -> jobs.forget(job));
+  }
+
+  private void changeJob(
+      String job, JobHistoryEvent.Kind kind, String request, Consumer<JobAdmin> action) {
+    Instant time = Instant.now();
+    change(
+        request,
+        () -> {
+          JobAdmin jobs = jobs();
+          HistoryAdmin history = historyOf(jobs);
+          action.accept(jobs);
+          history.add(job, kind, time, login);
+        });
+  }
+
+  private HistoryAdmin historyOf(JobAdmin jobs) {
+    Running present = require(running.get());
+    return new HistoryAdmin(
+        jobs, present.participant().leaders().replica(), present.keepsHistory());
+  }
+
+  @Override
+  public JobHistory history(String job) {
+    return historyOf(jobs()).read(job);
+  }
+
+  @Override
+  public Map<String, JobHistory> histories(Set<String> jobs) {
+    return historyOf(jobs()).read(jobs);
+  }
+
+  @Override
+  public Set<String> declaredJobs() {
+    return jobs().declared();
+  }
+
+  @Override
+  public Optional<String> location(String job) {
+    return require(running.get()).participant().jobs().flatMap(own -> own.store().location(job));
+  }
+
+  @Override
+  public ElectionAdmin withLogin(String name) {
+    return new RuntimeAdmin(running, guards, Objects.requireNonNull(name, "login"));
   }
 
   @Override
@@ -159,8 +236,9 @@ final class RuntimeAdmin implements ElectionAdmin {
     return present.participant().leaders();
   }
 
-  private static void change(String request, Runnable action) {
-    String line = "an operator has asked to " + request.replaceAll("\\p{Cc}", " ");
+  private void change(String request, Runnable action) {
+    String by = login.isEmpty() ? "" : " (login " + login + ")";
+    String line = "an operator has asked to " + (request + by).replaceAll("\\p{Cc}", " ");
     try {
       action.run();
       LOG.log(Level.INFO, line);

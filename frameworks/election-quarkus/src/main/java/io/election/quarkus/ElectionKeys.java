@@ -243,6 +243,10 @@ public interface ElectionKeys {
      */
     @WithDefault("auto")
     ConfigValue store();
+
+    /** Whether this replica stores and shows the latest runs, misses and actions of each job. */
+    @WithDefault("true")
+    ConfigValue history();
   }
 
   /** The keys {@code election.named.*}. */

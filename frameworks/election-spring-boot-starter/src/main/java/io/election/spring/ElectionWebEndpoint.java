@@ -6,8 +6,10 @@ import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.DashboardFile;
 import io.election.api.json.JsonValue;
 import io.election.framework.admin.AdminRoutes;
+import java.security.Principal;
 import java.util.Optional;
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -27,6 +29,9 @@ class ElectionWebEndpoint {
 
   /** Checks the caller of a request that the application's own rules have admitted. */
   interface CallerCheck {
+    /** Stands for the overview with the parameter {@code history}. */
+    String HISTORY = "history";
+
     Optional<String> refusal(String method, String page);
   }
 
@@ -48,7 +53,14 @@ class ElectionWebEndpoint {
   }
 
   @ReadOperation(produces = ANY)
-  public WebEndpointResponse<byte[]> read(@Selector String page) {
+  public WebEndpointResponse<byte[]> read(@Selector String page, @Nullable String history) {
+    if (page.equals("overview") && history != null) {
+      return answer(
+          callers
+              .refusal("GET", CallerCheck.HISTORY)
+              .map(AdminRoutes.Answer::forbidden)
+              .orElseGet(() -> routes.history(history)));
+    }
     return page.equals("overview") ? answer(routes("GET", page).overview()) : serve(page);
   }
 
@@ -64,11 +76,13 @@ class ElectionWebEndpoint {
       @Nullable String action,
       @Nullable String name,
       @Nullable String to,
-      @Nullable String run) {
+      @Nullable String run,
+      SecurityContext caller) {
+    String login = Optional.ofNullable(caller.getPrincipal()).map(Principal::getName).orElse(null);
     return page.equals("actions")
         ? answer(
             routes("POST", page)
-                .act(JsonValue.object("action", action, "name", name, "to", to, "run", run)))
+                .act(JsonValue.object("action", action, "name", name, "to", to, "run", run), login))
         : new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
   }
 

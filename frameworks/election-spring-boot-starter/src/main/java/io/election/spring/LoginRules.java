@@ -69,8 +69,9 @@ final class LoginRules
 
   @Override
   public Optional<String> refusal(String method, String page) {
-    boolean isChange = method.equals("POST");
-    if (!isOn || (!isChange && hasWarned.get())) {
+    // Version 0.3.0 has shown the overview under such rules, but no history with its logins.
+    boolean needsLogin = method.equals("POST") || page.equals(HISTORY);
+    if (!isOn || (!needsLogin && hasWarned.get())) {
       return Optional.empty();
     }
     Authentication known =
@@ -81,10 +82,10 @@ final class LoginRules
             .getAuthentication();
     Authentication caller = known == null ? anonymous : known;
     boolean isAnonymous = caller instanceof AnonymousAuthenticationToken;
-    Verdict verdict = verdict(method, page, caller);
+    Verdict verdict = verdict(method, page.equals(HISTORY) ? "overview" : page, caller);
     if (verdict == Verdict.ONLY_ENDPOINT_DENIED) {
       warn(gap());
-      return isChange && isAnonymous ? Optional.of(gap()) : Optional.empty();
+      return needsLogin && isAnonymous ? Optional.of(gap()) : Optional.empty();
     }
     if (isAnonymous && verdict != Verdict.ENDPOINT_ALLOWED) {
       // The request has passed the real rules, so the evaluator does not reflect them.

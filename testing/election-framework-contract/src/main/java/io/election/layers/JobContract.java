@@ -120,6 +120,29 @@ public abstract class JobContract {
     }
   }
 
+  /** The store of these tests implements only the methods of version 0.3.0. */
+  @Test
+  public void replicaRemembersAFailureIfTheStoreKeepsNoHistory() {
+    ElectionAdmin admin = bean(ElectionAdmin.class);
+    String id = record(SECOND).id();
+    bean(JobWork.class)
+        .inNextRun(
+            () -> {
+              throw new IllegalStateException("export", new ArithmeticException("no rate"));
+            });
+
+    await(
+        () ->
+            admin.history(id).events().stream()
+                .anyMatch(
+                    event ->
+                        event
+                            .detail()
+                            .endsWith("root cause: java.lang.ArithmeticException: no rate")));
+    assertThat(admin.history(id).isStored()).isFalse();
+    assertThat(admin.history(id).note()).endsWith("the job store keeps no history");
+  }
+
   /** Rule J4. The predecessor's clock was ahead, or this timer fires late. */
   @Test
   public void claimedFiringIsNotRepeated() {

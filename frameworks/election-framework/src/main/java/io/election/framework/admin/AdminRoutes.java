@@ -3,6 +3,7 @@ package io.election.framework.admin;
 import io.election.api.admin.AdminException;
 import io.election.api.admin.AdminException.Kind;
 import io.election.api.admin.ElectionAdmin;
+import io.election.api.admin.Overview;
 import io.election.api.json.JsonValue;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -27,12 +28,18 @@ public final class AdminRoutes {
 
   // A monitor would pin virtual threads while the server answers.
   private final ReentrantLock reading = new ReentrantLock();
+  private final JobSummaries summaries;
   private @Nullable Cached cached;
 
   private record Cached(Answer answer, long atNanos, long actions) {}
 
   /** An HTTP answer. */
   public record Answer(int status, String mediaType, String body) {
+
+    /** Refuses a caller. */
+    public static Answer forbidden(String detail) {
+      return problem(403, "Forbidden", detail);
+    }
 
     private static Answer of(JsonValue json) {
       return new Answer(200, "application/json", json.toString());
@@ -63,6 +70,7 @@ public final class AdminRoutes {
    */
   public AdminRoutes(ElectionAdmin admin, @Nullable String changeHint) {
     this.admin = admin;
+    this.summaries = new JobSummaries(admin);
     this.changeHint = changeHint;
   }
 
@@ -74,10 +82,15 @@ public final class AdminRoutes {
       if (cached == null
           || cached.actions() != done
           || System.nanoTime() - cached.atNanos() > FRESH_NANOS) {
+        if (cached != null && cached.actions() != done) {
+          summaries.clear();
+        }
+        Overview overview = admin.overview();
+        summaries.refresh(overview.jobs(), System.nanoTime());
         Answer answer =
             Answer.of(
                 OverviewJson.of(
-                    admin.overview(), admin.usesDefaultElection(), changeHint, Instant.now()));
+                    overview, admin.usesDefaultElection(), summaries, changeHint, Instant.now()));
         cached = new Cached(answer, System.nanoTime(), done);
       }
       return cached.answer();
@@ -88,13 +101,36 @@ public final class AdminRoutes {
     }
   }
 
-  /** Carries out an action. It may block. */
+  /**
+   * Answers {@code overview?history=ID}. It shares the overview's path, so that each existing login
+   * rule covers it. It may block.
+   */
+  public Answer history(String job) {
+    reading.lock();
+    try {
+      String id = field(JsonValue.object("history", job), "history");
+      return Answer.of(OverviewJson.history(id, admin.history(id)));
+    } catch (AdminException failure) {
+      return Answer.of(failure);
+    } finally {
+      reading.unlock();
+    }
+  }
+
+  /** Carries out an action of an unknown operator. It may block. */
   public Answer act(JsonValue request) {
+    return act(request, null);
+  }
+
+  /** The same for the login that the framework has checked, if there is one. */
+  public Answer act(JsonValue request, @Nullable String login) {
     if (changeHint != null) {
-      return Answer.problem(403, "Forbidden", changeHint);
+      return Answer.forbidden(changeHint);
     }
     try {
-      return Answer.of(JsonValue.object("detail", carryOut(request)));
+      return Answer.of(
+          JsonValue.object(
+              "detail", carryOut(login == null ? admin : admin.withLogin(login), request)));
     } catch (AdminException failure) {
       return Answer.of(failure);
     } finally {
@@ -102,7 +138,7 @@ public final class AdminRoutes {
     }
   }
 
-  private String carryOut(JsonValue request) {
+  private static String carryOut(ElectionAdmin admin, JsonValue request) {
     String action = field(request, "action");
     String name = field(request, "name");
     switch (action) {
@@ -124,6 +160,10 @@ public final class AdminRoutes {
         admin.abandon(name, field(request, "run"));
         return "the run of job " + name + " is abandoned; the next run may overlap it";
       }
+      case "forget" -> {
+        admin.forget(name);
+        return "job " + name + " is forgotten, until a replica that has it leads";
+      }
       case "transfer" -> {
         String target = field(request, "to");
         admin.transfer(name, target);
@@ -135,7 +175,8 @@ public final class AdminRoutes {
       }
       default ->
           throw new AdminException(
-              Kind.INVALID, "the action must be pause, resume, run, abandon, transfer or release");
+              Kind.INVALID,
+              "the action must be pause, resume, run, abandon, forget, transfer or release");
     }
   }
 

@@ -9,6 +9,7 @@ import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.ScheduledJob;
+import io.election.tasks.internal.StoredHistories;
 import io.election.tasks.schedule.FormerRecords;
 import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobSpec;
@@ -88,7 +89,16 @@ public final class JobAdmin {
     return jobs;
   }
 
-  private Optional<ScheduledJob> local(String id) {
+  /** Returns the ids of this replica's own jobs. */
+  public Set<String> declared() {
+    return Set.copyOf(local.keySet());
+  }
+
+  Optional<StoredHistories> histories() {
+    return driver.flatMap(JobDriver::histories);
+  }
+
+  Optional<ScheduledJob> local(String id) {
     return Optional.ofNullable(local.get(id));
   }
 
@@ -96,7 +106,7 @@ public final class JobAdmin {
     return local(id).map(ScheduledJob::declared).orElse(null);
   }
 
-  private Optional<String> election(String id) {
+  Optional<String> election(String id) {
     return local(id)
         .map(job -> job.declared().in(defaultElection).election())
         .or(
@@ -106,7 +116,7 @@ public final class JobAdmin {
                     .max(String::compareTo));
   }
 
-  private boolean usesStore(String id) {
+  boolean usesStore(String id) {
     return local(id).map(ScheduledJob::usesRecord).orElse(true);
   }
 
@@ -133,7 +143,7 @@ public final class JobAdmin {
             && !record.paused()
             && !FormerRecords.isReplaced(record)
             && due.isBefore(Instant.now().minus(PATIENCE_WITH_OTHERS))
-        ? "is overdue since " + due + "; if the job was removed, delete its record"
+        ? "is overdue since " + due + "; if the job was removed, forget it"
         : null;
   }
 
@@ -196,6 +206,11 @@ public final class JobAdmin {
     driver.ifPresent(own -> own.abandoned(id, run));
   }
 
+  /** See {@link JobActions#forget}. */
+  public void forget(String id) {
+    change(id, (record, first) -> JobActions.forget(record, spec(id)));
+  }
+
   /**
    * J15: a lost race is decided anew, and a failed write is never repeated.
    *
@@ -220,12 +235,16 @@ public final class JobAdmin {
         Kind.UNAVAILABLE, "the record of job " + id + " keeps changing; try again");
   }
 
-  private JobStore.Found read(String id) throws LeaseException {
+  void requireKnown(String id) throws LeaseException {
     // A read would create a missing table.
     if (!local.containsKey(id)
         && (store == null || election(id).isEmpty() || !store.ids().contains(id))) {
       throw new AdminException(Kind.UNKNOWN, "this replica knows no job " + id);
     }
+  }
+
+  private JobStore.Found read(String id) throws LeaseException {
+    requireKnown(id);
     JobStore.Entry entry = store != null && usesStore(id) ? store.read(List.of(id)).get(id) : null;
     if (entry instanceof JobStore.Found stored) {
       return stored;

@@ -4,7 +4,10 @@ import io.election.api.Leader;
 import io.election.api.Version;
 import io.election.api.admin.Overview;
 import io.election.api.json.JsonValue;
+import io.election.api.lease.JobHistory;
+import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,24 +20,44 @@ final class OverviewJson {
   private OverviewJson() {}
 
   static JsonValue of(
-      Overview overview, boolean usesDefault, @Nullable String changeHint, Instant now) {
+      Overview overview,
+      boolean usesDefault,
+      JobSummaries summaries,
+      @Nullable String changeHint,
+      Instant now) {
     List<JsonValue> elections =
         overview.elections().stream()
             .map(each -> election(each, usesDefault || !each.name().equals(overview.application())))
             .toList();
+    List<JsonValue> jobs =
+        overview.jobs().stream().map(each -> job(each).with(summaries.of(each, now))).toList();
     return JsonValue.object(
-        "application", overview.application(),
-        "replica", overview.replica(),
-        "engine", overview.engine().name(),
-        "engineDescription", overview.engine().description(),
-        "version", Version.built(),
-        "now", now.truncatedTo(ChronoUnit.MILLIS).toString(),
-        "mayChange", changeHint == null,
-        "changeHint", changeHint,
-        "problems", overview.problems(),
-        "elections", elections,
-        "partitions", overview.partitions().stream().map(OverviewJson::group).toList(),
-        "jobs", overview.jobs().stream().map(OverviewJson::job).toList());
+        "application",
+        overview.application(),
+        "replica",
+        overview.replica(),
+        "engine",
+        overview.engine().name(),
+        "engineDescription",
+        overview.engine().description(),
+        "version",
+        Version.built(),
+        "now",
+        now.truncatedTo(ChronoUnit.MILLIS).toString(),
+        "mayChange",
+        changeHint == null,
+        "changeHint",
+        changeHint,
+        "problems",
+        overview.problems(),
+        "elections",
+        elections,
+        "partitions",
+        overview.partitions().stream().map(OverviewJson::group).toList(),
+        "historyNote",
+        summaries.note(),
+        "jobs",
+        jobs);
   }
 
   private static JsonValue election(Overview.Name election, boolean isInUse) {
@@ -108,6 +131,28 @@ final class OverviewJson {
         "outcome", result.outcome().name(),
         "durationMs", result.duration().toMillis(),
         "error", result.error().isEmpty() ? null : result.error());
+  }
+
+  static JsonValue history(String job, JobHistory history) {
+    List<JsonValue> events = new ArrayList<>();
+    history.events().forEach(event -> events.add(0, event(event)));
+    return JsonValue.object(
+        "job", job, "stored", history.isStored(), "note", history.note(), "events", events);
+  }
+
+  private static JsonValue event(JobHistoryEvent event) {
+    Duration duration = event.duration();
+    return JsonValue.object(
+        "kind", event.kind().name(),
+        "time", time(event.time()),
+        "due", time(event.due()),
+        "firstDue", time(event.firstDue()),
+        "count", event.count(),
+        "replica", event.replica(),
+        "attempt", event.attempt() == 0 ? null : event.attempt(),
+        "durationMs", duration == null ? null : duration.toMillis(),
+        "detail", event.detail().isEmpty() ? null : event.detail(),
+        "login", event.login().isEmpty() ? null : event.login());
   }
 
   private static @Nullable String time(@Nullable Instant time) {

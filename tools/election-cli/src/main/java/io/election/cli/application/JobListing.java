@@ -77,7 +77,11 @@ record JobListing(AskedReplica replica) {
       if (!job.get("problem").isNull()) {
         notes.add(name + " " + job.get("problem").text());
       }
-      if (!result.get("error").isNull()) {
+      if (AskedReplica.isSet(job, "overdue") && !job.get("location").isNull()) {
+        notes.add(
+            name + " is not declared on this replica; its record is " + job.get("location").text());
+      }
+      if (!result.get("error").isNull() && !AskedReplica.isSet(job, "forgotten")) {
         notes.add(name + ": " + result.get("error").text());
       }
     }
@@ -95,7 +99,7 @@ record JobListing(AskedReplica replica) {
       states.add(
           Boolean.FALSE.equals(job.get("running").get("alive").scalar()) ? "lost" : "running");
     }
-    Stream.of("paused", "overdue")
+    Stream.of("paused", "overdue", "missed", "forgotten")
         .filter(flag -> AskedReplica.isSet(job, flag))
         .forEach(states::add);
     if (AskedReplica.isSet(job, "runRequested")) {

@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
     footer = {"", "Exit codes: 0 done, 1 refused, 2 usage or unknown job, 5 no replica answered."})
 public final class JobsCommand implements Callable<Integer> {
 
-  private static final List<String> VERBS = List.of("list", "pause", "resume", "run", "abandon");
+  private static final List<String> VERBS =
+      List.of("list", "pause", "resume", "run", "abandon", "history", "forget");
 
   @Spec private CommandSpec spec;
   @Mixin private NodeAddresses addresses;
@@ -48,7 +49,9 @@ public final class JobsCommand implements Callable<Integer> {
         "pause: begin no scheduled run until resume.",
         "resume: follow the schedule again.",
         "run: ask the leader for one run now.",
-        "abandon: stop waiting for the current run."
+        "abandon: stop waiting for the current run.",
+        "history: show its latest runs, misses and actions.",
+        "forget: stop expecting a job that was removed."
       })
   private String verb = "list";
 
@@ -70,14 +73,20 @@ public final class JobsCommand implements Callable<Integer> {
           "unknown action " + verb + "; the actions are " + String.join(", ", VERBS));
     } else if (verb.equals("list") != (name == null)) {
       throw new ParameterException(
-          spec.commandLine(), name == null ? "name the job to " + verb : "list takes no job");
+          spec.commandLine(),
+          name == null
+              ? "name the job to " + (verb.equals("history") ? "show" : verb)
+              : "list takes no job");
     }
     List<URI> urls = addresses.toAsk();
     AskedReplica replica = AskedReplica.first(urls, login.access(urls));
     replica.warnOfProblems(spec.commandLine().getErr());
     JobListing jobs = new JobListing(replica);
     PrintWriter out = spec.commandLine().getOut();
-    if (name != null) {
+    if (name != null && verb.equals("history")) {
+      HistoryListing.read(replica, jobs.find(name).get("id").text())
+          .print(out, spec.commandLine().getErr(), asJson);
+    } else if (name != null) {
       out.println(replica.act(action(jobs.find(name)), asJson));
     } else if (asJson) {
       replica.list("jobs").forEach(job -> out.println(TerminalText.json(job)));

@@ -60,6 +60,46 @@ class ApplicationCommandsTest {
   }
 
   @Test
+  void showsAHistoryAndEscapesItsTexts() {
+    assertThat(run("jobs history Billing#send").err()).contains("keeps no history");
+    JsonValue history =
+        JsonValue.parse(
+            """
+        {"note":"in\\u001b memory","events":[
+         {"kind":"PAUSED","time":"2026-01-04T08:00:00.5Z","replica":"b\\u009b","login":"al\\u202e"},
+         {"kind":"FAILED","time":"2026-01-03T02:00:00.012Z","firstDue":"2026-01-03T02:00:00Z",
+          "replica":"a","attempt":2,"durationMs":12,"detail":"full\\u001b[2J"},
+         {"kind":"MISSED","time":"2026-01-02T09:00:00Z","firstDue":"2026-01-01T02:00:00Z",
+          "due":"2026-01-02T02:00:00Z","count":2,"replica":"a"}]}
+        """);
+    shows(JsonValue.parse(OVERVIEW).with(history).toString());
+
+    Ran ran = run("jobs history Billing#send");
+    assertThat(ran.out().lines())
+        .map(line -> line.replaceAll(" {2,}", "|"))
+        .containsExactly(
+            "TIME|EVENT|ON|TOOK|DETAIL",
+            "2026-01-04T08:00:00Z|paused|b\\u009b|-|by al\\u202e",
+            "2026-01-03T02:00:00Z|failed|a|12 ms|attempt 2; full\\u001b[2J",
+            "2026-01-02T09:00:00Z|missed|a|-|2 times; due 2026-01-01T02:00:00Z to 2026-01-02T02:00:00Z");
+    assertThat(ran.err().strip()).isEqualTo("election: warning: in\\u001b memory");
+    assertThat(replica.heard())
+        .anyMatch(
+            request ->
+                request.target().endsWith("/overview?history=orders%2Forg.acme.Billing%23send"));
+    assertThat(run("jobs history Billing#send --json").out().lines())
+        .allMatch(line -> line.matches("[ -~]+"))
+        .map(JsonValue::parse)
+        .isEqualTo(history.get("events").elements());
+  }
+
+  @Test
+  void readsTheOverviewOfThousandsOfJobs() {
+    shows(" ".repeat(2 << 20) + OVERVIEW);
+    assertThat(run("jobs").out()).contains("Billing#send");
+  }
+
+  @Test
   void jsonKeepsEveryValue() {
     assertThat(run("jobs list --json").out().lines().map(JsonValue::parse))
         .containsExactlyElementsOf(JsonValue.parse(OVERVIEW).get("jobs").elements());
@@ -75,6 +115,7 @@ class ApplicationCommandsTest {
         "jobs pause Billing#send | action:pause,name:orders/org.acme.Billing#send",
         "jobs run orders/org.acme.Mail#send | action:run,name:orders/org.acme.Mail#send",
         "jobs abandon Mail#send | action:abandon,name:orders/org.acme.Mail#send,run:run-1",
+        "jobs forget Billing#send | action:forget,name:orders/org.acme.Billing#send",
         "elections release orders | action:release,name:orders",
         "elections transfer orders web-2 | action:transfer,name:orders,to:web-2"
       })
@@ -94,6 +135,7 @@ class ApplicationCommandsTest {
     "pause send, 2, matches several jobs",
     "pause ling#send, 2, has no job",
     "pause, 2, name the job",
+    "history, 2, name the job",
     "stop send, 2, unknown action",
     "abandon Billing#send, 1, no known run"
   })

@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
+import io.election.api.JobOptions;
+import io.election.api.LeaderOnly;
 import io.election.api.Member;
 import io.election.http.json.Json;
 import io.election.layers.JobBackend;
 import io.election.quarkus.metrics.Measures;
+import io.quarkus.scheduler.Scheduled;
 import io.quarkus.security.identity.AuthenticationRequestContext;
 import io.quarkus.security.identity.IdentityProvider;
 import io.quarkus.security.identity.SecurityIdentity;
@@ -41,7 +44,9 @@ class BackendReplicaTest {
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(
-              classes -> classes.addClasses(Mail.class, Users.class, Shown.class, JobBackend.class))
+              classes ->
+                  classes.addClasses(
+                      Mail.class, Users.class, Shown.class, Work.class, JobBackend.class))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("quarkus.management.enabled", "true")
           .overrideConfigKey("quarkus.management.host", "127.0.0.1")
@@ -62,6 +67,15 @@ class BackendReplicaTest {
 
   @Inject @Readiness Mail mail;
   @Inject Shown shown;
+  @Inject JobBackend backend;
+
+  @Singleton
+  static class Work {
+    @Scheduled(cron = "0 0 0 1 1 ?")
+    @LeaderOnly("reports")
+    @JobOptions(id = "yearly")
+    void yearly() {}
+  }
 
   @Readiness
   @Singleton
@@ -175,6 +189,17 @@ class BackendReplicaTest {
     as("admin").body("").post("/actions").then().statusCode(400);
     as("admin").body(" ".repeat(Json.MAX_BYTES + 1)).post("/actions").then().statusCode(413);
     assertThat(as("admin").post("/actions").asString()).contains("knows no election unknown");
+  }
+
+  @Test
+  void historyOnTheManagementPortNamesTheLogin() {
+    String pause = "{\"action\":\"pause\",\"name\":\"reports/yearly\"}";
+    backend.record("reports/yearly");
+    as("admin").body(pause).post("/actions").then().statusCode(200);
+
+    String history = "/overview?history=reports/yearly";
+    assertThat(management().get(history).jsonPath().getList("events.login")).contains("admin");
+    assertThat(RestAssured.get("/election" + history).asString()).contains("management port");
   }
 
   @Test

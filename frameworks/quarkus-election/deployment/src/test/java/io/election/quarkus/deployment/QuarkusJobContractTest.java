@@ -128,6 +128,11 @@ class QuarkusJobContractTest extends DemandedJobContract {
         .isEqualTo(200);
     assertThat(pausedJobs()).containsExactly("yearly/job");
     assertThat(send("resume", json())).isEqualTo(200);
+    assertThat(
+            RestAssured.get("/election/overview?history=yearly/job")
+                .jsonPath()
+                .getList("events.kind"))
+        .containsSubsequence("RESUMED", "PAUSED");
   }
 
   @Test

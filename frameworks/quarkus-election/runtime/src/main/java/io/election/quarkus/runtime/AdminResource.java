@@ -11,6 +11,7 @@ import io.election.http.access.Takes;
 import io.election.http.json.Json;
 import io.election.http.json.Problem;
 import io.smallrye.common.annotation.Blocking;
+import io.vertx.ext.auth.User;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.security.PermitAll;
 import jakarta.inject.Singleton;
@@ -55,14 +56,15 @@ public class AdminResource {
   @GET
   @Path("/overview")
   @Takes(value = Demand.READ, inEveryMode = true)
-  public Response overview() {
-    return isMoved ? MOVED.toResponse() : read();
+  public Response overview(@Context RoutingContext request) {
+    return isMoved ? MOVED.toResponse() : read(request);
   }
 
-  Response read() {
+  Response read(RoutingContext request) {
+    String job = request.queryParams().get("history");
     return access == ControlAccess.NONE
         ? new Problem(403, "jobs are not shown; allow that with election.control=read").toResponse()
-        : response(routes.overview());
+        : response(job == null ? routes.overview() : routes.history(job));
   }
 
   /** Refuses other sites even if the application's CORS settings admit them. */
@@ -89,7 +91,9 @@ public class AdminResource {
     } catch (IllegalArgumentException malformed) {
       return new Problem(400, String.valueOf(malformed.getMessage())).toResponse();
     }
-    return response(routes.act(action));
+    User caller = request.user();
+    return response(
+        routes.act(action, caller == null ? null : caller.principal().getString("username")));
   }
 
   private static Response response(AdminRoutes.Answer answer) {

@@ -79,7 +79,7 @@ public class ManagementRoutes {
     router
         .get(base + "overview")
         .handler(request -> guard.check(Demand.READ, request))
-        .blockingHandler(request -> send(request, admin.read()), false);
+        .blockingHandler(request -> send(request, admin.read(request)), false);
     router
         .post(base + "actions")
         .handler(BodyHandler.create(false).setBodyLimit(Json.MAX_BYTES))
