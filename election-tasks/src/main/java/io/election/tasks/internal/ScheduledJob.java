@@ -5,6 +5,7 @@ import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.GivesWay;
+import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.ClaimedRun;
 import io.election.tasks.GuardedCall;
@@ -56,6 +57,7 @@ public final class ScheduledJob implements AutoCloseable {
   private final @Nullable Supplier<Election> source;
   private final Consumer<JobEvent> listener;
   private final JobLog log;
+  private final HistoryRecorder history;
   private final MethodLock lock;
   private final Runnable onTurn = this::wakeDriver;
 
@@ -98,6 +100,7 @@ public final class ScheduledJob implements AutoCloseable {
     this.bean = timer.bean();
     this.listener = listener;
     this.log = new JobLog(set.platform);
+    this.history = new HistoryRecorder(set.platform, spec.schedule().isFrequent(), this::store);
     this.lock = sibling == null ? new MethodLock() : sibling.lock;
     this.siblings = sibling == null ? new CopyOnWriteArrayList<>() : sibling.siblings;
     this.machine =
@@ -173,6 +176,19 @@ public final class ScheduledJob implements AutoCloseable {
   /** See {@link JobMachine#record}. */
   public Optional<JobRecord> record() {
     return ask(JobMachine::record);
+  }
+
+  /** Returns this replica's part of the job's history. */
+  public HistoryRecorder history() {
+    return history;
+  }
+
+  private void store(JobHistoryEvent event, Duration delay) {
+    JobDriver own = driver;
+    if (own != null) {
+      own.histories()
+          .ifPresent(all -> all.add(id, HistoryRecorder.named(event, own.runner.name()), delay));
+    }
   }
 
   /** See {@link JobMachine#problem}. */
@@ -479,6 +495,7 @@ public final class ScheduledJob implements AutoCloseable {
   }
 
   private void carryOut(JobEvent event) {
+    history.hear(event);
     log.write(id, spec, event);
     listener.accept(event);
     if (event instanceof JobEvent.Reserve reserve) {
