@@ -1,5 +1,6 @@
 package io.election.member.metrics;
 
+import io.election.tasks.NameLock;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
@@ -33,8 +34,8 @@ final class StateMeters {
     added.values().forEach(Election::leader);
     added.forEach(
         (name, election) ->
-            Gauge.builder(metric, () -> number(election.leader().isPresent()))
-                .description("1 while this replica knows a leader of the name, else 0")
+            Gauge.builder(metric, () -> number(NameLock.onDemand(election) != null || election.leader().isPresent()))
+                .description("1 while this replica knows a leader of the name or holds it on demand, else 0")
                 .tag("name", name)
                 .register(registry));
   }

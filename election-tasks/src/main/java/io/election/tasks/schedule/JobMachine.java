@@ -328,9 +328,7 @@ public final class JobMachine {
         && !now.hasPassed(followsTimer() ? FiringPlan.ON_TIME : REPEAT_DEMAND, demandedNanos)) {
       return false;
     }
-    if (isOwed && recorded != null) {
-      recorded.onDemand.demanded(now);
-    }
+    
     demandedNanos = isOwed ? Long.valueOf(now.nanos()) : null;
     return isOwed;
   }

@@ -16,7 +16,8 @@ final class OnDemandPolicy {
   /** Another replica has claimed the firing by then, and this one has not asked again yet. */
   private static final Duration SECOND_LOOK = Duration.ofMillis(100);
 
-  private static final Duration OFFER = Duration.ofSeconds(2);
+  /** The wait for a thread, and the length of the offer that follows it. */
+private static final Duration OFFER = Duration.ofSeconds(2);
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
 
   private final RecordedPolicy job;
@@ -43,8 +44,7 @@ final class OnDemandPolicy {
     if (spec.mayOverlap()) {
       return Optional.of("may overlap itself");
     } else if (spec.schedule().isFrequent()) {
-      return Optional.of("fires more than once a second");
-    }
+      return Optional.of("fires more than once a second"); } else if (spec.runsOnLeadership()) { return Optional.of("runs whenever its replica comes to lead"); }
     return spec.schedule().isLocal() || !spec.firesOnDemand()
         ? Optional.of("follows the timer of its replica")
         : Optional.empty();
@@ -64,10 +64,13 @@ final class OnDemandPolicy {
     } else if (view.isFailing() && now.hasPassed(ttl, decidedNanos)) {
       need = Need.NONE;
     }
-    if (need != Need.TURN) {
+    if (need != Need.TURN || drafts.method().isHeldAgainst(job)) {
       offerNanos = null;
       pause = FIRST_PAUSE;
-    } else if (offerNanos != null && now.hasPassed(OFFER, offerNanos)) {
+    } else if (offerNanos == null && job.leads()) {
+// O3: only a thread is missing now, and another replica may have one sooner.
+offerNanos = now.nanos() + OFFER.plus(drafts.spec().schedule().maxDelay()).toNanos();
+} else if (offerNanos != null && now.hasPassed(OFFER, offerNanos)) {
       endOffer(now);
     }
   }
@@ -123,13 +126,7 @@ final class OnDemandPolicy {
     return need == Need.TURN ? now.wallAt(askedNanos).plus(SECOND_LOOK).plusMillis(1) : nextDue;
   }
 
-  /** O3: the framework was asked for a thread. Another replica may have one sooner. */
-  void demanded(JobTime now) {
-    if (offerNanos == null) {
-      offerNanos =
-          now.nanos() + FiringPlan.ON_TIME.plus(drafts.spec().schedule().maxDelay()).toNanos();
-    }
-  }
+  
 
   private boolean offers(JobTime now) {
     return offerNanos != null && now.nanos() - offerNanos >= 0;

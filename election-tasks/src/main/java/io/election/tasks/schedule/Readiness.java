@@ -29,13 +29,12 @@ final class Readiness {
   }
 
   void leadershipChanged(JobTime now) {
-    granted(now);
-    interrupted(now);
+    hasRun = false;
+granted(now); interrupted(now);
   }
 
   /** On demand, a grant only makes the known record old. */
   void granted(JobTime now) {
-    hasRun = false;
     leadsSinceNanos = now.nanos();
   }
 

@@ -1,5 +1,6 @@
 package io.election.framework;
 
+import io.election.member.keys.CampaignChoice;
 import io.election.api.Election;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
@@ -34,7 +35,7 @@ final class SchedulerMark implements JobTimer.Marks {
   static @Nullable SchedulerMark of(String name, Election election, Settings settings) {
     boolean isOnDemand =
         !name.isEmpty()
-            && settings.text("election.campaign").filter("on-demand"::equalsIgnoreCase).isPresent();
+            && CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND;
     return isOnDemand ? null : new SchedulerMark(name, election);
   }
 

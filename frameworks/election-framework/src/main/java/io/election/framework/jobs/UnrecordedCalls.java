@@ -39,7 +39,7 @@ public final class UnrecordedCalls {
               method
                   + " "
                   + cause
-                  + ", so a firing during a change of leader is not caught up; schedule it with LeaderScheduler");
+                  + ", so a firing during a change of leader is not caught up, and with a name on demand each replica runs it; schedule it with LeaderScheduler");
     }
   }
 }
