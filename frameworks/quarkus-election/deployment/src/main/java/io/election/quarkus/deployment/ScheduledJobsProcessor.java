@@ -6,6 +6,7 @@ import io.election.quarkus.runtime.LeaderJobs;
 import io.election.quarkus.runtime.NotLeader;
 import io.election.quarkus.runtime.OverlappingSchedules;
 import io.election.quarkus.runtime.OwnSkipPredicates;
+import io.election.quarkus.runtime.QuarkusSchedulerHost;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.InjectionPointTransformerBuildItem;
