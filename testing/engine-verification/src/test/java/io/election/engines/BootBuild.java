@@ -154,8 +154,13 @@ final class BootBuild {
 
   private static void copyTestsOfStarter(String folder, Path project) throws IOException {
     // The frameworks' contract is not published, and its test uses the health classes of Boot 3.
+    // The benchmark needs a JVM of its own.
     List<String> leftOut =
-        List.of("package-info.java", "SpringContractTest.java", "SpringJobContractTest.java");
+        List.of(
+            "package-info.java",
+            "SpringContractTest.java",
+            "SpringJobContractTest.java",
+            "TenantJobsTest.java");
     try (Stream<Path> tests = Files.list(TESTS_OF_STARTER.resolve(folder))) {
       for (Path test : tests.filter(file -> leftOut.stream().noneMatch(file::endsWith)).toList()) {
         copy(test, project.resolve("src/test/java").resolve(folder));
