@@ -270,14 +270,14 @@ class StoredHistoriesTest {
     RuntimeException cycle = new RuntimeException("loop");
     cycle.initCause(new RuntimeException("loop", cycle));
     JobDriver driver = driver();
-    AtomicInteger number = new AtomicInteger();
+    int number = 0;
     for (RuntimeException thrown :
         List.of(
             new RuntimeException("outer", new RuntimeException("middle", root)),
             new RuntimeException("x".repeat(1000), root),
             new RuntimeException(root),
             cycle)) {
-      Instant due = DUE.plusSeconds(number.incrementAndGet());
+      Instant due = DUE.plusSeconds(++number);
       Runnable task =
           () -> {
             throw thrown;
