@@ -129,6 +129,9 @@ class ScriptedApplicationIT extends ScriptedDashboard {
 
     served = overview.replaceFirst("\"HELD\",\"holder\":\\{.*}", "\"FREE\"");
     awaitText(page::headline, "Nobody leads reports");
+
+    served = served.replace("\"FREE\"", "\"FREE\",\"onDemand\":true");
+    awaitText(page::headline, "Nothing needs attention");
   }
 
   @Test

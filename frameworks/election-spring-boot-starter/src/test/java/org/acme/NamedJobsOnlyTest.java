@@ -81,6 +81,16 @@ class NamedJobsOnlyTest {
   }
 
   @Test
+  void freeNameOnDemandRaisesNoAlert() {
+    var replica = replica("election.campaign=on-demand");
+
+    assertThat(gauges(replica, "election.has.leader")).isEmpty();
+    assertThat(gauges(replica, "election.name.has.leader")).containsExactly(1.0);
+    assertThat(new AdminRoutes(replica.getBean(ElectionAdmin.class), null).overview().body())
+        .containsOnlyOnce("\"onDemand\":true");
+  }
+
+  @Test
   void replicaWithoutAnyWorkKeepsTheGauges() {
     var replica = replica("a=b");
 

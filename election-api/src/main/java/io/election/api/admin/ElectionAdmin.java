@@ -30,6 +30,11 @@ public interface ElectionAdmin {
     return true;
   }
 
+  /** Returns whether this replica holds a name only while it has work, so that it may be free. */
+  default boolean isOnDemand(String election) {
+    return false;
+  }
+
   /**
    * Begins no further run of a job. A present run goes on, and the firings during the pause are not
    * caught up.

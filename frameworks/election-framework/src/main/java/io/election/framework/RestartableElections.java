@@ -88,8 +88,9 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized RestartableElection election(String name) {
-    if (demanded.remove(name) && real != null) {
-      real.get().election(name);
+    if (demanded.remove(name)) {
+      Optional.ofNullable(real).ifPresent(started -> started.get().election(name));
+      onChange.run();
     }
     return open(name);
   }
@@ -128,6 +129,10 @@ class RestartableElections implements Elections, ReenterableElections {
     return entered.entrySet().stream()
         .limit(most)
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  synchronized boolean isDemanded(String name) {
+    return demanded.contains(name);
   }
 
   synchronized List<String> names() {

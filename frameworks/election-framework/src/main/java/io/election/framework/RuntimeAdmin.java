@@ -22,6 +22,7 @@ import io.election.framework.admin.HistoryAdmin;
 import io.election.framework.admin.JobAdmin;
 import io.election.framework.admin.LeaderAdmin;
 import io.election.framework.jobs.JobGuards;
+import io.election.tasks.NameLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
@@ -60,6 +61,13 @@ final class RuntimeAdmin implements ElectionAdmin {
           .toList();
     }
 
+    /** Among members, the application's name stands for the election of the nodes. */
+    boolean isOnDemand(String name) {
+      boolean isOfNodes =
+          participant.leaders().node() != null && name.equals(participant.leaders().defaultName());
+      return !isOfNodes && named.ifEntered(name).map(NameLock::onDemand).isPresent();
+    }
+
     private boolean isUnused(String name) {
       return !used.hasDefault() && name.equals(participant.leaders().defaultName());
     }
@@ -67,14 +75,17 @@ final class RuntimeAdmin implements ElectionAdmin {
     /** An unused election can be transferred only while a replica with other work leads it. */
     Overview.Name read(String name) throws LeaseException {
       Overview.Name found = participant.leaders().read(name);
-      return isUnused(name) && found.holder() == null
+      return (isUnused(name) || isOnDemand(name)) && found.holder() == null
           ? new Overview.Name(name, null, true, false, false)
           : found;
     }
 
     void transfer(String name, String target) {
       try {
-        if (isUnused(name) && read(name).holder() == null) {
+        if (isOnDemand(name) && read(name).holder() == null) {
+          throw new AdminException(
+              Kind.REFUSED, name + " is held on demand, and is free at present");
+        } else if (isUnused(name) && read(name).holder() == null) {
           throw new AdminException(
               Kind.REFUSED,
               "nobody leads "
@@ -121,6 +132,11 @@ final class RuntimeAdmin implements ElectionAdmin {
         present.named().groups().stream().map(RuntimeAdmin::describe).toList(),
         jobs,
         problems);
+  }
+
+  @Override
+  public boolean isOnDemand(String election) {
+    return require(running.get()).isOnDemand(election);
   }
 
   @Override

@@ -76,7 +76,10 @@ public final class UsedElections {
       Map<String, Election> first = named.first(MOST_SHOWN);
       boolean isUsed =
           !Candidacy.isIdle(unnamed)
-              || named.ifEntered(defaultName).isPresent()
+              || named
+                  .ifEntered(defaultName)
+                  .filter(same -> !named.isDemanded(defaultName))
+                  .isPresent()
               || (first.isEmpty() && named.groups().isEmpty());
       if (isUsed != hasDefault) {
         hasDefault = isUsed;

@@ -54,7 +54,7 @@ final class JobCostsBenchmark {
       SECONDS.sleep(watchedSeconds);
       writes = writesUntilNextRun(replicas) - writes;
       runs = replicas.journal().runs().size() - runs;
-      Markdown.row("writes to the record for %d short runs | %d", runs, writes);
+      Markdown.row("writes to the record and the history for %d short runs | %d", runs, writes);
     }
   }
 

@@ -324,7 +324,7 @@ public final class LeasedElection
       return;
     }
     other = leader;
-    if (leader != null) {
+    if (leader != null && NameLock.onDemand(this) == null) {
       keeper.logLeader(name, leader, isObserved);
     }
     work.changed(

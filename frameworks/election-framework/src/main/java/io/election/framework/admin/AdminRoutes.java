@@ -92,6 +92,7 @@ public final class AdminRoutes {
                 OverviewJson.of(
                     overview,
                     admin.usesDefaultElection(),
+                    admin::isOnDemand,
                     admin.members(),
                     summaries,
                     changeHint,

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes an {@link Overview}. The names are promised to scripts. */
@@ -23,13 +24,19 @@ final class OverviewJson {
   static JsonValue of(
       Overview overview,
       boolean usesDefault,
+      Predicate<String> isOnDemand,
       List<MemberStatus> members,
       JobSummaries summaries,
       @Nullable String changeHint,
       Instant now) {
     List<JsonValue> elections =
         overview.elections().stream()
-            .map(each -> election(each, usesDefault || !each.name().equals(overview.application())))
+            .map(
+                each ->
+                    election(
+                        each,
+                        usesDefault || !each.name().equals(overview.application()),
+                        isOnDemand.test(each.name())))
             .toList();
     List<JsonValue> jobs =
         overview.jobs().stream().map(each -> job(each).with(summaries.of(each, now))).toList();
@@ -64,7 +71,7 @@ final class OverviewJson {
         jobs);
   }
 
-  private static JsonValue election(Overview.Name election, boolean isInUse) {
+  private static JsonValue election(Overview.Name election, boolean isInUse, boolean isOnDemand) {
     Leader holder = election.holder();
     String ifNotHeld = election.isKnown() ? "FREE" : "UNKNOWN";
     return JsonValue.object(
@@ -81,7 +88,9 @@ final class OverviewJson {
         "mayRelease",
         election.mayRelease(),
         "inUse",
-        isInUse);
+        isInUse,
+        "onDemand",
+        isOnDemand);
   }
 
   private static JsonValue member(MemberStatus member) {

@@ -109,13 +109,24 @@ public final class ReplicaOverviews {
 
   /** Returns whether each election in use has a leader, as an exit code. */
   public ExitCode verdict() {
-    return elections().stream().anyMatch(election -> holder(election).isEmpty())
+    return elections().stream()
+            .anyMatch(election -> holder(election).isEmpty() && !isIdle(election))
         ? ExitCode.NO_LEADER
         : ExitCode.DONE;
   }
 
+  /** A name on demand needs no leader. Of very many names, a replica reads only the first. */
+  private boolean isIdle(JsonValue election) {
+    return Boolean.TRUE.equals(election.get("onDemand").scalar())
+        && holder(election).isEmpty()
+        && (election.get("state").text().equals("FREE") || problems.isEmpty());
+  }
+
   private String headline(JsonValue election) {
     String name = election.get("name").text();
+    if (isIdle(election)) {
+      return paint(Ink.GREEN, name + " is taken on demand");
+    }
     return holder(election).isEmpty()
         ? paint(Ink.RED, name + " has no known leader")
         : paint(Ink.GREEN, holder(election) + " leads " + name + " with token " + token(election));

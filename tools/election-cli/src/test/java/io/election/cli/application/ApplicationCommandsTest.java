@@ -193,6 +193,12 @@ class ApplicationCommandsTest {
             .replace("\"HELD\",\"holder\":{\"name\":\"web-1\"}", "\"FREE\""));
     assertThat(run("status").exitCode()).isEqualTo(4);
     assertThat(run("status").out()).startsWith("reports has no known leader");
+
+    shows(
+        withNamedJobsOnly(OVERVIEW)
+            .replace("\"HELD\",\"holder\":{\"name\":\"web-1\"}", "\"FREE\",\"onDemand\":true"));
+    assertThat(run("status").exitCode()).isZero();
+    assertThat(run("status").out()).startsWith("reports is taken on demand");
   }
 
   @Test

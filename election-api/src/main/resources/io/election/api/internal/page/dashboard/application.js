@@ -121,7 +121,7 @@ function summary(said) {
 function leadership() {
   const { holder, state, inUse } = overview.elections[0] ?? {};
   if (inUse === false) {
-    return headlineOfNames(overview.elections.slice(1));
+    return headlineOfNames(overview.elections.slice(1).filter(({ onDemand }) => !onDemand));
   }
   if (holder) {
     return ['good', `${shown(holder.name)} leads`];
@@ -134,8 +134,11 @@ function headlineOfNames(elections) {
   if (free) {
     return ['wait', `Nobody leads ${shown(free.name)}${others.length > 0 ? ` and ${others.length} more` : ''}`];
   }
-  if (overview.elections.some(({ state }) => state === 'UNKNOWN')) {
+  if ([overview.elections[0], ...elections].some(({ state }) => state === 'UNKNOWN')) {
     return ['bad', 'A leader is unknown'];
+  }
+  if (elections.length === 0 && overview.groups.length === 0) {
+    return ['good', 'Nothing needs attention'];
   }
   if (elections.length === 0) {
     return overview.groups.some(({ owners }) => owners.includes(null)) ? ['wait', 'A partition has no owner'] : ['good', 'Every partition has an owner'];
@@ -146,7 +149,7 @@ function headlineOfNames(elections) {
 /** @param {boolean} isStale */
 function drawNames(isStale) {
   const { replica } = overview;
-  const elections = overview.elections.filter(({ inUse, holder }) => inUse !== false || holder);
+  const elections = overview.elections.filter(({ inUse, onDemand, holder }) => inUse !== false || onDemand || holder);
   const found = elections.filter(({ name }) => name.startsWith(search.value)).sort((one, other) => naturally(one.name, other.name));
   const rows = found.slice(0, MOST_NAMES).map((row) => ({ ...row, mayTransfer: row.mayTransfer && row.holder?.name !== replica }));
   names.show(rows, isStale);
