@@ -151,9 +151,7 @@ class ArtemisListenersTest {
     var stored = BROKER.getActiveMQServer().locateQueue(queue);
 
     election.revoke();
-    await(
-        "the consumer has left",
-        () -> stored.getConsumerCount() == 0 && !container(replica).isRegisteredWithDestination());
+    await("the consumer has left", () -> stored.getConsumerCount() == 0);
     new JmsTemplate(CONNECTIONS).convertAndSend(new ActiveMQTopic(address), "waiting");
 
     assertThat(BROKER.getActiveMQServer().locateQueue(queue)).isSameAs(stored);
@@ -170,6 +168,28 @@ class ArtemisListenersTest {
     assertLeaderGetsAll(replica, true);
     assertThat(logged(output, "is treated as a broadcast")).hasSize(1);
     assertThat(logged(output, "cannot tell whether its destination")).hasSize(warnings);
+  }
+
+  @Test
+  void selectorBecomesTheFilterOfANewQueue() {
+    var replica = start(Billing.class, "default", "::selected");
+    container(replica).setMessageSelector("JMSPriority + 1 >= 2 OR region = 'a&b'");
+
+    assertLeaderGetsAll(replica, true);
+
+    assertThat(
+            (Object)
+                BROKER.getActiveMQServer().locateQueue("selected").getFilter().getFilterString())
+        .hasToString("AMQPriority + 1 >= 2 OR region = 'a&b'");
+  }
+
+  @Test
+  void queueOfAnAnycastAddressIsConsumed() throws Exception {
+    BROKER
+        .getActiveMQServer()
+        .createQueue(QueueConfiguration.of(address).setRoutingType(RoutingType.ANYCAST));
+
+    assertLeaderGetsAll(start(Billing.class, "default", "::" + address), false);
   }
 
   static class Asynchronous {

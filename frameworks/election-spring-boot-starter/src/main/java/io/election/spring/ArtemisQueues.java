@@ -4,6 +4,8 @@ import static io.election.spring.LibraryObjects.isA;
 import static io.election.spring.LibraryObjects.property;
 
 import java.lang.reflect.Method;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ final class ArtemisQueues {
     MethodInterceptor resolution =
         call ->
             call.getMethod().getName().equals("resolveDestinationName")
-                ? asQueue(call.getArguments()[0], given == null ? call.proceed() : given)
+                ? asQueue(container, call.getArguments()[0], given == null ? call.proceed() : given)
                 : call.proceed();
     var resolver =
         new ProxyFactory(Objects.requireNonNull(property(container, "destinationResolver")));
@@ -38,22 +40,51 @@ final class ArtemisQueues {
     }
   }
 
-  private static @Nullable Object asQueue(Object session, @Nullable Object topic) throws Throwable {
+  private static @Nullable Object asQueue(Object container, Object session, @Nullable Object topic)
+      throws Throwable {
     if (topic == null
         || !isA(topic, "Topic")
         || !topic.getClass().getName().contains(".artemis.")) {
       return topic;
     }
-    Object name = property(topic, "topicName");
-    // A topic's producer creates a missing queue as multicast. A queue's consumer would create it
-    // as
-    // anycast, which gets no published message. Only a new topic object makes the client check.
-    ((AutoCloseable) call(session, "createProducer", call(session, "createTopic", name))).close();
+    String name = String.valueOf(property(topic, "topicName"));
+    createIfMissing(session, withFilter(name, container, topic.getClass().getClassLoader()));
     return call(session, "createQueue", name);
   }
 
-  private static Object call(Object session, String name, @Nullable Object argument)
-      throws Throwable {
+  /**
+   * A topic's producer creates the queue as multicast. A queue's consumer would create it as
+   * anycast, which gets no published message.
+   */
+  private static void createIfMissing(Object session, String name) throws Throwable {
+    try {
+      ((AutoCloseable) call(session, "createProducer", call(session, "createTopic", name))).close();
+    } catch (Exception refused) {
+      // The address may be anycast. If the queue cannot be created, the consumer reports that.
+      if (!isA(refused, "InvalidDestinationException")) {
+        throw refused;
+      }
+    }
+  }
+
+  /** Without the selector as its filter, a new queue would keep all other messages for ever. */
+  private static String withFilter(String name, Object container, ClassLoader loader)
+      throws ReflectiveOperationException {
+    if (!(property(container, "messageSelector") instanceof String selector)
+        || selector.isEmpty()) {
+      return name;
+    }
+    Object filter =
+        ClassUtils.forName("org.apache.activemq.artemis.utils.SelectorTranslator", loader)
+            .getMethod("convertToActiveMQFilterString", String.class)
+            .invoke(null, selector);
+    return name
+        + (name.contains("?") ? "&" : "?")
+        + "filter-string="
+        + URLEncoder.encode(String.valueOf(filter), StandardCharsets.UTF_8);
+  }
+
+  private static Object call(Object session, String name, Object argument) throws Throwable {
     Class<?> type = ClassUtils.forName("jakarta.jms.Session", session.getClass().getClassLoader());
     Method method = ClassUtils.getMethod(type, name, (Class<?>[]) null);
     return Objects.requireNonNull(
