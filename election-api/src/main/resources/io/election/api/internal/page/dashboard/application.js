@@ -50,7 +50,7 @@ async function ask() {
   } else {
     failure = null;
     overview = answer;
-    history.add([...moves.note(answer.elections, answer.groups), ...jobChanges.note(answer.jobs)]);
+    history.add([...moves.note(answer.elections.filter(({ onDemand }) => !onDemand), answer.groups), ...jobChanges.note(answer.jobs)]);
   }
   draw();
   if (overview !== null) {
