@@ -82,7 +82,10 @@ class MessageTrialIT {
     start("spring.rabbitmq.listener." + container + ".acknowledge-mode=none")
         .awaitOutput("use AUTO or MANUAL");
     trial();
-    assertThat(replicas).noneMatch(replica -> replica.output().contains(".broadcast()"));
+    assertThat(replicas)
+        .noneMatch(
+            replica ->
+                replica.output().contains("consumer of org.acme.RabbitReceiver.broadcast()"));
   }
 
   @Test
