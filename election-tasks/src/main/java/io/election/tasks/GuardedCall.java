@@ -57,6 +57,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   private final boolean isInner;
   private volatile @Nullable Throwable failure;
   private volatile boolean wantsInterrupt;
+  private volatile boolean forbidsInnerSkips;
   private volatile @Nullable BooleanSupplier fence;
   private volatile boolean hadTransaction;
   private volatile @Nullable Outcome outcome;
@@ -290,7 +291,19 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   /** Returns whether it belongs to work that has begun, which must not take a skip for a result. */
   public boolean isOfRun() {
-    return run != null || isInner || ofThisThread().stream().anyMatch(call -> call.isOfDelivery);
+    return run != null || isInner || ofThisThread().stream().anyMatch(GuardedCall::needsInnerCalls);
+  }
+
+  /** Work on demand runs on any replica, so that need not lead the election of an inner call. */
+  private boolean needsInnerCalls() {
+    return isOfDelivery
+        || forbidsInnerSkips
+        || (election != null && NameLock.onDemand(election) != null);
+  }
+
+  /** Makes an inner call of another election throw where it would be skipped. */
+  public void forbidInnerSkips() {
+    forbidsInnerSkips = true;
   }
 
   @Override

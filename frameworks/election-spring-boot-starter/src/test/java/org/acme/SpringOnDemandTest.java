@@ -3,19 +3,25 @@ package org.acme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.Election;
+import io.election.api.Elections;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderScheduler;
+import io.election.api.NotLeaderException;
 import io.election.api.admin.ElectionAdmin;
 import io.election.layers.JobBackend;
 import io.election.layers.OnDemandContract;
 import io.election.layers.OnDemandWork;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -38,6 +44,9 @@ class SpringOnDemandTest extends OnDemandContract {
     void job() {
       RUN.complete(LeaderCall.current());
     }
+
+    @LeaderOnly("left")
+    void ofLeftName() {}
 
     @LeaderOnly(value = NAME, onFollower = LeaderOnly.OnFollower.THROW)
     Mono<Long> token() {
@@ -102,5 +111,64 @@ class SpringOnDemandTest extends OnDemandContract {
     whileHeldElsewhere(() -> bean(Work.class).token().subscribe().dispose());
 
     assertThat(bean(Work.class).token().block()).isPositive();
+  }
+
+  @Test
+  void innerCallOfAnElectionThatOthersLeadIsNeverSkipped() throws Exception {
+    bean(Elections.class).election("left");
+    bean(Elections.class).leave("left");
+    Runnable inner = bean(Work.class)::ofLeftName;
+    inner.run();
+
+    assertThatThrownBy(() -> work().skipping(inner)).isInstanceOf(NotLeaderException.class);
+    assertThatThrownBy(() -> runAsJob("inner", "", inner))
+        .hasCauseInstanceOf(NotLeaderException.class);
+  }
+
+  private void runAsJob(String id, String name, Runnable work) throws Exception {
+    FutureTask<Boolean> task = new FutureTask<>(work, true);
+    LeaderScheduler.Builder job = bean(LeaderScheduler.class).job(id).cron("* * * * * *");
+    (name.isEmpty() ? job : job.election(name)).schedule(task);
+    try {
+      task.get();
+    } finally {
+      bean(LeaderScheduler.class).cancel(id);
+    }
+  }
+
+  @Test
+  void newJobEntersANameThatWasLeft() throws Exception {
+    runAsJob("bill", "tenant", () -> {});
+    bean(Elections.class).leave("tenant");
+
+    runAsJob(
+        "bill", "tenant", () -> assertThat(LeaderCall.current().job()).hasValue("tenant/bill"));
+    assertThat(bean(ElectionAdmin.class).isOnDemand("tenant")).isTrue();
+  }
+
+  @Test
+  void stoppingReplicaReleasesANameWhenItsCallEnds() {
+    try (var stopping =
+        new Contexts()
+            .start(
+                List.of(Contexts.Real.class, JobBackend.class, Work.class),
+                "election.engine=own-jobs",
+                "election.campaign=on-demand",
+                "election.drain-timeout=10m")) {
+      CompletableFuture<Void> end = new CompletableFuture<>();
+      stopping.getBean(Work.class).lasting(end);
+      Election lasting = stopping.getBean(Election.class);
+      Contexts.await("it leads", lasting::isLeader);
+      // The first phase of a stop, while the server still waits for other requests.
+      stopping.getBeanProvider(SmartLifecycle.class).stream()
+          .filter(bean -> bean.getClass().getSimpleName().equals("CampaignLifecycle"))
+          .forEach(SmartLifecycle::stop);
+      Contexts.await("the stop begins", () -> !lasting.isLeader());
+
+      end.complete(null);
+
+      Contexts.await(
+          "the name is free", () -> !stopping.getBean(JobBackend.class).isHeld(Work.NAME));
+    }
   }
 }

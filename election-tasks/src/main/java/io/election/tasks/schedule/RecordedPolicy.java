@@ -184,20 +184,19 @@ final class RecordedPolicy {
   }
 
   private @Nullable String obstacle() {
-    String other =
-        method.isOnDemand() ? "other work of its name" : "another schedule of its method";
-    if (leads() && isCurrent() && awaitsSibling()) {
-      return "the record of " + other + " cannot be read or created";
-    } else if (method.isHeldAgainst(this)) {
-      return "a run of " + other + " has not ended";
-    } else if (method.isOnDemand()
-        && isCurrent()
-        && !isBusy()
-        && runOfOther() == null
-        && unfenced() == null) {
-      return "another replica holds its name, or none has a free scheduler thread";
+    if (view.isFailing()) {
+      return null;
+    } else if (leads() && isCurrent() && awaitsSibling()) {
+      return "the record of another "
+          + (method.isOnDemand() ? "job of its name" : "schedule of its method")
+          + " cannot be read or created";
+    } else if (method.isOnDemand() && !isRunning() && runOfOther() == null && unfenced() == null) {
+      // These causes alternate while many jobs take turns, so they share one report.
+      return "other work or another replica holds its name, or no scheduler thread is free";
     }
-    return unfenced() == null ? null : fencing.failure();
+    return method.isHeldAgainst(this) && !method.isOnDemand()
+        ? "a run of another schedule of its method has not ended"
+        : unfenced() == null ? null : fencing.failure();
   }
 
   /** The job was not late while it ran without a store. */
@@ -206,7 +205,7 @@ final class RecordedPolicy {
   }
 
   boolean lacksLeader() {
-    return overdue.lacksLeader(now);
+    return !method.isOnDemand() && overdue.lacksLeader(now);
   }
 
   // Firings

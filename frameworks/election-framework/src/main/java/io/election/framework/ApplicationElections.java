@@ -161,7 +161,10 @@ public final class ApplicationElections {
         name -> {
           Election election = host.election(name);
           guarding.add(election);
-          return new CodeScheduler.Entered(election, SchedulerMark.of(name, election, settings));
+          return new CodeScheduler.Entered(
+              election,
+              SchedulerMark.of(name, election, settings),
+              () -> existing().ifPresent(made -> made.rejoin(name)));
         },
         this::jobRecords);
   }

@@ -141,6 +141,10 @@ public final class ElectionRuntime {
     return elections;
   }
 
+  void rejoin(String name) {
+    elections.rejoin(name);
+  }
+
   /** Returns where the latest start keeps the records of jobs. */
   JobRecords jobRecords() {
     return new JobRecords(defaultName, elections.jobs, false);

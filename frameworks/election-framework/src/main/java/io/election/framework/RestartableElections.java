@@ -95,6 +95,13 @@ class RestartableElections implements Elections, ReenterableElections {
     return open(name);
   }
 
+  /** Enters a followed name again if it was left. */
+  synchronized void rejoin(String name) {
+    if (followers.containsKey(name)) {
+      declare(name);
+    }
+  }
+
   private RestartableElection declare(String name) {
     if (isOnDemand && !entered.containsKey(name)) {
       demanded.add(name);

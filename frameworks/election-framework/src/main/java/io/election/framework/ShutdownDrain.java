@@ -4,6 +4,7 @@ import io.election.api.log.LogQueue;
 import io.election.api.thread.DaemonThreads;
 import io.election.tasks.ApplicationWork;
 import io.election.tasks.LeaderCalls;
+import io.election.tasks.NameLock;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,8 @@ final class ShutdownDrain {
     // Work that only asked isLeader() is unknown here, but the framework waits for it.
     holds =
         elections.stream()
+            // A name on demand has no such work.
+            .filter(election -> NameLock.onDemand(election) == null)
             .map(LeaderCalls::of)
             .filter(Objects::nonNull)
             .map(calls -> calls.begin("the application's scheduler and server"))

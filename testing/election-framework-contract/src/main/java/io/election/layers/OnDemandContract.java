@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ public abstract class OnDemandContract {
   @Test
   public void futureHoldsTheLockUntilItEnds() {
     CompletableFuture<Void> end = new CompletableFuture<>();
-    work().lasting(end);
+    work().lasting(end).toCompletableFuture().completeExceptionally(new TimeoutException());
 
     assertThatThrownBy(() -> work().failing(Assertions::fail))
         .hasMessageEndingWith("other work of billing runs on this replica");

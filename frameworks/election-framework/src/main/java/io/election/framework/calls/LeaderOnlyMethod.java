@@ -76,7 +76,11 @@ public final class LeaderOnlyMethod {
     } else if (lock == null && !returnsStage) {
       awaitFirstDecision();
     }
-    return call(begin(), body);
+    Object result = call(begin(), body);
+    // A caller's timeout completes the future that it gets, which must not free the lock.
+    return lock != null && returnsStage && result instanceof CompletableFuture<?> work
+        ? work.copy()
+        : result;
   }
 
   private CompletionStage<?> asStage(GuardedCall call, Callable<@Nullable Object> body) {

@@ -114,6 +114,7 @@ final class CodeJob implements JobTimer {
       call.end();
       return;
     }
+    call.forbidInnerSkips();
     try (Registration inCall = call.enter()) {
       task.run();
     } catch (Throwable failure) {

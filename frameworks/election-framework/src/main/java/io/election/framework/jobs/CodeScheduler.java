@@ -22,8 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CodeScheduler implements LeaderScheduler {
 
-  /** An election that has had a job. */
-  public record Entered(Election election, JobTimer.@Nullable Marks marks) {}
+  /**
+   * An election that has had a job.
+   *
+   * @param rejoin enters it again if the application has left it
+   */
+  public record Entered(Election election, JobTimer.@Nullable Marks marks, Runnable rejoin) {}
 
   final JobGuards guards;
   final SchedulerHost host;
@@ -87,11 +91,12 @@ public final class CodeScheduler implements LeaderScheduler {
   /** Not {@code computeIfAbsent}: making the election's bean may schedule a job. */
   Entered enter(String name) {
     Entered known = elections.get(name);
-    if (known != null) {
-      return known;
+    if (known == null) {
+      Entered made = entering.apply(name);
+      known = Objects.requireNonNullElse(elections.putIfAbsent(name, made), made);
     }
-    Entered made = entering.apply(name);
-    return Objects.requireNonNullElse(elections.putIfAbsent(name, made), made);
+    known.rejoin().run();
+    return known;
   }
 
   @Override

@@ -88,7 +88,8 @@ class Row {
   show(election, isStale) {
     const { state, holder, token, since = null, waiting = '–', mayRelease = true, mayTransfer = false } = election;
     this.#election = election;
-    writeName(this.#name, holder === null ? (state === 'UNKNOWN' ? 'not known yet' : 'nobody') : shown(holder.name));
+    const free = election.onDemand ? 'free, taken on demand' : 'nobody';
+    writeName(this.#name, holder === null ? (state === 'UNKNOWN' ? 'not known yet' : free) : shown(holder.name));
     write(this.#address, holder?.address ?? '');
     write(this.#token, token ?? '–');
     write(this.#since, since === null ? '–' : time(new Date(since)));
