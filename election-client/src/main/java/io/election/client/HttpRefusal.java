@@ -98,6 +98,22 @@ record HttpRefusal(URI url, String path, int httpStatus, JsonValue problem) {
         : explained(access);
   }
 
+  /** The same for an application's action. Spring Security refuses one without saying why. */
+  NodeException explainedForAction(NodeAccess access) {
+    if (!isOfLogin()) {
+      return failure(Problem.FAILED, words());
+    }
+    return hasWords()
+            || (httpStatus == HttpURLConnection.HTTP_UNAUTHORIZED
+                && access.authorizationAt(url) == null)
+        ? explained(access)
+        : failure(
+            Problem.LOGIN_REFUSED,
+            words()
+                + ": the application's security rules refuse the action; check the login and its role,"
+                + " and that /election/csrf gives a CSRF token that they accept");
+  }
+
   /** A node's own words name who leads; one that has none still says who it is. */
   private String notLeading() {
     if (hasWords()) {

@@ -21,6 +21,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -362,21 +363,31 @@ public final class NodeClient {
   }
 
   /**
-   * Sends an application one action, at most once: {@code POST /election/actions}.
+   * Sends an application one action, at most once: {@code POST /election/actions}. It carries the
+   * CSRF token of Spring Security if the application offers one.
    *
    * @return the application's confirmation, as one line for people
    */
   public String act(JsonValue action) throws NodeException {
     String path = "/election/actions";
-    Answer answer = exchangeOnce("POST", path, action, HAND_OVER_TIMEOUT.plus(timeout));
+    Answer answer =
+        exchangeOnce("POST", path, action, HAND_OVER_TIMEOUT.plus(timeout), csrfHeaders());
     HttpRefusal reply =
         new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()));
     if (answer.isDone() && reply.hasWords()) {
       return reply.words();
     }
-    throw reply.isOfLogin()
-        ? reply.explained(access)
-        : new NodeException(url, Problem.FAILED, reply.words());
+    throw reply.explainedForAction(access);
+  }
+
+  private Map<String, String> csrfHeaders() throws NodeException {
+    try {
+      HttpURLConnection connection = connect("/election/csrf", timeout);
+      Answer offer = receive(connection, answer -> false);
+      return CsrfHeaders.of(NodeJson.object(offer.body()), connection);
+    } catch (IOException exception) {
+      throw noAnswer(ConnectionFailure.inWords(exception, url, access, timeout));
+    }
   }
 
   private static String pathOf(String name) {
@@ -437,7 +448,7 @@ public final class NodeClient {
       Answer answer =
           method.equals("GET")
               ? exchange(method, path, order, patience)
-              : exchangeOnce(method, path, order, patience);
+              : exchangeOnce(method, path, order, patience, Map.of());
       if (!mayBeBalancer || !isRefusalOfFollower(answer) || connections == MOST_CONNECTIONS) {
         return answer;
       }
@@ -455,11 +466,16 @@ public final class NodeClient {
    * streamed. A second {@code resign} would depose the next leader, too.
    */
   private Answer exchangeOnce(
-      String method, String path, @Nullable JsonValue order, Duration patience)
+      String method,
+      String path,
+      @Nullable JsonValue order,
+      Duration patience,
+      Map<String, String> headers)
       throws NodeException {
     try {
       byte[] body = bytesOf(order);
       HttpURLConnection connection = prepare(method, path, order, patience);
+      headers.forEach(connection::setRequestProperty);
       connection.setFixedLengthStreamingMode(body.length);
       send(connection, body);
       if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {

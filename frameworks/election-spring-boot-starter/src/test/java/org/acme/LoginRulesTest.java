@@ -4,8 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Elections;
+import io.election.api.json.JsonValue;
+import io.election.client.NodeAccess;
+import io.election.client.NodeClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -57,10 +61,11 @@ class LoginRulesTest {
         @Value("${rule.chain:/**}") String chain,
         @Value("${rule.path:/actuator/election}") String path,
         @Value("${rule.access:isAuthenticated()}") String access,
-        @Value("${rule.others:permitAll}") String others)
+        @Value("${rule.others:permitAll}") String others,
+        @Value("${rule.csrf:false}") boolean checksCsrf)
         throws Exception {
       return http.securityMatcher(chain)
-          .csrf(csrf -> csrf.disable())
+          .csrf(checksCsrf ? Customizer.withDefaults() : csrf -> csrf.disable())
           .httpBasic(Customizer.withDefaults())
           .authorizeHttpRequests(
               rules ->
@@ -108,8 +113,40 @@ class LoginRulesTest {
         .isEqualTo(200);
 
     assertThat(status(history)).isEqualTo(401);
+    assertThat(
+            List.of(
+                status(request("/overview/")),
+                status(request("/other?page=overview")),
+                status(action().uri(URI.create(base + "/other?page=actions")))))
+        .as("other paths than those that a rule names")
+        .containsOnly(404);
     assertThat(HTTP.send(loggedIn(history).build(), HttpResponse.BodyHandlers.ofString()).body())
         .contains("SUCCEEDED", "PAUSED", "\"login\":\"user\"");
+  }
+
+  @Test
+  void pageIsServedAndOnlyItsOwnOriginGetsACsrfToken() throws Exception {
+    start(
+        ENDPOINT,
+        "rule.path=/actuator/election/**",
+        "rule.csrf=true",
+        "management.endpoints.web.cors.allowed-origins=http://127.0.0.1");
+    NodeClient client =
+        new NodeClient(
+            URI.create(base.replace("/election", "")),
+            NodeAccess.ANONYMOUS.withPassword("user", "secret"),
+            Contexts.PATIENCE);
+
+    assertThat(status(loggedIn(action()))).isEqualTo(403);
+    assertThatThrownBy(() -> client.act(JsonValue.object()))
+        .hasMessageContaining("the field action");
+    assertThat(bodyOf(request("/csrf").header("Origin", "http://127.0.0.1"))).isEqualTo("{}");
+    assertThat(bodyOf(request("/"))).contains("<html");
+    assertThat(bodyOf(request(""))).contains("decidedBy");
+  }
+
+  private static String bodyOf(HttpRequest.Builder request) throws Exception {
+    return HTTP.send(loggedIn(request).build(), HttpResponse.BodyHandlers.ofString()).body();
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.election.api.internal.DashboardFile;
 import io.election.api.json.JsonValue;
 import io.election.framework.admin.AdminRoutes;
 import java.security.Principal;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
@@ -17,6 +18,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 import org.springframework.lang.Nullable;
 import org.springframework.util.MimeType;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
 
 /**
  * Adds the overview, the actions and the dashboard below the endpoint. It answers with bytes, which
@@ -26,6 +29,8 @@ import org.springframework.util.MimeType;
 class ElectionWebEndpoint {
 
   private static final String ANY = "*/*";
+  private static final String PATH_VARIABLES =
+      "org.springframework.web.servlet.HandlerMapping.uriTemplateVariables";
 
   /** Checks the caller of a request that the application's own rules have admitted. */
   interface CallerCheck {
@@ -38,10 +43,12 @@ class ElectionWebEndpoint {
   private final ElectionAdmin admin;
   private final CallerCheck callers;
   private final AdminRoutes routes;
+  private final boolean isOnJersey;
 
   ElectionWebEndpoint(ElectionAdmin admin, CallerCheck callers, Access access, boolean isOnJersey) {
     this.admin = admin;
     this.callers = callers;
+    this.isOnJersey = isOnJersey;
     String hint = null;
     if (isOnJersey) {
       // It also takes the arguments from a query without a body, which any site's page can send.
@@ -53,7 +60,12 @@ class ElectionWebEndpoint {
   }
 
   @ReadOperation(produces = ANY)
-  public WebEndpointResponse<byte[]> read(@Selector String page, @Nullable String history) {
+  public WebEndpointResponse<?> read(@Selector String page, @Nullable String history) {
+    if (!isInPath(page)) {
+      return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+    } else if (page.equals("csrf")) {
+      return new WebEndpointResponse<>(CsrfTokens.ofCaller(), MimeType.valueOf("application/json"));
+    }
     if (page.equals("overview") && history != null) {
       return answer(
           callers
@@ -64,9 +76,12 @@ class ElectionWebEndpoint {
     return page.equals("overview") ? answer(routes("GET", page).overview()) : serve(page);
   }
 
+  /** Also matches the endpoint's path with a final slash. Jersey prefers it to {@link #read}. */
   @ReadOperation(produces = ANY)
-  public WebEndpointResponse<byte[]> file(@Selector String page, @Selector String file) {
-    return serve(page + "/" + file);
+  public WebEndpointResponse<?> file(
+      @Selector(match = Selector.Match.ALL_REMAINING) String[] file, @Nullable String history) {
+    String path = file.length == 0 ? "index.html" : String.join("/", file);
+    return isOnJersey ? read(path, history) : serve(path);
   }
 
   /** Actuator requires a JSON content type. Boot 3 knows only Spring's own {@code Nullable}. */
@@ -79,11 +94,23 @@ class ElectionWebEndpoint {
       @Nullable String run,
       SecurityContext caller) {
     String login = Optional.ofNullable(caller.getPrincipal()).map(Principal::getName).orElse(null);
-    return page.equals("actions")
+    return page.equals("actions") && isInPath(page)
         ? answer(
             routes("POST", page)
                 .act(JsonValue.object("action", action, "name", name, "to", to, "run", run), login))
         : new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+  }
+
+  /**
+   * Actuator lets the query or the body replace a selector, which would evade a login rule for one
+   * path. Only Spring MVC shows an operation the original.
+   */
+  private static boolean isInPath(String page) {
+    RequestAttributes request = RequestContextHolder.getRequestAttributes();
+    return request == null
+        || !(request.getAttribute(PATH_VARIABLES, RequestAttributes.SCOPE_REQUEST)
+            instanceof Map<?, ?> variables)
+        || page.equals(variables.get("page"));
   }
 
   private AdminRoutes routes(String method, String page) {

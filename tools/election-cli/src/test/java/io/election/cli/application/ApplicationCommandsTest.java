@@ -48,7 +48,7 @@ class ApplicationCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "/actuator", "/actuator/election/index.html"})
+  @ValueSource(strings = {"", "/actuator", "/actuator/election/", "/actuator/election/index.html"})
   void listsJobsAndEscapesTheirErrors(String path) {
     assertThat(Ran.election("jobs", "--url", replica.url() + path).out().lines())
         .map(line -> line.replaceAll(" {2,}", "|"))
@@ -159,6 +159,21 @@ class ApplicationCommandsTest {
     assertThat(run("status").err()).contains("log in with --user");
     shows("<html>");
     assertThat(run("jobs").err()).contains("exposure.include=election");
+  }
+
+  @Test
+  void actionCarriesTheCsrfTokenAndItsCookie() {
+    replica.answers(
+        "/actuator/election/csrf", 200, "{\"header\":\"X-CSRF-TOKEN\",\"token\":\"t-1\"}");
+    replica.header("Set-Cookie", () -> "JSESSIONID=s-1; Path=/; HttpOnly");
+    assertThat(run("jobs run Mail#send").exitCode()).isZero();
+    assertThat(replica.heard())
+        .filteredOn(request -> request.method().equals("POST"))
+        .map(request -> request.header("X-CSRF-TOKEN") + " " + request.header("Cookie"))
+        .containsExactly("t-1 JSESSIONID=s-1");
+
+    replica.answers(ACTIONS, 403, "{}");
+    assertThat(run("jobs run Mail#send").err()).hasLineCount(1).contains("role", "CSRF token");
   }
 
   private static String withNamedJobsOnly(String overview) {

@@ -166,6 +166,7 @@ class BackendReplicaTest {
       RestAssured.get("/election" + path).then().statusCode(404);
       management().get(path).then().statusCode(200);
     }
+    assertThat(management().get("/").asString()).contains("data-source=\"application\"");
     assertThat(
             RestAssured.given()
                 .auth()

@@ -75,6 +75,7 @@ public class ManagementRoutes {
     String base = ("/" + root + "/election/").replaceAll("/+", "/");
     if (ControlAccess.of(config) != ControlAccess.NONE) {
       Dashboard.install(router, base + "index.html", DashboardFile::ofApplication);
+      Dashboard.install(router, base, DashboardFile::ofApplication);
     }
     router
         .get(base + "overview")
