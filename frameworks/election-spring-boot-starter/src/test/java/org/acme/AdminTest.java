@@ -270,6 +270,7 @@ class AdminTest {
                 .map(Overview.Name::name)
                 .toList()
                 .equals(List.of("shop", "mail")));
+    assertThat(member.first("members").get("address").text()).isEqualTo("127.0.0.1:" + port);
     assertThat(member.first("partitions").get("owners").elements()).hasSize(2);
     assertThatThrownBy(() -> member.admin().pause(JOB)).hasMessageContaining("without a record");
     assertThatThrownBy(() -> member.admin().transfer("shop", "2"))

@@ -1,5 +1,6 @@
 package io.election.api.admin;
 
+import io.election.api.ElectionStatus;
 import io.election.api.lease.JobHistory;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,11 @@ public interface ElectionAdmin {
 
   /** Reads the present state. A server that fails is listed in {@link Overview#problems}. */
   Overview overview();
+
+  /** Returns the members as this replica sees them. The list is empty unless it is one of them. */
+  default List<ElectionStatus.MemberStatus> members() {
+    return List.of();
+  }
 
   /** See {@link io.election.api.ElectionMonitor#isInUse}. */
   default boolean usesDefaultElection() {

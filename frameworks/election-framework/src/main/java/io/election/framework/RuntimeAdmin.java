@@ -7,6 +7,7 @@ import static io.election.api.lease.JobHistoryEvent.Kind.RESUMED;
 import static io.election.api.lease.JobHistoryEvent.Kind.RUN_REQUESTED;
 
 import io.election.api.Election;
+import io.election.api.ElectionStatus;
 import io.election.api.Leader;
 import io.election.api.Partitions;
 import io.election.api.admin.AdminException;
@@ -97,6 +98,12 @@ final class RuntimeAdmin implements ElectionAdmin {
   @Override
   public boolean usesDefaultElection() {
     return require(running.get()).used().hasDefault();
+  }
+
+  @Override
+  public List<ElectionStatus.MemberStatus> members() {
+    LeaderAdmin.OwnNode node = require(running.get()).participant().leaders().node();
+    return node == null ? List.of() : node.monitor().status().members();
   }
 
   private static List<Overview.Name> elections(Running present, List<String> problems) {

@@ -90,7 +90,12 @@ public final class AdminRoutes {
         Answer answer =
             Answer.of(
                 OverviewJson.of(
-                    overview, admin.usesDefaultElection(), summaries, changeHint, Instant.now()));
+                    overview,
+                    admin.usesDefaultElection(),
+                    admin.members(),
+                    summaries,
+                    changeHint,
+                    Instant.now()));
         cached = new Cached(answer, System.nanoTime(), done);
       }
       return cached.answer();

@@ -1,5 +1,6 @@
 package io.election.framework.admin;
 
+import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Leader;
 import io.election.api.Version;
 import io.election.api.admin.Overview;
@@ -22,6 +23,7 @@ final class OverviewJson {
   static JsonValue of(
       Overview overview,
       boolean usesDefault,
+      List<MemberStatus> members,
       JobSummaries summaries,
       @Nullable String changeHint,
       Instant now) {
@@ -52,6 +54,8 @@ final class OverviewJson {
         overview.problems(),
         "elections",
         elections,
+        "members",
+        members.stream().map(OverviewJson::member).toList(),
         "partitions",
         overview.partitions().stream().map(OverviewJson::group).toList(),
         "historyNote",
@@ -78,6 +82,14 @@ final class OverviewJson {
         election.mayRelease(),
         "inUse",
         isInUse);
+  }
+
+  private static JsonValue member(MemberStatus member) {
+    return JsonValue.object(
+        "id", member.id(),
+        "address", member.address(),
+        "self", member.self(),
+        "reachable", member.reachable());
   }
 
   /** A token is text, since JavaScript would round it. */
