@@ -48,7 +48,7 @@ class DashboardIT {
     for (int id = 1; id <= ports.size(); id++) {
       nodes.put(id, NodeJar.run(directory, NodeJar.node(id, ports, TIMINGS)));
     }
-    browser = Chromium.start(profile);
+    browser = InstalledBrowser.start(profile);
     page = new DashboardPage(browser);
     page.size(1280, 1310, 1);
   }

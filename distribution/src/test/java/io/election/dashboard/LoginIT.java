@@ -52,7 +52,7 @@ class LoginIT {
 
   @BeforeAll
   static void startBrowser() {
-    browser = Chromium.start(profile);
+    browser = InstalledBrowser.start(profile);
   }
 
   @AfterAll

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 
 /** The dashboard shows and controls a scripted replica of an application. */
 class ScriptedApplicationIT extends ScriptedDashboard {
@@ -37,15 +38,22 @@ class ScriptedApplicationIT extends ScriptedDashboard {
          "result":{"outcome":"SUCCEEDED","durationMs":31000}}]}
       """;
 
+  private static final String JSON = "application/json";
+
+  private volatile String served = OVERVIEW;
+  private volatile Answer history = new Answer(200, JSON, ScriptedJobs.HISTORY);
+
   @AutoClose
   private final ScriptedNode replica =
       new ScriptedNode()
-          .otherwise(ScriptedApplicationIT::file)
+          .otherwise(this::answer)
           .answers("/actions", 200, "{\"detail\":\"stored\"}");
 
-  private static Answer file(HeardRequest request) {
-    String path = request.target();
-    if (path.equals("/frame")) {
+  private Answer answer(HeardRequest request) {
+    String path = request.target().split("\\?", 2)[0];
+    if (path.equals("/overview")) {
+      return request.target().contains("?history=") ? history : new Answer(200, JSON, served);
+    } else if (path.equals("/frame")) {
       return new Answer(200, "text/html", "<iframe src=index.html width=1200 height=800></iframe>");
     }
     try (InputStream file =
@@ -64,7 +72,7 @@ class ScriptedApplicationIT extends ScriptedDashboard {
   }
 
   private void show(String overview) {
-    replica.answers("/overview", 200, overview);
+    served = overview;
     page.open(replica.url() + "/index.html");
     awaitText(this::jobs, "Stock#count");
   }
@@ -80,21 +88,19 @@ class ScriptedApplicationIT extends ScriptedDashboard {
   @Test
   void sendsOnlyConfirmedActionsAndFollowsChanges() {
     show(OVERVIEW);
-    assertThat(page.headline()).isEqualTo("web-1 leads");
+    assertThat(page.headline()).isEqualTo("1 job failed");
+    assertThat(page.summary()).startsWith("web-1 leads");
     press("Pause: Billing#send");
     page.answer("no");
     press("Abandon: Stock#count");
     page.answer("yes");
-    awaitText(this::jobs, "stored");
+    awaitText(this::jobs, "Stored.");
     replica.answers("/actions", 409, "{\"detail\":\"not now\"}");
     press("Move here: orders");
     page.answer("yes");
     awaitText(page::elections, "Not now.");
 
-    replica.answers(
-        "/overview",
-        200,
-        OVERVIEW.replace("web-1", "web-2").replace("\"paused\":false", "\"paused\":true"));
+    served = OVERVIEW.replace("web-1", "web-2").replace("\"paused\":false", "\"paused\":true");
     awaitText(page::history, "orders moved from web-1 to web-2.");
     assertThat(page.history()).contains("Billing#send was paused.");
     replica.close();
@@ -112,21 +118,21 @@ class ScriptedApplicationIT extends ScriptedDashboard {
   @Test
   void headlineJudgesTheNamesIfTheDefaultElectionIsUnused() {
     String overview =
-        OVERVIEW.replace(
-            "[{\"name\":\"orders\",",
-            "[{\"name\":\"orders\",\"state\":\"FREE\",\"inUse\":false},{\"name\":\"reports\",");
+        OVERVIEW
+            .replace("FAILED", "SUCCEEDED")
+            .replace(
+                "[{\"name\":\"orders\",",
+                "[{\"name\":\"orders\",\"state\":\"FREE\",\"inUse\":false},{\"name\":\"reports\",");
     show(overview);
     assertThat(page.headline()).isEqualTo("web-1 leads reports");
     assertThat(page.elections()).doesNotContain("orders");
 
-    replica.answers(
-        "/overview", 200, overview.replaceFirst("\"HELD\",\"holder\":\\{.*}", "\"FREE\""));
+    served = overview.replaceFirst("\"HELD\",\"holder\":\\{.*}", "\"FREE\"");
     awaitText(page::headline, "Nobody leads reports");
   }
 
   @Test
   void changesNothingFromInsideAFrame() {
-    replica.answers("/overview", 200, OVERVIEW);
     browser.get(replica.url() + "/frame");
     browser.switchTo().frame(0);
     awaitText(this::jobs, "Stock#count");
@@ -135,7 +141,7 @@ class ScriptedApplicationIT extends ScriptedDashboard {
     page.await(
         "an answer",
         this::jobs,
-        text -> text.contains("inside a frame") || text.contains("stored"));
+        text -> text.contains("inside a frame") || text.contains("Stored."));
 
     assertThat(replica.orders()).isEmpty();
   }
@@ -161,19 +167,153 @@ class ScriptedApplicationIT extends ScriptedDashboard {
     assertThat(page.overflowing(390)).isEmpty();
     assertThat(Axe.violations(page)).isEmpty();
 
-    replica.answers(
-        "/overview", 200, overview.replace("\"mayChange\":true", "\"mayChange\":false"));
+    served = overview.replace("\"mayChange\":true", "\"mayChange\":false");
     awaitText(() -> page.text("main"), "Set the key.");
     assertThat(page.text("main")).doesNotContain("Run now", "Release");
   }
 
   @Test
+  void troubleComesFirstAndTheAddressKeepsTheFilter() {
+    page.size(390, 844, 1);
+    show(ScriptedJobs.overview(302).replace("region77\",", "region77\",\"overdue\":true,"));
+    assertThat(page.headline())
+        .isEqualTo("1 job failed, 1 missed a run, 1 is overdue, 1 is paused");
+    assertThat(jobs())
+        .containsSubsequence(
+            "Billing",
+            "Prices",
+            "region77",
+            "Newsletter",
+            "Stock",
+            "Recovered",
+            "region1",
+            "50 of 307");
+    assertThat(page.isOnFirstScreen("#jobs .cause")).isTrue();
+
+    browser.findElement(By.cssSelector("#jobs input")).sendKeys("ARCHIVE #region7");
+    assertThat(page.count(".job")).isEqualTo(11);
+    browser.findElement(By.xpath("//button[.='Overdue 1']")).sendKeys(Keys.ENTER);
+    browser.navigate().refresh();
+    awaitText(this::jobs, "All 11");
+    assertThat(page.count(".job")).isOne();
+    assertThat(page.text(".job")).contains("region77");
+  }
+
+  @Test
+  void answerAppearsInARowThatKeepsItsPlace() {
+    String overview = ScriptedJobs.overview(302);
+    String row = ".job:has([aria-label='History: Archive#region60'])";
+    page.takeTime();
+    show(overview);
+    browser.findElement(By.cssSelector("#jobs [data-part=more]")).sendKeys(Keys.ENTER);
+    assertThat(page.focused()).isEqualTo("History: Archive#region47");
+    page.run("document.querySelector(arguments[0]).scrollIntoView({ block: 'center' })", row);
+    String place =
+        "return Math.round(document.querySelector(arguments[0]).getBoundingClientRect().top)";
+    Object before = page.run(place, row);
+
+    press("Pause: Archive#region60");
+    served = overview.replace("region60\",", "region60\",\"paused\":true,");
+    page.answer("yes");
+    awaitText(() -> page.text(row + " + .notes"), "Stored.");
+    awaitText(page::headline, "2 are paused");
+
+    assertThat(page.run(place, row)).isEqualTo(before);
+    assertThat(page.focused()).isEqualTo("Resume: Archive#region60");
+  }
+
+  @Test
+  void eachActionCarriesAFreshCsrfToken() {
+    show(ScriptedJobs.overview(1));
+    assertThat(jobs()).contains("Not declared on this replica. Its record is the row");
+    replica.answers("/csrf", 200, "{\"header\":\"X-Token\",\"token\":\"first\"}");
+    press("Forget: Legacy#export");
+    page.answer("yes");
+    awaitText(this::jobs, "Stored.");
+    replica.answers("/csrf", 200, "{\"header\":\"X-Token\",\"token\":\"second\"}");
+    replica.answers("/actions", 403, "");
+    press("Resume: Newsletter#mail");
+    awaitText(this::jobs, "security rules refuse the action");
+
+    assertThat(replica.heard())
+        .filteredOn(request -> request.method().equals("POST"))
+        .map(request -> request.header("X-Token"))
+        .containsExactly("first", "second");
+  }
+
+  @Test
+  void chartOpensAHistoryThatStaysText() {
+    String markup = "<img src=x>\\u202e\\u001b" + "x".repeat(80);
+    history =
+        new Answer(
+            200, JSON, ScriptedJobs.HISTORY.replace("admin", markup).replace("refused", markup));
+    page.size(390, 844, 1);
+    show(ScriptedJobs.overview(1));
+    assertThat(page.attribute(".chart", "aria-description"))
+        .isEqualTo("18 succeeded, 1 missed, 1 failed");
+    assertThat(
+            page.run(
+                """
+                return new Set(['succeeded', 'failed', 'abandoned', 'missed']
+                  .map((outcome) => getComputedStyle(document.querySelector(`.chart .${outcome}`), '::before'))
+                  .map(({ clipPath, borderRadius }) => clipPath + borderRadius)).size;
+                """))
+        .as("shapes of the four outcomes")
+        .isEqualTo(4L);
+
+    browser.findElement(By.cssSelector(".chart")).sendKeys(Keys.ENTER);
+    awaitText(this::jobHistory, "Missed 2 times");
+    assertThat(jobHistory())
+        .contains(
+            "Root cause: java.net.ConnectException: Connection " + markup, "Paused by \"" + markup);
+    assertThat(page.count("dialog img")).isZero();
+    assertThat(page.overflowing(390)).isEmpty();
+    assertThat(Axe.violations(page)).isEmpty();
+
+    history = new Answer(503, JSON, "{\"detail\":\"the store is down\"}");
+    browser.navigate().refresh();
+    awaitText(this::jobHistory, "The history cannot be read now: the store is down.");
+    assertThat(replica.heard())
+        .map(HeardRequest::target)
+        .contains("/overview?history=orders%2Forg.acme.Billing%23send");
+  }
+
+  @Test
+  void membersAreListedAndAFailingStoreIsNotGreen() {
+    show(
+        OVERVIEW
+            .replace("FAILED", "SUCCEEDED")
+            .replace("web-1", "1")
+            .replace(
+                "\"problems\":[]",
+                """
+                "problems":["the job store fails"],
+                "members":[{"id":1,"address":"a:7101","self":true,"reachable":true},
+                           {"id":2,"address":"b:7101","self":false,"reachable":false}]
+                """));
+
+    assertThat(page.headline()).isEqualTo("The overview is incomplete");
+    assertThat(page.text("#embedded"))
+        .containsSubsequence("Node 1 (this replica)", "Leads", "Node 2", "No answer", "b:7101");
+  }
+
+  private String jobHistory() {
+    return page.text("#job-history[open]");
+  }
+
+  @Test
   @Tag(PICTURES)
-  void pictureOfJobs() {
-    page.size(1280, 640, 1);
-    show(OVERVIEW.replace("\"name\":\"web-1\"", "\"name\":\"web-3\""));
-    replica.answers("/overview", 200, OVERVIEW);
-    awaitText(page::history, "moved");
+  void picturesOfJobs() {
+    page.size(390, 844, 2);
+    page.prefer(true, true);
+    show(ScriptedJobs.overview(1));
+    page.screenshot("dashboard-jobs-phone");
+    page.prefer(false, true);
+    page.size(1280, 726, 1);
     page.screenshot("dashboard-jobs");
+    page.size(1280, 480, 1);
+    press("History: Billing#send");
+    awaitText(this::jobHistory, "Root cause");
+    page.screenshot("dashboard-job-history");
   }
 }

@@ -35,7 +35,7 @@ abstract class ScriptedDashboard {
 
   @BeforeAll
   static void startBrowser() {
-    browser = Chromium.start(profile);
+    browser = InstalledBrowser.start(profile);
   }
 
   @AfterAll

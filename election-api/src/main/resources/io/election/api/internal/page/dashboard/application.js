@@ -1,11 +1,13 @@
 // Shows an application through the replica that served this page.
 import { Actions } from './actions.js';
 import { ElectionsTable, time } from './elections-table.js';
-import { find } from './elements.js';
+import { element, find } from './elements.js';
 import { HistoryList } from './history-list.js';
 import { getJson } from './http.js';
 import { JobChanges } from './job-changes.js';
-import { JobsTable, labelled } from './jobs.js';
+import { HistoryDialog } from './job-history.js';
+import { ranked, troubleOf } from './job-trouble.js';
+import { JobsTable } from './jobs.js';
 import { LoginForm } from './login-form.js';
 import { login } from './login.js';
 import { Moves } from './moves.js';
@@ -27,7 +29,8 @@ let timer;
 
 const search = /** @type {HTMLInputElement} */ (find('#elections input'));
 const actions = new Actions(() => failure !== null, ask);
-const jobs = new JobsTable(find('#jobs tbody'), (action, job) => actions.onJob(action, job));
+const jobHistory = new HistoryDialog();
+const jobs = new JobsTable({ onAct: (action, job, outcome) => actions.onJob(action, job, outcome), onHistory: (job) => jobHistory.open(job) });
 const names = new ElectionsTable(find('#elections tbody'), (row) => actions.release(row), (row) => actions.transfer(row, overview.replica));
 const grids = new PartitionGrids();
 const history = new HistoryList(find('#history'), find('#history-source'), { all: [] }, async () => []);
@@ -50,6 +53,9 @@ async function ask() {
     history.add([...moves.note(answer.elections, answer.groups), ...jobChanges.note(answer.jobs)]);
   }
   draw();
+  if (overview !== null) {
+    jobHistory.refresh(overview.jobs);
+  }
 }
 
 function prepared(answer) {
@@ -58,7 +64,7 @@ function prepared(answer) {
     const slots = [...new Set(owners)].filter(Boolean).sort(naturally).map((owner, slot) => [owner, slot]);
     return { name, workers, slots, owners };
   });
-  return { ...answer, groups, jobs: labelled(answer.jobs) };
+  return { members: [], ...answer, groups, jobs: ranked(answer.jobs, Date.parse(answer.now)) };
 }
 
 function draw() {
@@ -72,23 +78,47 @@ function draw() {
   if (overview === null) {
     return;
   }
-  const { application, replica, engine, engineDescription, mayChange, changeHint, partitions } = overview;
+  const { application, engine, engineDescription, mayChange, changeHint, historyNote, partitions } = overview;
   write(find('#cluster'), `application ${shown(application)}`);
-  write(find('#summary'), `You see replica ${shown(replica)} · engine ${engine}`);
+  write(find('#summary'), summary(text));
   write(find('#about'), `Engine ${engine}: ${engineDescription}.`);
   write(find('#read-only'), mayChange ? '' : sentence(changeHint));
   document.body.dataset.readOnly = String(!mayChange);
   find('#jobs').hidden = overview.jobs.length === 0;
   find('#jobs').dataset.stale = String(isStale);
+  write(find('#jobs [data-part=note]'), historyNote ? sentence(historyNote) : '');
   jobs.show(overview.jobs, Date.parse(overview.now), isStale);
   grids.show(overview.groups, isStale, partitions.flatMap(({ name, problem }) => (problem ? `${shown(name)}: ${problem}.` : [])).join(' '));
   drawNames(isStale);
+  drawMembers();
 }
 
 function headline() {
   if (failure !== null) {
     return ['bad', login.missing ?? `${overview === null ? 'The replica' : shown(overview.replica)} does not answer`];
   }
+  const leaders = leadership();
+  const concerns = [leaders, troubleOf(overview.jobs)].flatMap((part) => (part && part[0] !== 'good' ? [part] : []));
+  if (concerns.length === 0) {
+    return overview.problems.length > 0 ? ['bad', 'The overview is incomplete'] : leaders;
+  }
+  return [concerns.some(([tone]) => tone === 'bad') ? 'bad' : 'wait', concerns.map(([, text]) => text).join(' · ')];
+}
+
+/** @param {string} said by the headline */
+function summary(said) {
+  const { replica, engine, members, jobs: all } = overview;
+  const [, leaders] = leadership();
+  const recovered = all.filter(({ hasRecovered }) => hasRecovered).length;
+  const facts = [
+    !said.includes(leaders) && leaders,
+    recovered > 0 && `${recovered} ${verb(recovered, 'job', 'jobs')} recovered from a recent failure`,
+    members.length > 0 && `${members.filter(({ reachable }) => reachable).length} of ${members.length} members answer`,
+  ];
+  return [...(failure === null ? facts.filter(Boolean) : []), `You see replica ${shown(replica)}`, `engine ${engine}`].join(' · ');
+}
+
+function leadership() {
   const { holder, state, inUse } = overview.elections[0] ?? {};
   if (inUse === false) {
     return headlineOfNames(overview.elections.slice(1));
@@ -125,6 +155,22 @@ function drawNames(isStale) {
   search.hidden = elections.length <= MOST_NAMES && search.value === '';
   const part = rows.length < elections.length ? `${rows.length} of ` : '';
   write(find('#elections [data-part=count]'), `${part}${elections.length} ${verb(elections.length, 'name', 'names')}`);
+}
+
+function drawMembers() {
+  const rows = overview.members.map(({ id, address, self, reachable }) => {
+    const role = overview.elections[0]?.holder?.name === String(id) ? 'Leads' : 'Answers';
+    const state = element('td', 'state', reachable ? role : 'No answer');
+    state.dataset.tone = reachable ? 'good' : 'bad';
+    const row = element('tr', '');
+    row.append(element('th', '', `Node ${id}${self ? ' (this replica)' : ''}`), state, element('td', '', address));
+    return row;
+  });
+  find('#embedded').hidden = rows.length === 0;
+  const body = find('#embedded tbody');
+  if (body.textContent !== rows.map(({ textContent }) => textContent).join('')) {
+    body.replaceChildren(...rows);
+  }
 }
 
 write(find('#headline'), 'Asking the replica…');

@@ -40,14 +40,14 @@ export async function sendJson(method, url, body, timeoutMs) {
 
 /** An error in the node's words. */
 function refusal({ status }, { detail, title, reason, leaderId }) {
-  return Object.assign(new Error(detail ?? title ?? `the ${SERVER} answered ${status}`), { status, reason, leaderId, isRefusal: status < 500 });
+  return Object.assign(new Error(detail ?? title ?? `the ${SERVER} answered ${status}`), { status, reason, leaderId, hasWords: Boolean(detail), isRefusal: status < 500 });
 }
 
 async function send(method, url, body, timeoutMs) {
   try {
     return await request(url, {
       method,
-      headers: { 'Content-Type': 'application/json' },
+      headers: { 'Content-Type': 'application/json', ...(IS_APPLICATION ? await csrfHeader(timeoutMs) : {}) },
       body: JSON.stringify(body),
       signal: AbortSignal.timeout(timeoutMs),
     });
@@ -58,6 +58,13 @@ async function send(method, url, body, timeoutMs) {
         : `the ${SERVER} did not answer this page`,
     );
   }
+}
+
+/** Spring Security replaces the token at each login, so it is never kept. Other applications offer none. */
+async function csrfHeader(timeoutMs) {
+  const response = await request('csrf', { redirect: 'manual', signal: AbortSignal.timeout(timeoutMs) });
+  const { header, token } = await response.json().catch(() => ({}));
+  return header && token ? { [header]: token } : {};
 }
 
 /** Asks, and has a person log in where that is needed, but does not wait for it. */

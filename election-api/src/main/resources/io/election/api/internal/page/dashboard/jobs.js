@@ -1,127 +1,70 @@
-import { time } from './elections-table.js';
-import { element, writeBreakable } from './elements.js';
-import { duration, shown, write } from './words.js';
+import { find } from './elements.js';
+import { JobFilter } from './job-filter.js';
+import { JobRow } from './job-row.js';
+import { write } from './words.js';
 
-const LABELS = { pause: 'Pause', resume: 'Resume', run: 'Run now', abandon: 'Abandon' };
+const ROWS_AT_ONCE = 50;
+const STILL_MS = 3_000;
 
-/** Gives each job a label: its id without election and package, if no other job has the same. */
-export function labelled(jobs) {
-  const names = jobs.map(({ id }) => id.replace(/^[^#]*[/.](?=[^/.]*#)/, ''));
-  return jobs.map((job, index) => {
-    const name = names[index];
-    return { ...job, label: shown(names.indexOf(name) === names.lastIndexOf(name) ? name : job.id) };
-  });
-}
-
-/** The table of jobs. Its rows and buttons outlast an update, so that they keep the focus. */
+/** The table of jobs. Rows keep their places while a person works in the table or reads the answer to an action. */
 export class JobsTable {
-  #body;
-  #onAct;
-  /** @type {Map<string, Row>} */
+  #body = find('#jobs tbody');
+  #more = find('#jobs [data-part=more]');
+  #filter = new JobFilter(() => this.#showFirst(ROWS_AT_ONCE));
+  #handlers;
+  /** @type {Map<string, JobRow>} in the order of the table */
   #rows = new Map();
+  #limit = ROWS_AT_ONCE;
+  #stillUntil = 0;
+  #latest = { jobs: /** @type {any[]} */ ([]), now: 0, isStale: false };
 
-  /**
-   * @param {HTMLElement} body
-   * @param {(action: string, job: any) => void} onAct
-   */
-  constructor(body, onAct) {
-    this.#body = body;
-    this.#onAct = onAct;
+  /** @param {import('./job-row.js').Handlers} handlers */
+  constructor(handlers) {
+    this.#handlers = handlers;
+    for (const type of ['pointermove', 'pointerdown', 'keydown']) {
+      this.#body.addEventListener(type, () => (this.#stillUntil = performance.now() + STILL_MS));
+    }
+    this.#more.addEventListener('click', () => {
+      const before = this.#rows.size;
+      this.#showFirst(this.#limit + ROWS_AT_ONCE);
+      [...this.#rows.values()][before]?.main.querySelector('button')?.focus();
+    });
   }
 
   /**
-   * @param {any[]} jobs
+   * @param {any[]} jobs the most urgent first
    * @param {number} now by the replica's clock
    * @param {boolean} isStale
    */
   show(jobs, now, isStale) {
-    if (JSON.stringify(jobs.map(({ id }) => id)) !== JSON.stringify([...this.#rows.keys()])) {
-      this.#rows = new Map(jobs.map(({ id }) => [id, new Row(this.#onAct)]));
+    this.#latest = { jobs, now, isStale };
+    const isBusy = document.querySelector('dialog[open], #jobs .outcome:not(:empty)') !== null;
+    this.#draw(this.#rows.size > 0 && (isBusy || performance.now() < this.#stillUntil));
+  }
+
+  #showFirst(limit) {
+    this.#limit = limit;
+    this.#draw(false);
+  }
+
+  #draw(keepsOrder) {
+    const { jobs, now, isStale } = this.#latest;
+    const found = this.#filter.apply(jobs);
+    const byId = new Map(jobs.map((job) => [job.id, job]));
+    const ids = keepsOrder ? [...this.#rows.keys()].filter((id) => byId.has(id)) : found.slice(0, this.#limit).map(({ id }) => id);
+    this.#arrange(ids);
+    this.#rows.forEach((row, id) => row.show(byId.get(id), now, isStale));
+    this.#more.hidden = found.length <= this.#limit;
+    const part = this.#more.hidden ? '' : `${ids.length} of ${found.length} jobs`;
+    write(find('#jobs [data-part=count]'), ids.length === 0 ? 'No job matches the filter.' : part);
+  }
+
+  #arrange(ids) {
+    if (JSON.stringify(ids) !== JSON.stringify([...this.#rows.keys()])) {
+      const focused = /** @type {HTMLElement | null} */ (document.activeElement);
+      this.#rows = new Map(ids.map((id) => [id, this.#rows.get(id) ?? new JobRow(this.#handlers)]));
       this.#body.replaceChildren(...[...this.#rows.values()].flatMap(({ main, notes }) => [main, notes]));
+      focused?.focus({ preventScroll: true });
     }
-    jobs.forEach((job) => this.#rows.get(job.id)?.show(job, now, isStale));
   }
-}
-
-class Row {
-  main = element('tr', 'job');
-  notes = element('tr', 'notes');
-  #note = this.notes.appendChild(document.createElement('td'));
-  #cells = [element('th', ''), ...['State', 'Last run', 'Last result', 'Next run'].map(titledCell)];
-  #buttons = Array.from({ length: 3 }, () => element('button', ''));
-  #job;
-
-  constructor(onAct) {
-    this.#note.colSpan = this.#cells.length + 1;
-    this.#cells[0].setAttribute('scope', 'row');
-    this.#cells.forEach((cell) => cell.append(element('div', ''), element('div', 'muted')));
-    this.#buttons.forEach((button) => button.addEventListener('click', () => onAct(button.dataset.action, this.#job)));
-    const actions = element('td', 'actions');
-    actions.append(...this.#buttons);
-    this.main.append(...this.#cells, actions);
-  }
-
-  show(job, now, isStale) {
-    this.#job = job;
-    const { id, label, schedule, recorded, paused, mayRun, lastRun, running, result, nextDue, problem } = job;
-    const [[tone, state], ...further] = states(job);
-    const relative = (instant) => {
-      const ms = Date.parse(instant) - now;
-      const span = Math.abs(ms) < 10_000 ? `${Math.ceil(Math.abs(ms) / 1000)} s` : duration(Math.abs(ms));
-      return ms > 0 ? `in ${span}` : `${span} ago`;
-    };
-    this.#fill(0, 'plain', label, schedule);
-    this.#cells[0].title = shown(id);
-    this.#fill(1, tone, state, further.map(([, text]) => text).join(', '));
-    this.#fill(2, 'plain', lastRun && time(new Date(lastRun.started)), lastRun && `on ${shown(lastRun.replica)}`);
-    this.#fill(3, ...outcome(job));
-    this.#fill(4, 'plain', nextDue && time(new Date(nextDue)), nextDue && !isStale ? relative(nextDue) : '');
-    const note = [problem && `This job ${problem}.`, result?.error && `Last error: ${result.error}`].filter(Boolean).join(' ');
-    write(this.#note, note);
-    this.notes.hidden = note === '';
-    [[paused ? 'resume' : 'pause', recorded], ['run', mayRun], ['abandon', running !== null]].forEach(([action, isPossible], index) => {
-      const button = this.#buttons[index];
-      button.dataset.action = action;
-      write(button, LABELS[action]);
-      button.ariaLabel = `${LABELS[action]}: ${label}`;
-      button.ariaDisabled = String(isStale || !isPossible);
-    });
-  }
-
-  #fill(index, tone, text, detail) {
-    const cell = this.#cells[index];
-    cell.dataset.tone = tone;
-    cell.querySelectorAll('div').forEach((line, number) => writeBreakable(line, number === 0 ? (text ?? '–') : (detail ?? '')));
-  }
-}
-
-/** On a phone, each cell shows its own title. */
-function titledCell(title) {
-  const cell = element('td', '');
-  cell.dataset.title = title;
-  return cell;
-}
-
-/** The tone and name of each state that applies, the most important first. */
-function states({ recorded, paused, overdue, running, runRequested }) {
-  const all = [
-    running?.alive === false && ['bad', 'Run lost'],
-    overdue && ['bad', 'Overdue'],
-    paused && ['wait', 'Paused'],
-    running !== null && running.alive !== false && ['good', 'Running'],
-    runRequested && ['wait', 'Run requested'],
-  ].filter(Boolean);
-  return all.length > 0 ? all : [['plain', recorded ? 'Idle' : 'No record']];
-}
-
-/** @returns {[string, string | null, string]} */
-function outcome({ result, lastSuccess }) {
-  if (result === null) {
-    return ['plain', null, ''];
-  }
-  if (result.outcome === 'SUCCEEDED') {
-    return ['good', 'Succeeded', `in ${duration(result.durationMs)}`];
-  }
-  const success = lastSuccess === null ? 'no success yet' : `last success ${time(new Date(lastSuccess))}`;
-  return ['bad', result.outcome === 'FAILED' ? `Failed after ${duration(result.durationMs)}` : 'Abandoned', success];
 }

@@ -1,0 +1,41 @@
+import { fromAddress, toAddress } from './address.js';
+import { element, find } from './elements.js';
+import { TROUBLES, countOf } from './job-trouble.js';
+import { write } from './words.js';
+
+/** Selects jobs by words and by one kind of trouble. */
+export class JobFilter {
+  #input = /** @type {HTMLInputElement} */ (find('#jobs input'));
+  #chosen = TROUBLES.find(({ key }) => key === fromAddress('state'));
+  #choices = [undefined, ...TROUBLES].map((trouble) => ({ trouble, button: element('button', '') }));
+
+  /** @param {() => void} onChange */
+  constructor(onChange) {
+    this.#input.value = fromAddress('filter');
+    this.#input.addEventListener('input', () => {
+      onChange();
+      toAddress('filter', this.#input.value);
+    });
+    for (const { trouble, button } of this.#choices) {
+      find('#jobs .choices').append(button);
+      button.addEventListener('click', () => {
+        this.#chosen = trouble;
+        onChange();
+        toAddress('state', trouble?.key ?? '');
+      });
+    }
+  }
+
+  /** Returns the selected jobs, and shows how many each button would select. */
+  apply(jobs) {
+    const words = this.#input.value.toLowerCase().split(/\s+/);
+    const found = jobs.filter(({ id, result }) => words.every((word) => `${id} ${result?.error ?? ''}`.toLowerCase().includes(word)));
+    for (const { trouble, button } of this.#choices) {
+      const count = trouble ? countOf(found, trouble) : found.length;
+      write(button, `${trouble?.name ?? 'All'} ${count}`);
+      button.dataset.tone = trouble && count > 0 ? trouble.tone : 'plain';
+      button.ariaPressed = String(trouble === this.#chosen);
+    }
+    return found.filter(({ troubles }) => this.#chosen === undefined || troubles.includes(this.#chosen));
+  }
+}
