@@ -1,0 +1,172 @@
+package io.election.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.json.JsonValue;
+import io.election.client.NodeAccess;
+import io.election.client.NodeClient;
+import io.election.engines.ShopReplicas.Stack;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.servers.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.openqa.selenium.Keys;
+
+/** An operator uses the page of real applications. Pictures and logs are in {@code target/page}. */
+@Tag("long")
+class JobsPageIT {
+
+  private static final String ROW = "#jobs .job";
+  private static final String NOTES = "#jobs .notes";
+  private static final String HISTORY = "#job-history[open]";
+  private static final String CAUSE = "Root cause: java.net.ConnectException: <img src=x> refused";
+  private static final String PAUSE = "Paused by \"<i>ada\\u202e\"";
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @EnumSource(names = {"BOOT_3", "QUARKUS"})
+  void failureMissAndPauseOutliveBothReplicas(Stack stack) throws IOException {
+    try (ShopReplicas shop = new ShopReplicas(stack);
+        JobsPage page = new JobsPage(directory)) {
+      shop.start("web-1", 300);
+      page.open(shop.start("web-2", 300));
+      page.await("#jobs", "All 304");
+
+      Files.createFile(shop.outage());
+      page.await("#headline", "1 job failed");
+      page.await(ROW, "shop/upload", "Failed");
+      page.await(NOTES, CAUSE);
+      page.assertShows(NOTES, stack + "-failed");
+      Files.delete(shop.outage());
+      page.await("#summary", "1 job recovered");
+      pauseMail(page);
+      page.assertShows(NOTES, stack + "-paused");
+
+      page.leave();
+      shop.stopAll();
+      Instant missed = Instant.now().plusSeconds(10);
+      Awaiting.await("firings pass without a replica", () -> Instant.now().isAfter(missed));
+      shop.start("web-3", 300, "cron.legacy=" + shop.off());
+      page.open(shop.start("web-4", 300, "cron.legacy=" + shop.off()));
+
+      page.await("#headline", "missed a run", "1 is paused");
+      page.assertShows(ROW, stack + "-replaced");
+      assertHistory(page, stack, "upload", "Succeeded", "on web-3", "Failed", "on web-1", CAUSE);
+      assertHistory(page, stack, "sync", "Missed", "noticed by web-3");
+      assertHistory(page, stack, "mail", PAUSE);
+
+      page.filter("legacy");
+      page.await(NOTES, "Not declared on this replica", "election_job");
+      page.press("Forget");
+      page.confirm();
+      page.await(ROW, "Forgotten");
+      page.assertShows(NOTES, stack + "-forgotten");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "JERSEY")
+  void pageAndClientOfTheCommandPassTheLogin(Stack stack) throws IOException {
+    try (ShopReplicas shop = new ShopReplicas(stack);
+        JobsPage page = new JobsPage(directory)) {
+      String url = shop.start("web-1", 0);
+      page.open(url);
+      pauseMail(page);
+
+      new NodeClient(
+              URI.create(url.replaceFirst("/election/.*", "")),
+              NodeAccess.ANONYMOUS.withPassword(ShopReplicas.USER, ShopReplicas.PASSWORD),
+              Awaiting.LIMIT)
+          .act(
+              JsonValue.object(
+                  "action", "resume", "name", "shop/<b>mail" + Character.toString(0x202E)));
+
+      assertHistory(page, stack, "mail", PAUSE, "Resumed by");
+    }
+  }
+
+  @Test
+  void embeddedMemberIsShown() throws IOException {
+    try (ShopReplicas shop = new ShopReplicas(Stack.BOOT_3);
+        JobsPage page = new JobsPage(directory.resolve("browser"))) {
+      String address = "127.0.0.1:" + Ports.free();
+      Files.createFile(shop.outage());
+      page.open(
+          shop.start(
+              "member",
+              0,
+              "election.engine=raft",
+              "node.id=1",
+              "election.members.1=" + address,
+              "election.data-dir=" + directory.resolve("data")));
+
+      page.await("#embedded", "Node 1 (this replica)", "Leads", address);
+      page.await("#headline", "1 job failed");
+      page.assertShows(ROW, "member");
+      page.press("History: shop/upload");
+      page.await(HISTORY, "this replica", CAUSE);
+    }
+  }
+
+  @Test
+  void jerseyShowsThePageWithoutActions() throws IOException {
+    try (ShopReplicas shop = new ShopReplicas(Stack.JERSEY);
+        JobsPage page = new JobsPage(directory)) {
+      page.open(shop.start("web-1", 0));
+
+      page.await("#read-only", "Jersey");
+      assertHistory(page, Stack.JERSEY, "upload", "Succeeded");
+    }
+  }
+
+  /** Prints the times, and asserts none of them. */
+  @Test
+  void headlineOfAThousandJobs() throws IOException {
+    try (ShopReplicas shop = new ShopReplicas(Stack.BOOT_3);
+        JobsPage page = new JobsPage(directory)) {
+      Files.createFile(shop.outage());
+      page.open(shop.start("web-1", 1000));
+      page.await("#jobs", "All 1004", "Failed 1");
+
+      List<Long> millis = new ArrayList<>();
+      for (int load = 0; load < 9; load++) {
+        Instant uncached = Instant.now().plusMillis(500);
+        Awaiting.await("the cached overview expires", () -> Instant.now().isAfter(uncached));
+        millis.add(page.millisToHeadline());
+        assertThat(page.text("#headline")).contains("1 job failed");
+      }
+      System.out.println("milliseconds to the headline of 1,004 jobs: " + millis);
+    }
+  }
+
+  private static void pauseMail(JobsPage page) {
+    page.filter("mail");
+    page.await(ROW, "<b>mail\\u202e", "No run yet");
+    page.press("Pause");
+    page.confirm();
+    page.await(NOTES, "is paused");
+    page.await(ROW, "Paused");
+  }
+
+  private static void assertHistory(JobsPage page, Stack stack, String job, String... parts)
+      throws IOException {
+    page.filter(job);
+    page.press("History");
+    page.await(HISTORY, parts);
+    page.assertShows(
+        page.text(HISTORY).contains(CAUSE) ? HISTORY + " .cause:not(:empty)" : HISTORY,
+        stack + "-" + job);
+    page.type(Keys.ESCAPE);
+  }
+}

@@ -1,0 +1,208 @@
+package io.election.engines;
+
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.Ports;
+import io.election.fixtures.servers.PostgreSql;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Replicas of the application in {@code src/test/page}, with a login, and their database. */
+final class ShopReplicas implements AutoCloseable {
+
+  static final Path OUTPUT = Path.of("target/page").toAbsolutePath();
+  static final String USER = "<i>ada" + Character.toString(0x202E);
+  static final String PASSWORD = "secret";
+
+  private static final int BATCHES = 10;
+  private static final int JOBS_OF_BATCH = 100;
+  private static final String LEAP_DAY = "0 0 0 29 2 ?";
+  private static final Set<Stack> BUILT = EnumSet.noneOf(Stack.class);
+
+  /** The Boot applications have Spring Security's defaults. */
+  enum Stack {
+    BOOT_3,
+    BOOT_4,
+    WEBFLUX,
+    JERSEY,
+    QUARKUS
+  }
+
+  private final Stack stack;
+  private final Path project;
+  private final PostgreSql database;
+  private final List<LoggedProcess> running = new ArrayList<>();
+
+  ShopReplicas(Stack stack) throws IOException {
+    this.stack = stack;
+    this.project = OUTPUT.resolve(stack.name());
+    if (!BUILT.contains(stack)) {
+      build();
+      BUILT.add(stack);
+    }
+    Files.deleteIfExists(outage());
+    this.database = PostgreSql.start(PostgreSql.programs().orElseThrow());
+  }
+
+  /** The job {@code upload} fails while this file exists. */
+  Path outage() {
+    return project.resolve("outage");
+  }
+
+  /** The schedule that switches a job off. */
+  String off() {
+    return stack == Stack.QUARKUS ? "off" : "-";
+  }
+
+  /** Starts a replica with so many idle jobs beside its four own, and returns its page's URL. */
+  String start(String name, int idleJobs, String... keys) throws IOException {
+    int port = Ports.free();
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "-Xmx300m",
+                "-Doutage=" + outage(),
+                "-Delection.engine=jdbc",
+                "-Delection.client.name=" + name,
+                "-Dcron.legacy=" + LEAP_DAY,
+                "-Dserver.port=" + port,
+                "-Dquarkus.http.port=" + port,
+                "-Dspring.datasource.url=" + database.url("postgres"),
+                "-Dquarkus.datasource.jdbc.url=" + database.url("postgres")));
+    for (int batch = 0; batch < BATCHES; batch++) {
+      arguments.add(
+          "-Dcron.batch" + batch + "=" + (batch * JOBS_OF_BATCH < idleJobs ? LEAP_DAY : off()));
+    }
+    for (String key : keys) {
+      arguments.add("-D" + key);
+    }
+    boolean isQuarkus = stack == Stack.QUARKUS;
+    String jar = isQuarkus ? "target/quarkus-app/quarkus-run.jar" : "target/orders.jar";
+    arguments.addAll(List.of("-jar", project.resolve(jar).toString()));
+    LoggedProcess replica =
+        new LoggedProcess(
+            LocalHost.java(arguments.toArray(String[]::new)),
+            Files.writeString(project.resolve(name + ".txt"), ""));
+    running.add(replica);
+    replica.awaitOutput(isQuarkus ? "Installed features" : "Started Shop");
+    return "http://127.0.0.1:"
+        + port
+        + (isQuarkus ? "/election/index.html" : "/actuator/election/");
+  }
+
+  void stopAll() {
+    running.forEach(LoggedProcess::stop);
+    running.clear();
+  }
+
+  private void build() throws IOException {
+    LocalHost.delete(Files.createDirectories(project));
+    Files.createDirectories(project);
+    if (stack == Stack.QUARKUS) {
+      writeQuarkus();
+    } else {
+      writeBoot();
+    }
+    OutsideBuild build = new OutsideBuild(project, OutsideBuild.ROOT);
+    build.run(project, "-Delection.version=" + build.version(), "package");
+  }
+
+  private void writeBoot() throws IOException {
+    String starter = "org.springframework.boot:spring-boot-starter-";
+    FenceFreezeIT.writePom(
+        project,
+        Files.readString(Path.of("src/test/boot/pom.xml"))
+            .replace("BOOT_VERSION", stack == Stack.BOOT_4 ? BootBuild.BOOT_4 : BootBuild.BOOT_3)
+            .replace("AOT_PHASE", "none")
+            .replace("DEPENDENCIES", ""),
+        "io.election:election-spring-boot-starter:${election.version}",
+        starter
+            + Map.of(Stack.BOOT_4, "webmvc", Stack.WEBFLUX, "webflux", Stack.JERSEY, "jersey")
+                .getOrDefault(stack, "web"),
+        starter + "actuator",
+        starter + "security",
+        starter + "jdbc",
+        "org.postgresql:postgresql");
+    write(
+        source("public static void main(String[] a) { SpringApplication.run(Shop.class, a); }")
+            .replace(
+                "IMPORTS",
+                "import org.springframework.boot.*; import org.springframework.scheduling.annotation.*;")
+            .replace(
+                "APPLICATION",
+                "@org.springframework.boot.autoconfigure.SpringBootApplication @EnableScheduling")
+            .replace("BEAN", "@org.springframework.stereotype.Component"),
+        """
+        spring.application.name=shop
+        server.address=127.0.0.1
+        management.endpoints.web.exposure.include=election
+        management.endpoint.election.access=unrestricted
+        spring.security.user.name=<i>ada\\u202e
+        spring.security.user.password=secret
+        """);
+  }
+
+  private void writeQuarkus() throws IOException {
+    FenceFreezeIT.writePom(
+        project,
+        Files.readString(Path.of("src/test/fence/quarkus-pom.xml")),
+        "io.election:quarkus-election:${election.version}",
+        "io.election:engine-jdbc:${election.version}",
+        "io.quarkus:quarkus-scheduler",
+        "io.quarkus:quarkus-elytron-security-properties-file",
+        "io.quarkus:quarkus-agroal",
+        "io.quarkus:quarkus-jdbc-postgresql");
+    write(
+        source("")
+            .replace("IMPORTS", "import io.quarkus.scheduler.Scheduled;")
+            .replace("APPLICATION", "")
+            .replace("BEAN", "@jakarta.inject.Singleton"),
+        """
+        quarkus.application.name=shop
+        quarkus.http.host=127.0.0.1
+        quarkus.http.auth.basic=true
+        election.control=write
+        election.security.protect-reads=true
+        quarkus.security.users.embedded.enabled=true
+        quarkus.security.users.embedded.plain-text=true
+        quarkus.security.users.embedded.users.<i>ada\\u202e=secret
+        quarkus.security.users.embedded.roles.<i>ada\\u202e=admin
+        """);
+  }
+
+  private static String source(String main) throws IOException {
+    StringBuilder members = new StringBuilder(main);
+    for (int batch = 0; batch < BATCHES; batch++) {
+      members.append("BEAN public static class Batch" + batch + " {\n");
+      for (int job = 0; job < JOBS_OF_BATCH; job++) {
+        members.append(
+            "@Scheduled(cron = \"${cron.batch%1$d}\") @LeaderOnly @JobOptions(id = \"report-%2$d\") public void report%2$d() {}\n"
+                .formatted(batch, batch * JOBS_OF_BATCH + job));
+      }
+      members.append("}\n");
+    }
+    return Files.readString(Path.of("src/test/page/Shop.java.template"))
+        .replace("MEMBERS", members);
+  }
+
+  private void write(String source, String properties) throws IOException {
+    Path main = project.resolve("src/main");
+    Files.writeString(
+        Files.createDirectories(main.resolve("java/org/acme")).resolve("Shop.java"), source);
+    Files.writeString(
+        Files.createDirectories(main.resolve("resources")).resolve("application.properties"),
+        properties);
+  }
+
+  @Override
+  public void close() {
+    running.forEach(LoggedProcess::close);
+    database.close();
+  }
+}
