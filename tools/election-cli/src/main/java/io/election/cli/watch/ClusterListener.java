@@ -4,12 +4,15 @@ import io.election.api.thread.DaemonThreads;
 import io.election.cli.watch.NodeNews.Told;
 import io.election.client.ClusterClient;
 import io.election.client.NodeAccess;
+import io.election.client.NodeEvents;
 import io.election.client.NodeException;
 import io.election.client.NodeStatus;
 import io.election.client.Survey;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Listens to the given nodes. A frozen node, or one that was removed, keeps its stream open and
  * says nothing. So the leader is looked up now and then, and if no stream has told of it, they are
- * opened anew, and the leader's too.
+ * opened anew, and the leader's too. A stream that has yet to deliver its first event is left
+ * alone, because a new one would be no further.
  */
 final class ClusterListener implements AutoCloseable {
 
@@ -77,20 +81,23 @@ final class ClusterListener implements AutoCloseable {
       // A given node knows the leader, and tells of it.
       survey = new Survey(List.of());
     }
-    // The streams get this time to tell the same.
+    Map<NodeListener, @Nullable NodeEvents> streams = new HashMap<>();
+    listeners.forEach(listener -> streams.put(listener, listener.establishedStream()));
+    boolean wasLearnedHeard = ofLearnedNode != null && ofLearnedNode.establishedStream() != null;
+    // These streams get this time to tell the same.
     Thread.sleep(BETWEEN_LOOKS.toMillis());
     long term = survey.leader().map(NodeStatus::term).orElse(0L);
     if (term > toldTerm.get()) {
-      listeners.forEach(
-          listener -> listener.reconnect("it has not told of the leader of term " + term));
-      listenTo(survey.leaderUrl().filter(url -> !urls.contains(url)).orElse(null));
+      String reason = "it has not told of the leader of term " + term;
+      listeners.forEach(listener -> listener.reconnect(streams.get(listener), reason));
+      URI learned = survey.leaderUrl().filter(url -> !urls.contains(url)).orElse(null);
+      if (ofLearnedNode == null || wasLearnedHeard || !ofLearnedNode.url().equals(learned)) {
+        listenTo(learned);
+      }
     }
   }
 
   private void listenTo(@Nullable URI learned) {
-    if (ofLearnedNode != null && ofLearnedNode.isConnectingTo(learned)) {
-      return;
-    }
     if (ofLearnedNode != null) {
       ofLearnedNode.stop();
     }

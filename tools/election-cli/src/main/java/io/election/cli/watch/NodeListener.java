@@ -32,6 +32,9 @@ final class NodeListener {
   /** The stream that is open, and why another thread has closed it. */
   private volatile @Nullable NodeEvents stream;
 
+  /** The same stream, once its first event has been handed over. */
+  private volatile @Nullable NodeEvents established;
+
   private volatile @Nullable String whyClosed;
   private volatile boolean isStopped;
 
@@ -49,17 +52,20 @@ final class NodeListener {
     return listener;
   }
 
-  /** Whether it is about to open a stream at this address. */
-  boolean isConnectingTo(@Nullable URI other) {
-    return url.equals(other) && stream == null;
+  URI url() {
+    return url;
   }
 
-  /** Gives the stream up that is open, if one is, and opens another. */
-  void reconnect(String reason) {
-    NodeEvents open = stream;
-    if (open != null) {
+  /** Returns the open stream if it has delivered the node's state, with which each one begins. */
+  @Nullable NodeEvents establishedStream() {
+    return established;
+  }
+
+  /** Replaces this stream with a new one, unless it has ended already. */
+  void reconnect(@Nullable NodeEvents stale, String reason) {
+    if (stale != null && stale == stream) {
       whyClosed = reason;
-      open.close();
+      stale.close();
     }
   }
 
@@ -67,7 +73,7 @@ final class NodeListener {
   void stop() {
     isStopped = true;
     thread.interrupt();
-    reconnect("stopped");
+    reconnect(stream, "stopped");
   }
 
   private void run() {
@@ -100,12 +106,14 @@ final class NodeListener {
         NodeEvent event;
         while (!isStopped && (event = events.next()) != null) {
           news.accept(new Told(url, nodeId, event));
+          established = events;
         }
         return "it ended the connection";
       }
     } catch (NodeException failure) {
       return failure.reason();
     } finally {
+      established = null;
       stream = null;
     }
   }

@@ -9,9 +9,12 @@ import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
 import java.net.URI;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class WatchCommandTest {
@@ -106,6 +109,54 @@ class WatchCommandTest {
       }
       assertThat(line).endsWith("  node 3 leads in term 9");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void streamWhoseFirstEventIsLateIsKept(boolean isLeaderGiven) throws Exception {
+    ScriptedNode leader =
+        nodes.node().says(ScriptedNodes.leading(1, 8)).streams("/election/events", ":\n\n");
+    ScriptedNode follower =
+        nodes
+            .node()
+            .says(ScriptedNodes.following(2, 8, 1, leader.authority()))
+            .streams("/election/events", ":\n\n");
+    String url = (isLeaderGiven ? leader : follower).url();
+    try (RunningWatch watch = RunningWatch.start("--json", "--url", url)) {
+      watch.awaitStream(leader);
+      long lookUps = requests(leader, "/election");
+      Awaitility.await().forever().until(() -> requests(leader, "/election") >= lookUps + 4);
+      assertThat(requests(leader, "/election/events")).isOne();
+
+      leader.sends(FOLLOWS_NODE_1);
+
+      for (String line = watch.nextLine();
+          !line.contains("leader-changed");
+          line = watch.nextLine()) {
+        assertThat(line).doesNotContain("it has not told");
+      }
+    }
+  }
+
+  @Test
+  void streamThatMissesANewLeaderIsReplaced() throws Exception {
+    ScriptedNode node =
+        nodes.node().says(ScriptedNodes.leading(1, 8)).streams("/election/events", FOLLOWS_NODE_1);
+    try (RunningWatch watch = RunningWatch.start("--json", "--url", node.url())) {
+      assertThat(watch.nextLine()).contains("\"connected\"");
+      assertThat(watch.nextLine()).contains("leader-changed");
+
+      node.says(ScriptedNodes.leading(1, 9));
+
+      assertThat(watch.nextLine()).contains("it has not told of the leader of term 9");
+      assertThat(watch.nextLine()).contains("\"connected\"");
+    }
+  }
+
+  private static long requests(ScriptedNode node, String path) {
+    return node.heard().stream()
+        .filter(each -> each.head().startsWith("GET " + path + " "))
+        .count();
   }
 
   private static String nobody() throws IOException {
