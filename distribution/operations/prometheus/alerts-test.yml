@@ -29,6 +29,28 @@ tests:
               description: No node that answers holds a lease. Whatever only the leader does stands still.
               runbook: docs/howto/monitor.md#electionnoleader
 
+  - name: A voter never joins, and one of another cluster joins late
+    interval: 1m
+    input_series:
+      - series: 'election_members_unjoined{job="election", instance="a", node="1"}'
+        values: "1x12"
+      - series: 'election_members_unjoined{job="election", instance="b", node="2"}'
+        values: "1x12"
+      - series: 'election_members_unjoined{job="election-late", instance="c", node="1"}'
+        values: "1x8 0x3"
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: ElectionVoterNeverJoined
+        exp_alerts: []
+      - eval_time: 11m
+        alertname: ElectionVoterNeverJoined
+        exp_alerts:
+          - exp_labels: {job: election, severity: warning}
+            exp_annotations:
+              summary: "Voters of election that have never joined: 1"
+              description: Until they join or are removed, one lost data directory could cause two leaders.
+              runbook: docs/howto/monitor.md#electionvoterneverjoined
+
   - name: A fail-over between two scrapes is no alarm
     interval: 5s
     input_series:

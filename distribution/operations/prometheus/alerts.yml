@@ -191,6 +191,17 @@ groups:
           description: "It runs, but cannot lead. Its status says why, and what to do."
           runbook: docs/howto/monitor.md#electionnodetakesnopart
 
+      - alert: ElectionVoterNeverJoined
+        # The members of a new cluster need not start together.
+        expr: max by (job) (election_members_unjoined) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Voters of {{ $labels.job }} that have never joined: {{ $value }}"
+          description: "Until they join or are removed, one lost data directory could cause two leaders."
+          runbook: docs/howto/monitor.md#electionvoterneverjoined
+
       - alert: ElectionMessagesRefused
         expr: sum by (job, node, reason) (increase(election_messages_refused_total{reason!="unavailable"}[5m])) > 0
         for: 1m

@@ -39,6 +39,7 @@ class PrometheusRulesIT {
           "election_listener_failures_total",
           "election_tasks_missing",
           "election_impediment",
+          "election_members_unjoined",
           "election_messages_refused_total",
           "election_named_sessions",
           "election_named_names",
