@@ -18,6 +18,9 @@ final class LeaderProbation {
   /** A prompt answer takes at most this part of a promise. */
   private static final int PROMPT_PART = 4;
 
+  /** V1: slow answers suffice once they would have carried a lease for so many longest timeouts. */
+  private static final int TIMEOUTS_OF_SLOW_ANSWERS = 10;
+
   private static final int ROUNDS_FOR_A_SETBACK = 2;
   private static final int MOST_FURTHER_ROUNDS = 20;
 
@@ -29,6 +32,12 @@ final class LeaderProbation {
   private final NodeState node;
 
   private final Map<Integer, Long> promptRoundByMember = new HashMap<>();
+  private final Map<Integer, Long> roundByMember = new HashMap<>();
+
+  // The latest time without a break in which this node could have had a lease.
+  private long coveredFromNanos;
+  private long coveredUntilNanos = Long.MIN_VALUE;
+
   private long endNanos = Long.MAX_VALUE;
   private long seenTerm;
   private long termsBegun;
@@ -78,7 +87,7 @@ final class LeaderProbation {
     keepWaiting(lease);
     if (node.now() - lease.sentAtNanos(round) <= node.timings.askedNanos() / PROMPT_PART) {
       promptRoundByMember.merge(follower, round, Math::max);
-      if (round > promptRound && isPromptAtAMajority(round)) {
+      if (round > promptRound && isAtAMajority(round, promptRoundByMember)) {
         long missed = round - promptRound - 1;
         slowRounds += missed;
         promptInARow = missed == 0 ? promptInARow + 1 : 1;
@@ -88,16 +97,31 @@ final class LeaderProbation {
     long setbacks = Math.max(0, termsBegun - 1) + slowRounds;
     boolean isSteady =
         promptInARow > Math.min(ROUNDS_FOR_A_SETBACK * setbacks, MOST_FURTHER_ROUNDS);
-    return isSteady || node.now() >= endNanos;
+    boolean isSufficient =
+        cover(follower, round, lease) >= TIMEOUTS_OF_SLOW_ANSWERS * node.timings.timeoutMaxNanos();
+    return isSteady || isSufficient || node.now() >= endNanos;
+  }
+
+  /** Returns for how long the answers up to this one would have kept a lease valid. */
+  private long cover(int follower, long round, Lease lease) {
+    if (node.now() >= coveredUntilNanos) {
+      coveredFromNanos = node.now();
+    }
+    roundByMember.merge(follower, round, Math::max);
+    if (isAtAMajority(round, roundByMember)) {
+      coveredUntilNanos =
+          Math.max(coveredUntilNanos, lease.sentAtNanos(round) + lease.lengthNanos());
+    }
+    return node.now() - coveredFromNanos;
   }
 
   private void keepWaiting(Lease lease) {
     lease.awaitFirstUntil(node.now() + PROMISES_TO_WAIT * node.timings.askedNanos());
   }
 
-  private boolean isPromptAtAMajority(long round) {
+  private boolean isAtAMajority(long round, Map<Integer, Long> latestRounds) {
     Set<Integer> members = new HashSet<>(Set.of(node.self.nodeId()));
-    promptRoundByMember.forEach(
+    latestRounds.forEach(
         (member, latest) -> {
           if (latest >= round) {
             members.add(member);

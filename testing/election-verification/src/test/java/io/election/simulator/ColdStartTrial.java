@@ -19,9 +19,12 @@ final class ColdStartTrial implements Trial {
 
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
-    int scenario = random.nextInt(5);
+    int scenario = random.nextInt(6);
     if (scenario == 0) {
       return endureChaos(random, onlookers);
+    }
+    if (scenario == 5) {
+      return answerSlowlyButInTime(random, onlookers);
     }
     Duration usual = Duration.ofMillis(1);
     Setting setting = Setting.uniform(random.nextBoolean() ? 3 : 5, Timings.DEFAULT, usual, usual);
@@ -57,6 +60,21 @@ final class ColdStartTrial implements Trial {
     if (!cluster.agrees() || cluster.leaderships() != 1 || highestTerm(cluster) != term) {
       throw new Violation("L6: the first winner of a cold cluster did not stay");
     }
+  }
+
+  /** V1: ten seconds would be a hundred of these timeouts. A round trip takes 10 to 30 ms. */
+  private static Outcome answerSlowlyButInTime(SplittableRandom random, Onlookers onlookers) {
+    Duration tenth = Duration.ofMillis(10);
+    Timings timings =
+        new Timings(
+            tenth, Duration.ofMillis(50), Duration.ofMillis(100), Duration.ofMillis(40), 0.05);
+    Setting setting = Setting.uniform(3, timings, tenth, Duration.ofMillis(1));
+    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
+    cluster.start();
+    cluster.nodes().forEach(node -> node.step(new Input.StartedCold()));
+    awaitWinner(cluster);
+    Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    return Outcome.of(cluster);
   }
 
   private static void staySlow(SimulatedCluster cluster) {
@@ -146,8 +164,6 @@ final class ColdStartTrial implements Trial {
     Chaos chaos =
         new Chaos(cluster, random.split())
             .with(() -> cluster.nodes().forEach(node -> node.step(new Input.StartedCold())));
-    int probation = (int) (20 * SECOND / cluster.setting().timeoutMaxNanos());
-    return ChaosTrial.endure(
-        cluster, chaos, random.split(), ChaosTrial.TIMEOUTS_TO_CONVERGE + probation);
+    return ChaosTrial.endure(cluster, chaos, random.split(), ChaosTrial.TIMEOUTS_TO_CONVERGE);
   }
 }

@@ -80,8 +80,7 @@ public final class ChangingMembersTrial implements Trial {
     }
     chaos.end();
     for (int waited = 0; !agrees(cluster); waited++) {
-      if (waited
-          == 2 * ChaosTrial.TIMEOUTS_TO_CONVERGE + Convergence.timeoutsOfProbation(cluster)) {
+      if (waited == 2 * ChaosTrial.TIMEOUTS_TO_CONVERGE) {
         throw new Violation("V1: the members of the newest list have no leader that all know");
       }
       cluster.run(setting.timeoutMaxNanos());

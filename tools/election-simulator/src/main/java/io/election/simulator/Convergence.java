@@ -16,18 +16,13 @@ final class Convergence {
    */
   static void await(SimulatedCluster cluster, int mostTimeouts) {
     long timeout = cluster.setting().timeoutMaxNanos();
-    for (int waited = 0; waited < mostTimeouts + timeoutsOfProbation(cluster); waited++) {
+    for (int waited = 0; waited < mostTimeouts; waited++) {
       cluster.run(timeout);
       if (cluster.agrees()) {
         return;
       }
     }
     throw new Violation("V1: no leader that all know after %d longest timeouts", mostTimeouts);
-  }
-
-  /** L6: a winner that started cold may delay its first lease by ten seconds. */
-  static long timeoutsOfProbation(SimulatedCluster cluster) {
-    return cluster.node(1).startsCold ? 10_000_000_000L / cluster.setting().timeoutMaxNanos() : 0;
   }
 
   /** Starts a cluster, and returns it when all know a leader. */
