@@ -149,6 +149,10 @@ final class CandidacyRule {
     Session.Key key = new Session.Key.OfScript(request.name(), request.id());
     Session session = sessionRule.live(key);
     boolean isNumbered = request.number() > 0;
+    if (!isNumbered && (session == null || !session.instance.equals(request.instance()))) {
+      // N23: it ends nothing, but a copy of it may arrive after the script's first call.
+      reign.departures.add(key, request.instance());
+    }
     if (session != null
         && isSpokenFor(session, principal, request.instance())
         && (!isNumbered || request.number() >= session.attach)) {

@@ -31,19 +31,23 @@ final class Departures {
   }
 
   void add(Session session) {
-    hashes.remove(hash(session));
-    hashes.add(hash(session));
+    add(session.key, session.instance);
+  }
+
+  void add(Session.Key key, String instance) {
+    hashes.remove(hash(key, instance));
+    hashes.add(hash(key, instance));
     if (hashes.size() > MOST) {
       hashes.remove(hashes.iterator().next());
     }
   }
 
   boolean include(Session session) {
-    return hashes.contains(hash(session));
+    return hashes.contains(hash(session.key, session.instance));
   }
 
-  private static Integer hash(Session session) {
-    String name = session.key instanceof Session.Key.OfScript script ? script.name() : "";
-    return (name + " " + session.key.text() + " " + session.instance).hashCode();
+  private static Integer hash(Session.Key key, String instance) {
+    String name = key instanceof Session.Key.OfScript script ? script.name() : "";
+    return (name + " " + key.text() + " " + instance).hashCode();
   }
 }

@@ -171,6 +171,18 @@ class NamedElectionsTest {
     assertThat(leader.holder("billing")).isNull();
   }
 
+  @Test
+  void n23CopyOfAResignationFromBeforeTheFirstCallEndsNoLease() {
+    NamedRequest resignation = new NamedRequest.Resignation("billing", "job", "x");
+    leader.ask(resignation);
+    leader.ask(candidacy("x", 1, null));
+
+    leader.ask(resignation);
+
+    leader.after(TTL - 1);
+    assertThat(leader.holder("billing")).isEqualTo("job");
+  }
+
   /** The script may have sent it while it waited, and may count on the lease that it got later. */
   @Test
   void n23ResignationWithoutANumberWaitsAndWarnsIfTheScriptOnceWaited() {

@@ -36,6 +36,12 @@ final class SimulatedScript implements Contender {
   /** How many of the next calls have the number of the last one. */
   private int repeats;
 
+  /**
+   * N23: if the number 1 overtook an unnumbered resignation, the leader would receive the very same
+   * requests as from a script that led and gave up, whose name it must free at once.
+   */
+  private boolean mayNotSendOne;
+
   private @Nullable Hold hold;
   private long leaseEndNanos = Long.MIN_VALUE;
   private boolean isOver;
@@ -82,6 +88,7 @@ final class SimulatedScript implements Contender {
     lose();
     instance = Long.toHexString(random.nextLong());
     number = 0;
+    mayNotSendOne = false;
     term = 0;
     repeats = 0;
     calls++;
@@ -97,12 +104,12 @@ final class SimulatedScript implements Contender {
     lose();
     calls++;
     repeats = 0;
+    boolean isNumbered = random.nextBoolean();
+    mayNotSendOne |= !isNumbered;
     network.askLate(
         cluster.node(asked),
-        new NamedRequest.Resignation(name, id, instance, random.nextBoolean() ? ++number : 0),
+        new NamedRequest.Resignation(name, id, instance, isNumbered ? ++number : 0),
         ttlMillis * 1_000_000);
-    // N23: the number 1 tells a leader that this instance has never given up.
-    number = Math.max(number, 2);
   }
 
   private void lose() {
@@ -124,6 +131,9 @@ final class SimulatedScript implements Contender {
     if (repeats > 0) {
       repeats--;
     } else {
+      number++;
+    }
+    if (number == 1 && mayNotSendOne) {
       number++;
     }
     return new NamedRequest.Candidacy(name, id, instance, number, ttlMillis, "", held);
