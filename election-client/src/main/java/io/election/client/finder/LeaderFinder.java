@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the addresses of a cluster between requests: which one led last, which have failed, and
- * which members there are (rules K7 to K9, K13). A {@link LeaderSearch} chooses among them for one
- * request.
+ * which members there are (rules K7 to K9, K13, K17). A {@link LeaderSearch} chooses among them for
+ * one request.
  *
  * <p>All times are nanoseconds of one monotonic clock. A finder and its searches are not safe for
  * use by several threads, and share one lock.
@@ -33,6 +33,7 @@ public final class LeaderFinder {
 
   private static final int STEPS_IN_PATIENCE = 5;
   private static final int STEPS_FOR_A_SLOW_LEADER = 4;
+  private static final int STEPS_FOR_A_NEW_LEADER = 8;
   private static final int REPEATS_IN_STEP = 4;
   private static final int PAUSES_IN_STEP = 20;
   private static final int PATIENCES_IN_TTL = 5;
@@ -66,6 +67,7 @@ public final class LeaderFinder {
   private @Nullable URI lastNamed;
   private long attempts;
   private long hurriesUntilNanos = Long.MIN_VALUE;
+  private long crowdedUntilNanos = Long.MIN_VALUE;
   private long listDueNanos = Long.MIN_VALUE;
   private @Nullable URI listSource;
   private String learnedVersion = "";
@@ -229,6 +231,9 @@ public final class LeaderFinder {
       listSource = address.url;
       listDueNanos = nowNanos + TTLS_BETWEEN_LISTS * ttlNanos();
     }
+    if (isAnother(address) || (nowNanos < crowdedUntilNanos && lateNanos > stepNanos)) {
+      crowdedUntilNanos = nowNanos + ttlNanos();
+    }
     leader = address;
     lastLeader = address.url;
   }
@@ -272,19 +277,49 @@ public final class LeaderFinder {
    * K13: an answer from this address is overdue when it is so late. Copies of the requests to a
    * slow leader would multiply the work that makes it slow.
    */
-  long stepNanos(Address address) {
-    long slowNanos = Math.min(2 * address.lateNanos, STEPS_FOR_A_SLOW_LEADER * stepNanos);
+  long stepNanos(Address address, long nowNanos) {
+    long mostNanos = STEPS_FOR_A_SLOW_LEADER * stepNanos;
+    // K17: the queue of a new leader can grow much between two requests.
+    long slowNanos =
+        mayBeCrowded(address, nowNanos)
+            ? mostNanos + 2 * Math.min(address.lateNanos, mostNanos)
+            : Math.min(2 * address.lateNanos, mostNanos);
     return Math.max(backoff.nanos(), isSlow(address) ? slowNanos : 0);
   }
 
   /** Whether the last answer of a leader came from elsewhere, and this address has not failed. */
   boolean wouldBeNewLeader(Address address) {
-    return lastLeader != null && !lastLeader.equals(address.url) && !address.isDoubtful;
+    return isAnother(address) && !address.isDoubtful;
+  }
+
+  private boolean isAnother(Address address) {
+    return lastLeader != null && !lastLeader.equals(address.url);
+  }
+
+  /**
+   * K17: whether a request may queue there behind those of all other clients. That is so at a
+   * member that may have just been elected, and then until its answers have been prompt for a ttl.
+   */
+  boolean mayBeCrowded(Address address, long nowNanos) {
+    if (mayBeBalancer(address.url)) {
+      return false;
+    }
+    return isAnother(address)
+        ? address.isGiven || !address.isDoubtful
+        : nowNanos < crowdedUntilNanos;
+  }
+
+  /**
+   * K17: the pause after a node has confirmed a leader at which a request has queued for so long.
+   */
+  long pauseWhileQueuedNanos(Address named, long queuedNanos, long nowNanos) {
+    return Math.max(
+        queuedNanos, isAnother(named) ? stepOfNewLeaderNanos() : stepNanos(named, nowNanos));
   }
 
   /** K13: a new leader is slow, because all clients come to it at the same time. */
   long stepOfNewLeaderNanos() {
-    return Math.max(backoff.nanos(), STEPS_FOR_A_SLOW_LEADER * stepNanos);
+    return Math.max(backoff.nanos(), STEPS_FOR_A_NEW_LEADER * stepNanos);
   }
 
   private boolean isSlow(Address address) {
@@ -294,7 +329,7 @@ public final class LeaderFinder {
   /** The pause after a node has named another one as the leader. */
   long pauseAfterReferralNanos(Address address, Address named, long nowNanos) {
     return named.isGiven || (isSlow(named) && !mayBeBalancer(address.url))
-        ? stepNanos(named)
+        ? stepNanos(named, nowNanos)
         : shortenedStepNanos(address, PAUSES_IN_STEP, nowNanos);
   }
 

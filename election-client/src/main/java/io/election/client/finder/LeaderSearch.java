@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one request to the cluster's leader (rules K5 to K8, K13, K14). The request must be safe
- * to repeat.
+ * Brings one request to the cluster's leader (rules K5 to K8, K13, K14, K17). The request must be
+ * safe to repeat.
  *
  * <p>Its driver sends a copy for each {@linkplain #next attempt}, reports the outcome of each, and
  * stops at the first answer of a leader or when the search {@linkplain #isOver is over}. It asks
@@ -22,6 +22,9 @@ public final class LeaderSearch {
 
   private static final Comparator<Address> LEAST_RECENT =
       Comparator.comparingLong(address -> address.lastAttempt);
+
+  /** K17: three fifths of a ttl, which is about the rest of a lease when a request is due. */
+  private static final int RESTS_IN_A_QUEUE = 3;
 
   private final LeaderFinder finder;
 
@@ -39,6 +42,9 @@ public final class LeaderSearch {
   /** The leader that was named last, until it is asked. */
   private @Nullable Address named;
 
+  /** The leader that was known at the start, or was named last. */
+  private @Nullable Address presumed;
+
   /** No address is asked a second time before this. */
   private long repeatAtNanos;
 
@@ -54,6 +60,7 @@ public final class LeaderSearch {
     /** Whether the next attempt waits until this one has ended or is overdue. */
     private final boolean isAwaited;
 
+    private boolean mayQueue;
     private boolean isOverdue;
 
     private Attempt(
@@ -90,6 +97,7 @@ public final class LeaderSearch {
   LeaderSearch(LeaderFinder finder, long waitNanos, long nowNanos) {
     this.finder = finder;
     this.mayWait = finder.leader();
+    this.presumed = mayWait;
     this.waitEndNanos = nowNanos + waitNanos;
     // An attempt that begins when the first has timed out still gets the whole patience.
     this.deadlineNanos = waitEndNanos + 2 * finder.patienceNanos;
@@ -106,14 +114,17 @@ public final class LeaderSearch {
     boolean isRepeat = !asked.add(address);
     long waitNanos = address == mayWait ? Math.max(0, waitEndNanos - nowNanos) : 0;
     long dueAtNanos = nowNanos + waitNanos;
+    boolean mayQueue = finder.mayBeCrowded(address, nowNanos);
+    long queueNanos = mayQueue ? RESTS_IN_A_QUEUE * finder.restNanos : 0;
     Attempt attempt =
         new Attempt(
             address,
             waitNanos,
             dueAtNanos,
             stepNanos(address, isRepeat, nowNanos),
-            patienceNanos(address, dueAtNanos),
+            Math.max(patienceNanos(address, dueAtNanos), queueNanos),
             isAwaited(address, isRepeat));
+    attempt.mayQueue = mayQueue && nowNanos < deadlineNanos;
     open.add(attempt);
     finder.asked(address, attempt.timeoutAtNanos, nowNanos);
     if (address == named) {
@@ -126,7 +137,9 @@ public final class LeaderSearch {
     if (address == named && finder.wouldBeNewLeader(address)) {
       return finder.stepOfNewLeaderNanos();
     }
-    return isRepeat ? finder.waitForRepeatNanos(address, nowNanos) : finder.stepNanos(address);
+    return isRepeat
+        ? finder.waitForRepeatNanos(address, nowNanos)
+        : finder.stepNanos(address, nowNanos);
   }
 
   /** K8: an address that may be unreachable delays no other, unless K14 slows the search down. */
@@ -205,7 +218,23 @@ public final class LeaderSearch {
   /** K7: behind a given address that has failed, a balancer may have other nodes. */
   private boolean isUsable(Address address, long nowNanos) {
     return open.stream().noneMatch(attempt -> attempt.address == address && !attempt.isOverdue)
+        && (address != presumed || queued() == null)
         && (nowNanos >= address.restsUntilNanos || (address.isGiven && areAllDoubtful()));
+  }
+
+  /** K17: the attempt that may be waiting in the leader's queue. A copy would queue behind it. */
+  private @Nullable Attempt queued() {
+    for (Attempt attempt : open) {
+      if (attempt.mayQueue && attempt.address == presumed) {
+        return attempt;
+      }
+    }
+    return null;
+  }
+
+  private long endNanos() {
+    Attempt queued = queued();
+    return queued == null ? deadlineNanos : Math.max(deadlineNanos, queued.timeoutAtNanos);
   }
 
   private boolean areAllDoubtful() {
@@ -235,7 +264,13 @@ public final class LeaderSearch {
     } else {
       referring.add(attempt.address);
       named = finder.member(leader);
-      repeatAtNanos = nowNanos + finder.pauseAfterReferralNanos(attempt.address, named, nowNanos);
+      presumed = named;
+      Attempt queued = queued();
+      repeatAtNanos =
+          nowNanos
+              + (queued == null
+                  ? finder.pauseAfterReferralNanos(attempt.address, named, nowNanos)
+                  : finder.pauseWhileQueuedNanos(named, nowNanos - queued.dueAtNanos, nowNanos));
     }
   }
 
@@ -249,6 +284,9 @@ public final class LeaderSearch {
       if (attempt.isAwaited) {
         repeatAtNanos = Math.max(repeatAtNanos, nowNanos + finder.stepNanos / 4);
       }
+    } else if (attempt.mayQueue && attempt.address == presumed) {
+      // K17: the long pause was for its answer.
+      repeatAtNanos = Math.min(repeatAtNanos, nowNanos);
     }
   }
 
@@ -260,7 +298,7 @@ public final class LeaderSearch {
 
   /** Whether the time is up, or every address was tried and no node knows of a leader. */
   public boolean isOver(long nowNanos) {
-    return nowNanos >= deadlineNanos
+    return nowNanos >= endNanos()
         || (!asked.isEmpty()
             && open.isEmpty()
             && referring.isEmpty()
@@ -270,7 +308,7 @@ public final class LeaderSearch {
 
   /** When {@link #next} is to be called again, after it has returned null at this time. */
   public long wakeUpAtNanos(long nowNanos) {
-    long next = repeatAtNanos > nowNanos ? Math.min(repeatAtNanos, deadlineNanos) : deadlineNanos;
+    long next = repeatAtNanos > nowNanos ? Math.min(repeatAtNanos, endNanos()) : endNanos();
     for (Attempt attempt : open) {
       next = attempt.isOverdue ? next : Math.min(next, attempt.overdueAtNanos);
     }

@@ -177,7 +177,7 @@ public final class ClientSession implements Leases {
       mayBeAttachedElsewhere = true;
       return new Sent(attach(), nowNanos);
     }
-    if (nowNanos < notBeforeNanos || !hasRequest()) {
+    if (nowNanos < requestAtNanos() || !hasRequest()) {
       return null;
     }
     underWay++;
@@ -193,6 +193,10 @@ public final class ClientSession implements Leases {
    */
   private NamedRequest attach() {
     return new NamedRequest.Attach(id, attaches, ttlMillis, client, 0, List.of(), heldNames());
+  }
+
+  private long requestAtNanos() {
+    return Math.max(reassertion.pageAtNanos(), notBeforeNanos);
   }
 
   private long repeatAtNanos() {
@@ -217,7 +221,7 @@ public final class ClientSession implements Leases {
     for (Desire desire : desires.values()) {
       lapse = desire.hold == null ? lapse : Math.min(lapse, leaseEnd(desire));
     }
-    return hasRequest() ? Math.min(lapse, notBeforeNanos) : lapse;
+    return hasRequest() ? Math.min(lapse, requestAtNanos()) : lapse;
   }
 
   private int heldNames() {
@@ -299,7 +303,7 @@ public final class ClientSession implements Leases {
       if (keepAlive.incarnation() == incarnation) {
         renew(sent.sentAtNanos());
         lapse(nowNanos);
-        reassertion.pageAnswered(nowNanos - sent.sentAtNanos());
+        reassertion.pageAnswered(nowNanos - sent.sentAtNanos(), nowNanos);
         take(news, nowNanos);
       }
     }

@@ -11,7 +11,7 @@ import io.election.api.named.NamedResponse;
 final class Reassertion {
 
   /** Each request has a cost of its own, and a distant client has few round trips in a ttl. */
-  private static final int SMALLEST_PAGE = 16;
+  private static final int SMALLEST_PAGE = 20;
 
   private static final int MOST_PAGES = 8;
   private static final int GROWTH = 4;
@@ -19,10 +19,14 @@ final class Reassertion {
   /** A prompt answer takes at most this part of a lease. */
   private static final int PROMPT_PART = 16;
 
+  /** An answer that takes more than this part of a lease has waited in a long queue. */
+  private static final int QUEUED_PART = 6;
+
   /** The application is warned when half of a lease is left, so the answer should come before. */
   private static final int EXTENSIONS_IN_LEASE = 3;
 
   private long repeatAtNanos = Long.MAX_VALUE;
+  private long pageAtNanos = Long.MIN_VALUE;
   private long leaseNanos;
   private int smallestPage;
   private int page;
@@ -31,6 +35,7 @@ final class Reassertion {
   void begin(int names) {
     smallestPage = Math.max(SMALLEST_PAGE, (names + MOST_PAGES - 1) / MOST_PAGES);
     page = smallestPage;
+    pageAtNanos = Long.MIN_VALUE;
   }
 
   /** An extension of less than a lease is the last one that this leader can give. */
@@ -40,7 +45,11 @@ final class Reassertion {
     repeatAtNanos = isLast ? Long.MAX_VALUE : sentAtNanos + leaseNanos / EXTENSIONS_IN_LEASE;
   }
 
-  void pageAnswered(long afterNanos) {
+  /** A long queue shrinks only if the holders pause, so each does for as long as it has waited. */
+  void pageAnswered(long afterNanos, long nowNanos) {
+    if (afterNanos > leaseNanos / QUEUED_PART) {
+      pageAtNanos = nowNanos + Math.min(afterNanos, leaseNanos / EXTENSIONS_IN_LEASE);
+    }
     boolean isPrompt = afterNanos <= leaseNanos / PROMPT_PART;
     page = isPrompt ? Math.min(page * GROWTH, NamedRequest.MOST_OPERATIONS) : smallestPage;
   }
@@ -52,6 +61,11 @@ final class Reassertion {
 
   long repeatAtNanos() {
     return repeatAtNanos;
+  }
+
+  /** No page is sent before this. The repeated attach renews the session meanwhile. */
+  long pageAtNanos() {
+    return repeatAtNanos == Long.MAX_VALUE ? Long.MIN_VALUE : pageAtNanos;
   }
 
   /** Without a further extension, small pages would only waste the time that is left. */

@@ -77,11 +77,12 @@ class LeaderFinderTest {
   }
 
   @Test
-  void k13OnlyTheLeadersAnswerIsAwaitedUntilTheSearchEnds() {
+  void k13LeadersAnswerIsAwaitedUntilTheSearchEnds() {
     LeaderSearch search = finderWithSlowLeader(0).search(750 * MILLI, 0);
 
     assertThat(search.next(0).patience()).hasSeconds(2);
-    assertThat(search.next(950 * MILLI).patience()).hasSeconds(1);
+    assertThat(search.next(950 * MILLI).patience()).as("K17: B may lead now").hasSeconds(3);
+    assertThat(search.isOver(2_750 * MILLI)).as("no node has named B").isTrue();
   }
 
   @Test
@@ -116,14 +117,53 @@ class LeaderFinderTest {
   }
 
   @Test
-  void k13NewLeaderGetsTheTimeOfASlowOne() {
+  void k13NewLeaderGetsTwiceTheTimeOfASlowOne() {
     LeaderSearch search = finderLedByA(A, B, C).search(0, 0);
     search.doesNotLead(search.next(0), B, 0);
 
     assertThat(search.next(0).url()).isEqualTo(B);
 
-    assertThat(search.wakeUpAtNanos(200 * MILLI)).isEqualTo(800 * MILLI);
-    assertThat(search.next(800 * MILLI).url()).isEqualTo(C);
+    assertThat(search.wakeUpAtNanos(200 * MILLI)).isEqualTo(1_600 * MILLI);
+    assertThat(search.next(1_600 * MILLI).url()).isEqualTo(C);
+  }
+
+  @Test
+  void k17RequestKeepsItsPlaceInTheQueueOfANewLeader() {
+    LeaderSearch search = finderWithSlowLeader(0).search(0, 0);
+    search.doesNotLead(search.next(0), B, 0);
+    assertThat(search.next(0).patience()).hasSeconds(3);
+
+    search.doesNotLead(search.next(1_600 * MILLI), B, 1_600 * MILLI);
+
+    assertThat(search.next(2_999 * MILLI)).isNull();
+    assertThat(search.isOver(2_999 * MILLI)).isFalse();
+    assertThat(search.isOver(3_000 * MILLI)).isTrue();
+  }
+
+  @Test
+  void k17SearchGoesOnAtOnceIfTheQueuedRequestFails() {
+    LeaderSearch search = finderWithSlowLeader(0).search(0, 0);
+    search.doesNotLead(search.next(0), B, 0);
+    Attempt queued = search.next(0);
+    search.doesNotLead(search.next(1_600 * MILLI), B, 1_600 * MILLI);
+
+    search.failed(queued, 1_700 * MILLI);
+
+    assertThat(search.next(1_700 * MILLI).url()).isEqualTo(A);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 2", "300, 3"})
+  void k17LeaderIsCrowdedUntilItHasBeenPromptForATtl(long lateMillis, long patienceSeconds) {
+    LeaderFinder finder = finderWithSlowLeader(0);
+    LeaderSearch search = finder.search(0, 0);
+    search.doesNotLead(search.next(0), B, 0);
+    search.answered(search.next(0), 0);
+
+    answerLate(finder, lateMillis, 4_000);
+
+    long now = 5_000 * MILLI;
+    assertThat(finder.search(0, now).next(now).patience()).hasSeconds(patienceSeconds);
   }
 
   private static LeaderFinder finderOfFive() {

@@ -68,17 +68,27 @@ class ReassertionTest {
   void pagesGrowAfterAPromptAnswerAndShrinkAfterASlowOne() {
     keep(page, 1_010);
     Sent second = next(1_010);
-    keep(second, 1_500);
+    answer(second, new KeptAlive(20, 21, List.of()), 1_500);
 
-    assertThat(operations(page)).hasSize(16);
-    assertThat(operations(second)).hasSize(64);
-    assertThat(operations(next(1_500))).hasSize(16);
+    assertThat(operations(page)).hasSize(20);
+    assertThat(operations(second)).hasSize(80);
+    assertThat(operations(next(1_500))).hasSize(20);
+  }
+
+  @Test
+  void aPageThatHasQueuedDelaysTheNextOneButNoExtension() {
+    keep(page, 1_600);
+    assertThat(client.next(1_999 * MILLI)).isNull();
+
+    assertThat(next(2_000).request()).isEqualTo(attach.request());
+
+    assertThat(client.wakeUpAtNanos()).isEqualTo(2_200 * MILLI);
+    assertThat(operations(next(2_200))).hasSize(20);
   }
 
   @Test
   void noAttachIsRepeatedOnceAllNamesAreKept() {
     keep(page, 1_000);
-    keep(next(1_000), 1_000);
     keep(next(1_000), 1_000);
 
     assertThat(operations(next(2_500))).isEmpty();
@@ -132,7 +142,7 @@ class ReassertionTest {
     client.want("new", 2_000 * MILLI);
     Sent repeated = next(2_000);
     SessionEvent grant = new SessionEvent.Granted(new Hold("new", 101, 101, "ticket"));
-    answer(page, new KeptAlive(16, 1, List.of(grant)), 2_100);
+    answer(page, new KeptAlive(20, 1, List.of(grant)), 2_100);
 
     answer(repeated, attached(9, LEASE), 2_200);
 

@@ -55,6 +55,13 @@ final class ClientRoutes {
     }
   }
 
+  /** Decides when a node that has received a request handles it. */
+  interface Backlog {
+    void add(SimulatedNode node, NamedRequest request, Runnable handling);
+  }
+
+  Backlog backlog = (node, request, handling) -> handling.run();
+
   final Kind kind;
   final List<URI> given;
 
@@ -145,12 +152,16 @@ final class ClientRoutes {
     }
     call.send(
         node ->
-            node.ask(
+            backlog.add(
+                node,
                 request,
-                response -> {
-                  Reply reply = new Reply(response, leaderNamedBy(node, url));
-                  call.answer(reply, !(closesAtFollower && reply.isNotLeading()));
-                }));
+                () ->
+                    node.ask(
+                        request,
+                        response -> {
+                          Reply reply = new Reply(response, leaderNamedBy(node, url));
+                          call.answer(reply, !(closesAtFollower && reply.isNotLeading()));
+                        })));
   }
 
   private @Nullable URI leaderNamedBy(SimulatedNode node, URI url) {
