@@ -274,8 +274,15 @@ final class NamedElectionsBenchmark {
 
   private void change(SessionLoad cluster, int count, String how) throws Exception {
     int leader = cluster.awaitSettled();
+    int lostEarlier = cluster.lost;
     cluster.turnTo(leader);
     Thread.sleep(secondsBeforeChange * 1_000L);
+    if (cluster.awaitSettled() != leader) {
+      progress(
+          cluster, "the leader has changed unasked, " + (cluster.lost - lostEarlier) + " lost");
+      leader = cluster.awaitSettled();
+      cluster.turnTo(leader);
+    }
     int lostBefore = cluster.lost;
     long term = cluster.lastTerm();
     long begin = System.nanoTime();
