@@ -170,7 +170,7 @@ public class MicrometerInstruments implements Instruments {
   /** Takes all meters out of the registry. Closing twice does no harm. */
   @Override
   public void close() {
-    recording.shutdown();
+    recording.shutdownNow();
     meters.close();
   }
 }
