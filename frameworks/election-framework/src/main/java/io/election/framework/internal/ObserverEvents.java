@@ -12,6 +12,7 @@ import jakarta.inject.Named;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,11 @@ public final class ObserverEvents implements Consumer<ElectionEvent> {
   private final Container container;
   private final Executor executor;
   private final BiConsumer<String, Throwable> failures;
+
+  /** Observers never change, and Quarkus would search all of them for each event. */
+  private final Map<Class<?>, Map<Boolean, List<ObserverMethod<? super ElectionEvent>>>> observers =
+      new HashMap<>();
+
   private CompletableFuture<Void> lastAsync = CompletableFuture.completedFuture(null);
 
   /**
@@ -60,13 +66,7 @@ public final class ObserverEvents implements Consumer<ElectionEvent> {
   @Override
   public void accept(ElectionEvent event) {
     Map<Boolean, List<ObserverMethod<? super ElectionEvent>>> byAsync =
-        beans.resolveObserverMethods(event, qualifier).stream()
-            .filter(
-                each ->
-                    !(qualifier instanceof Named)
-                        || each.getObservedQualifiers().contains(qualifier))
-            .sorted(Comparator.comparingInt(ObserverMethod::getPriority))
-            .collect(Collectors.partitioningBy(ObserverMethod::isAsync));
+        observers.computeIfAbsent(event.getClass(), type -> resolve(event));
     List<ObserverMethod<? super ElectionEvent>> async = byAsync.getOrDefault(true, List.of());
     if (!async.isEmpty()) {
       lastAsync =
@@ -78,6 +78,15 @@ public final class ObserverEvents implements Consumer<ElectionEvent> {
               executor);
     }
     byAsync.getOrDefault(false, List.of()).forEach(observer -> tell(observer, event));
+  }
+
+  private Map<Boolean, List<ObserverMethod<? super ElectionEvent>>> resolve(ElectionEvent event) {
+    return beans.resolveObserverMethods(event, qualifier).stream()
+        .filter(
+            each ->
+                !(qualifier instanceof Named) || each.getObservedQualifiers().contains(qualifier))
+        .sorted(Comparator.comparingInt(ObserverMethod::getPriority))
+        .collect(Collectors.partitioningBy(ObserverMethod::isAsync));
   }
 
   private void tell(ObserverMethod<? super ElectionEvent> observer, ElectionEvent event) {
