@@ -107,9 +107,11 @@ final class ColdStartTrial implements Trial {
   }
 
   private static void awaitPromptLease(SimulatedCluster cluster) {
+    long before = cluster.leaderships();
     awaitWinner(cluster);
     cluster.run(SECOND);
-    if (cluster.leader().isEmpty()) {
+    // The lease may be over again: the slowest round trip and one interval exceed it.
+    if (cluster.leaderships() == before) {
       throw new Violation("L6: a lease was delayed after a quick start or in a fail-over");
     }
   }
