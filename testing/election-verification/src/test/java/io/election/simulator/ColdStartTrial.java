@@ -19,9 +19,12 @@ final class ColdStartTrial implements Trial {
 
   @Override
   public Outcome run(SplittableRandom random, Onlookers onlookers) {
-    int scenario = random.nextInt(5);
+    int scenario = random.nextInt(6);
     if (scenario == 0) {
       return endureChaos(random, onlookers);
+    }
+    if (scenario == 5) {
+      return answerSlowlyButInTime(random, onlookers);
     }
     Duration usual = Duration.ofMillis(1);
     Setting setting = Setting.uniform(random.nextBoolean() ? 3 : 5, Timings.DEFAULT, usual, usual);
@@ -59,6 +62,21 @@ final class ColdStartTrial implements Trial {
     }
   }
 
+  /** V1: ten seconds would be a hundred of these timeouts. A round trip takes 10 to 30 ms. */
+  private static Outcome answerSlowlyButInTime(SplittableRandom random, Onlookers onlookers) {
+    Duration tenth = Duration.ofMillis(10);
+    Timings timings =
+        new Timings(
+            tenth, Duration.ofMillis(50), Duration.ofMillis(100), Duration.ofMillis(40), 0.05);
+    Setting setting = Setting.uniform(3, timings, tenth, Duration.ofMillis(1));
+    SimulatedCluster cluster = new SimulatedCluster(setting, random.split(), onlookers);
+    cluster.start();
+    cluster.nodes().forEach(node -> node.step(new Input.StartedCold()));
+    awaitWinner(cluster);
+    Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
+    return Outcome.of(cluster);
+  }
+
   private static void staySlow(SimulatedCluster cluster) {
     slowDown(cluster);
     Convergence.await(cluster, 2 * ChaosTrial.TIMEOUTS_TO_CONVERGE);
@@ -89,9 +107,11 @@ final class ColdStartTrial implements Trial {
   }
 
   private static void awaitPromptLease(SimulatedCluster cluster) {
+    long before = cluster.leaderships();
     awaitWinner(cluster);
     cluster.run(SECOND);
-    if (cluster.leader().isEmpty()) {
+    // The lease may be over again: the slowest round trip and one interval exceed it.
+    if (cluster.leaderships() == before) {
       throw new Violation("L6: a lease was delayed after a quick start or in a fail-over");
     }
   }
@@ -146,8 +166,6 @@ final class ColdStartTrial implements Trial {
     Chaos chaos =
         new Chaos(cluster, random.split())
             .with(() -> cluster.nodes().forEach(node -> node.step(new Input.StartedCold())));
-    int probation = (int) (20 * SECOND / cluster.setting().timeoutMaxNanos());
-    return ChaosTrial.endure(
-        cluster, chaos, random.split(), ChaosTrial.TIMEOUTS_TO_CONVERGE + probation);
+    return ChaosTrial.endure(cluster, chaos, random.split(), ChaosTrial.TIMEOUTS_TO_CONVERGE);
   }
 }
