@@ -186,7 +186,7 @@ public class MicrometerInstruments implements Instruments {
   /** Takes all meters out of the registry. Closing twice does no harm. */
   @Override
   public void close() {
-    recording.shutdownNow();
+    recording.shutdown();
     meters.close();
   }
 }

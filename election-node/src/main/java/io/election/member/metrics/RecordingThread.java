@@ -5,8 +5,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The thread that takes measurements to the registry. A registry is the application's and may be
@@ -16,9 +14,6 @@ final class RecordingThread {
 
   /** Minutes of a large cluster; more than this behind, the registry hangs. */
   private static final int MOST_WAITING = 10_000;
-
-  /** Waking the thread costs more than a measurement, so these gather for so long. */
-  private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private RecordingThread() {}
 
@@ -31,13 +26,6 @@ final class RecordingThread {
         TimeUnit.SECONDS,
         new ArrayBlockingQueue<>(MOST_WAITING),
         DaemonThreads.factory("election-metrics-" + nodeId),
-        new ThreadPoolExecutor.DiscardPolicy()) {
-      @Override
-      protected void afterExecute(Runnable task, @Nullable Throwable failure) {
-        if (getQueue().isEmpty() && !isShutdown()) {
-          LockSupport.parkNanos(GATHER_NANOS);
-        }
-      }
-    };
+        new ThreadPoolExecutor.DiscardPolicy());
   }
 }
