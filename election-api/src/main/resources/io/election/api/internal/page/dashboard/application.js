@@ -124,7 +124,7 @@ function leadership() {
     return headlineOfNames(overview.elections.slice(1));
   }
   if (holder) {
-    return ['good', `${shown(holder.name)} leads`];
+    return ['good', `${overview.members.length > 0 ? 'Node ' : ''}${shown(holder.name)} leads`];
   }
   return state === 'FREE' ? ['wait', `Nobody leads ${shown(overview.application)}`] : ['bad', 'The leader is unknown'];
 }
