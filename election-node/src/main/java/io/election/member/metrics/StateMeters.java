@@ -1,6 +1,5 @@
 package io.election.member.metrics;
 
-import io.election.tasks.NameLock;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
@@ -8,6 +7,7 @@ import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.log.LogQueue;
 import io.election.engine.driver.NamedTally;
+import io.election.tasks.NameLock;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -34,8 +34,13 @@ final class StateMeters {
     added.values().forEach(Election::leader);
     added.forEach(
         (name, election) ->
-            Gauge.builder(metric, () -> number(NameLock.onDemand(election) != null || election.leader().isPresent()))
-                .description("1 while this replica knows a leader of the name or holds it on demand, else 0")
+            Gauge.builder(
+                    metric,
+                    () ->
+                        number(
+                            NameLock.onDemand(election) != null || election.leader().isPresent()))
+                .description(
+                    "1 while this replica knows a leader of the name or holds it on demand, else 0")
                 .tag("name", name)
                 .register(registry));
   }

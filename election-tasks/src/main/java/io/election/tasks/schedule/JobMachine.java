@@ -328,7 +328,7 @@ public final class JobMachine {
         && !now.hasPassed(followsTimer() ? FiringPlan.ON_TIME : REPEAT_DEMAND, demandedNanos)) {
       return false;
     }
-    
+
     demandedNanos = isOwed ? Long.valueOf(now.nanos()) : null;
     return isOwed;
   }

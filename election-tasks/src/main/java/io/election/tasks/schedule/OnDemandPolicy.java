@@ -17,7 +17,8 @@ final class OnDemandPolicy {
   private static final Duration SECOND_LOOK = Duration.ofMillis(100);
 
   /** The wait for a thread, and the length of the offer that follows it. */
-private static final Duration OFFER = Duration.ofSeconds(2);
+  private static final Duration OFFER = Duration.ofSeconds(2);
+
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
 
   private final RecordedPolicy job;
@@ -44,7 +45,10 @@ private static final Duration OFFER = Duration.ofSeconds(2);
     if (spec.mayOverlap()) {
       return Optional.of("may overlap itself");
     } else if (spec.schedule().isFrequent()) {
-      return Optional.of("fires more than once a second"); } else if (spec.runsOnLeadership()) { return Optional.of("runs whenever its replica comes to lead"); }
+      return Optional.of("fires more than once a second");
+    } else if (spec.runsOnLeadership()) {
+      return Optional.of("runs whenever its replica comes to lead");
+    }
     return spec.schedule().isLocal() || !spec.firesOnDemand()
         ? Optional.of("follows the timer of its replica")
         : Optional.empty();
@@ -68,9 +72,9 @@ private static final Duration OFFER = Duration.ofSeconds(2);
       offerNanos = null;
       pause = FIRST_PAUSE;
     } else if (offerNanos == null && job.leads()) {
-// O3: only a thread is missing now, and another replica may have one sooner.
-offerNanos = now.nanos() + OFFER.plus(drafts.spec().schedule().maxDelay()).toNanos();
-} else if (offerNanos != null && now.hasPassed(OFFER, offerNanos)) {
+      // O3: only a thread is missing now, and another replica may have one sooner.
+      offerNanos = now.nanos() + OFFER.plus(drafts.spec().schedule().maxDelay()).toNanos();
+    } else if (offerNanos != null && now.hasPassed(OFFER, offerNanos)) {
       endOffer(now);
     }
   }
@@ -125,8 +129,6 @@ offerNanos = now.nanos() + OFFER.plus(drafts.spec().schedule().maxDelay()).toNan
   Instant nextLook(JobTime now) {
     return need == Need.TURN ? now.wallAt(askedNanos).plus(SECOND_LOOK).plusMillis(1) : nextDue;
   }
-
-  
 
   private boolean offers(JobTime now) {
     return offerNanos != null && now.nanos() - offerNanos >= 0;

@@ -30,7 +30,8 @@ final class Readiness {
 
   void leadershipChanged(JobTime now) {
     hasRun = false;
-granted(now); interrupted(now);
+    granted(now);
+    interrupted(now);
   }
 
   /** On demand, a grant only makes the known record old. */

@@ -1,9 +1,9 @@
 package io.election.framework;
 
-import io.election.member.keys.CampaignChoice;
 import io.election.api.Election;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.schedule.JobRunner;
@@ -33,9 +33,7 @@ final class SchedulerMark implements JobTimer.Marks {
 
   /** Returns null for a name that is held on demand: a short call would end before its mark. */
   static @Nullable SchedulerMark of(String name, Election election, Settings settings) {
-    boolean isOnDemand =
-        !name.isEmpty()
-            && CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND;
+    boolean isOnDemand = !name.isEmpty() && CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND;
     return isOnDemand ? null : new SchedulerMark(name, election);
   }
 
