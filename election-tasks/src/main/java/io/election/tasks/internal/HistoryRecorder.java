@@ -80,7 +80,7 @@ public final class HistoryRecorder {
       add(abandoned(run.claim(), null, "its replica stopped renewing the run"));
     } else if (event instanceof JobEvent.Lost run) {
       // Its code may never end.
-      add(abandoned(run.claim(), null, NO_LEASE));
+      add(abandoned(run.claim()));
     }
   }
 
@@ -126,6 +126,11 @@ public final class HistoryRecorder {
   private JobHistoryEvent miss(Instant first, Instant last, int count, String cause) {
     return new JobHistoryEvent(
         Kind.MISSED, platform.wall(), first, last, count, "", 0, null, cause, "");
+  }
+
+  /** Returns the event of a run that has lost its lease, and may never end. */
+  public static JobHistoryEvent abandoned(Claim claim) {
+    return abandoned(claim, null, NO_LEASE);
   }
 
   private static JobHistoryEvent abandoned(Claim claim, @Nullable Duration duration, String cause) {

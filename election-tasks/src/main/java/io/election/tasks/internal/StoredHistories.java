@@ -50,6 +50,12 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
   private final Map<String, Waiting> backlog = new LinkedHashMap<>();
   private boolean travelsWithRecords;
   private boolean isClosing;
+
+  /**
+   * After a refusal, the backlog waits for the next event or read, so that idle jobs cost nothing.
+   */
+  private boolean isDormant;
+
   private long progressNanos;
   private @Nullable Failure logged;
 
@@ -75,11 +81,9 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
    * @param delay how long it waits for further events of its job, which then share a write
    */
   public synchronized void add(String id, JobHistoryEvent event, Duration delay) {
-    Failure failure = failedWrite;
+    tryAgain();
     Waiting before = backlog.get(id);
-    if (isClosing
-        || (failure != null && failure.isRefusal() && nanosLeft(failure) > 0)
-        || (before == null && backlog.size() == MOST_JOBS)) {
+    if (isClosing || (before == null && backlog.size() == MOST_JOBS)) {
       return;
     }
     // A write of the record follows each run and each miss within a ttl.
@@ -91,6 +95,13 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
       backlog.put(id, new Waiting(events, before.dueNanos(), delayNanos));
     } else {
       backlog.put(id, new Waiting(events, due, delayNanos));
+      wake.run();
+    }
+  }
+
+  private synchronized void tryAgain() {
+    if (isDormant && nanosLeft(failedWrite) <= 0) {
+      isDormant = false;
       wake.run();
     }
   }
@@ -123,6 +134,9 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
     String id = null;
     long nanos = Long.MAX_VALUE;
     synchronized (this) {
+      if (isDormant && !isClosing) {
+        return JobPlatform.UNTIL_WOKEN;
+      }
       long now = platform.nanos();
       long pause = nanosLeft(failedWrite);
       for (Map.Entry<String, Waiting> each : backlog.entrySet()) {
@@ -161,7 +175,8 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
     }
     failedWrite = failure;
     Waiting waiting = backlog.remove(id);
-    if (failure.isRefusal()) {
+    isDormant = failure.isRefusal();
+    if (isDormant && isClosing) {
       backlog.clear();
     } else if (waiting != null && !isClosing) {
       // The other jobs go first, since the failure may concern this one alone.
@@ -192,6 +207,7 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
     ids.forEach(id -> waiting.put(id, unstored(id)));
     try {
       Map<String, JobHistory> found = new HashMap<>(store.read(ids));
+      tryAgain();
       waiting.forEach(
           (id, events) -> found.put(id, found.getOrDefault(id, JobHistory.EMPTY).plus(events)));
       return found;

@@ -206,7 +206,7 @@ class StoredHistoriesTest {
   }
 
   @Test
-  void refusalKeepsNothingBeyondTheJobAndIsAskedAgainAfterAMinute() {
+  void refusalCostsAnIdleJobNothingAndLosesNoEvent() {
     store.failures.put("job", LeaseException.permanent("no table", null));
     HistoryRecorder job = recorder("job", false);
     for (int number = 0; number < 10; number++) {
@@ -218,7 +218,7 @@ class StoredHistoriesTest {
     assertThat(time.log).singleElement().asString().startsWith("INFO").endsWith("no table");
     store.failures.clear();
     run(job, Outcome.FAILED, 5);
-    assertThat(store.events()).hasSize(1);
+    assertThat(store.events()).hasSize(11);
     assertThat(histories.writeFailure()).isEmpty();
   }
 

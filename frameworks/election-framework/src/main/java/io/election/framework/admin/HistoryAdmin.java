@@ -2,6 +2,7 @@ package io.election.framework.admin;
 
 import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobHistoryEvent;
+import io.election.api.lease.JobRecord;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.internal.StoredHistories;
 import java.time.Duration;
@@ -12,7 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the histories of an application's jobs and adds actions to them, for one request. */
@@ -20,6 +23,8 @@ public final class HistoryAdmin {
 
   private static final JobHistory OFF =
       new JobHistory(List.of(), false, "the history is off (election.schedule.history)");
+
+  private static final Duration WRITE_DELAY = Duration.ofSeconds(10);
 
   private final JobAdmin jobs;
   private final @Nullable StoredHistories store;
@@ -45,12 +50,38 @@ public final class HistoryAdmin {
 
   /** Returns the history of a job that this replica knows. */
   public JobHistory read(String id) {
+    Optional<JobRecord> record;
     try {
       jobs.requireKnown(id);
+      record = jobs.record(id);
     } catch (LeaseException failure) {
       return isOn ? inMemory(id, String.valueOf(failure.getMessage())) : OFF;
     }
-    return Objects.requireNonNull(read(Set.of(id)).get(id));
+    JobHistory history = Objects.requireNonNull(read(Set.of(id)).get(id));
+    return history.note() == null
+            && record.filter(found -> lacksRun(history, found, Instant.now())).isPresent()
+        ? new JobHistory(
+            history.events(),
+            history.isStored(),
+            "the history lacks the latest runs, since their replica has not stored them; version 0.3.0 never does")
+        : history;
+  }
+
+  /** Only the event of a run that has just ended may still be on its way. */
+  static boolean lacksRun(JobHistory history, JobRecord record, Instant now) {
+    JobRecord.Claim claim = record.claim();
+    JobRecord.Result result = record.result();
+    if (claim == null || result == null) {
+      return false;
+    }
+    boolean isSettled =
+        record.run() == null
+            && claim.started().plus(result.duration()).isBefore(now.minus(WRITE_DELAY));
+    Instant due = isSettled ? claim.due() : claim.previousDue();
+    return due != null
+        && history.events().stream()
+            .flatMap(event -> Stream.ofNullable(event.due()))
+            .allMatch(due::isAfter);
   }
 
   /** Returns the histories of those jobs that belong to this application's elections. */

@@ -7,6 +7,7 @@ import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
+import io.election.tasks.internal.HistoryRecorder;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.internal.StoredHistories;
@@ -202,7 +203,12 @@ public final class JobAdmin {
 
   /** See {@link JobActions#abandon}. */
   public void abandon(String id, String run) {
-    change(id, (record, first) -> JobActions.abandon(record, run, Instant.now()));
+    JobRecord.Claim claim =
+        change(id, (record, first) -> JobActions.abandon(record, run, Instant.now())).claim();
+    if (claim != null) {
+      // Its replica may be dead.
+      histories().ifPresent(all -> all.add(id, HistoryRecorder.abandoned(claim), Duration.ZERO));
+    }
     driver.ifPresent(own -> own.abandoned(id, run));
   }
 
@@ -241,6 +247,15 @@ public final class JobAdmin {
         && (store == null || election(id).isEmpty() || !store.ids().contains(id))) {
       throw new AdminException(Kind.UNKNOWN, "this replica knows no job " + id);
     }
+  }
+
+  /** Returns the record, unless it is missing or damaged. */
+  Optional<JobRecord> record(String id) throws LeaseException {
+    return store != null
+            && usesStore(id)
+            && store.read(List.of(id)).get(id) instanceof JobStore.Found found
+        ? Optional.of(found.record())
+        : Optional.empty();
   }
 
   private JobStore.Found read(String id) throws LeaseException {

@@ -8,6 +8,7 @@ import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobHistoryEvent.Kind;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.schedule.FormerRecords;
+import io.election.tasks.schedule.JobSchedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,6 +36,12 @@ final class JobSummaries {
 
   /** A miss counts for this time even if a later run has succeeded. */
   private static final Duration MISS_COUNTS = Duration.ofDays(1);
+
+  private static final Set<String> UNPLANNED =
+      Set.of(
+          JobSchedule.Stated.RUN_ONCE.text(),
+          new JobSchedule.Local(true).text(),
+          new JobSchedule.Local(false).text());
 
   private record Known(
       @Nullable JobRecord record, JobHistory history, long changedNanos, long readNanos) {}
@@ -122,11 +129,10 @@ final class JobSummaries {
     if (record.nextDue() != null) {
       return false;
     } else if (!history.isStored()) {
-      return !record.paused() && record.schedule().matches("(cron|fixed) .*");
+      return !record.paused() && !UNPLANNED.contains(record.schedule());
     }
     JobRecord.Claim claim = record.claim();
-    return latest(history, Kind.values())
-        .filter(event -> event.kind() == Kind.FORGOTTEN)
+    return latest(history, Kind.FORGOTTEN)
         .filter(event -> claim == null || !claim.started().isAfter(event.time()))
         .isPresent();
   }

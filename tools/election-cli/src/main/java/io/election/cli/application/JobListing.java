@@ -62,7 +62,7 @@ record JobListing(AskedReplica replica) {
             Column.number("NEXT"));
     List<String> notes = new ArrayList<>();
     for (JsonValue job : replica.list("jobs")) {
-      String withoutPackage = id(job).replaceFirst("^[^#]*[/.](?=[^/.]*#)", "");
+      String withoutPackage = id(job).replaceFirst("^[^#]*[/.](?=[\\p{L}\\p{N}_$]+#)", "");
       String name = matching(withoutPackage).equals(List.of(job)) ? withoutPackage : id(job);
       JsonValue run = job.get("lastRun");
       JsonValue result = job.get("result");

@@ -20,7 +20,7 @@ export const TROUBLES = [
  * @param {number} now by the replica's clock
  */
 export function ranked(jobs, now) {
-  const names = jobs.map(({ id }) => id.replace(/^[^#]*[/.](?=[^/.]*#)/, ''));
+  const names = jobs.map(({ id }) => id.replace(/^[^#]*[/.](?=[\p{L}\p{N}_$]+#)/u, ''));
   const uses = new Map();
   names.forEach((name) => uses.set(name, (uses.get(name) ?? 0) + 1));
   return jobs.map((job, index) => {
