@@ -151,6 +151,23 @@ class JobHistoryTest {
 
     assertThat(act("forget")).isEqualTo(200);
     assertThat(flags()).containsExactly("paused", "forgotten");
+    act("resume");
+    assertThat(flags()).containsExactly("forgotten");
+  }
+
+  @Test
+  void historyNamesAGapAndShowsADeadRunThatWasAbandoned() {
+    replaceReplica("first", FailsAtStart.class, "election.schedule.history=false");
+    await("it fails", () -> flags().contains("failed"));
+    replaceReplica("second", NoJob.class);
+    edit("previous_due = '2024-02-29 00:00:00Z', run_id = 'run', run_ttl_millis = 1000");
+    assertThat(admin.history(JOB).note()).contains("lacks the latest runs");
+
+    admin.abandon(JOB, "run");
+
+    assertThat(admin.history(JOB).events())
+        .map(event -> event.replica() + " " + event.kind())
+        .containsExactly("first ABANDONED", "second ABANDON_REQUESTED");
   }
 
   @Test

@@ -68,6 +68,7 @@ public abstract class OnDemandContract {
               work().failing(note);
               bean(Elections.class).runExclusively(NAME, () -> work().failing(note));
             });
+    await(() -> !isHeld());
     work().skipping(note);
 
     assertThat(tokens).hasSize(3).startsWith(tokens.get(0), tokens.get(0));

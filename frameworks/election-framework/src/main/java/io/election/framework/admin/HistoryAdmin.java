@@ -68,7 +68,7 @@ public final class HistoryAdmin {
   }
 
   /** Only the event of a run that has just ended may still be on its way. */
-  static boolean lacksRun(JobHistory history, JobRecord record, Instant now) {
+  private static boolean lacksRun(JobHistory history, JobRecord record, Instant now) {
     JobRecord.Claim claim = record.claim();
     JobRecord.Result result = record.result();
     if (claim == null || result == null) {
