@@ -56,7 +56,7 @@ public final class RunLock {
   public synchronized Entrant join(Runnable wake) {
     Entrant member = new Entrant(wake);
     members.add(member);
-    member.tally(1);
+    tally(member, 1);
     return member;
   }
 
@@ -77,6 +77,16 @@ public final class RunLock {
   /** Returns whether any member runs there. */
   public synchronized boolean isHeld(Place place) {
     return count(place) > 0;
+  }
+
+  private synchronized void tally(Entrant member, int change) {
+    places[member.place.ordinal()] += change;
+    needs[member.need.ordinal()] += change;
+    unread += member.hasRead(latestToken) ? 0 : change;
+  }
+
+  private synchronized boolean isRead() {
+    return unread == 0;
   }
 
   private boolean isFree() {
@@ -102,12 +112,6 @@ public final class RunLock {
       this.wake = wake;
     }
 
-    private void tally(int change) {
-      places[place.ordinal()] += change;
-      needs[need.ordinal()] += change;
-      unread += hasRead(latestToken) ? 0 : change;
-    }
-
     private boolean hasRead(long token) {
       return readToken == token || readToken == NO_RECORD;
     }
@@ -122,16 +126,16 @@ public final class RunLock {
         if ((runs == place && needed == need && token == readToken) || !members.contains(this)) {
           return;
         }
-        boolean wasRead = unread == 0;
-        tally(-1);
+        boolean wasRead = isRead();
+        tally(this, -1);
         place = runs;
         need = needed;
         readToken = token;
-        tally(1);
+        tally(this, 1);
         if (need == Need.NONE) {
           queue.remove(this);
         }
-        if (!wasRead && unread == 0) {
+        if (!wasRead && isRead()) {
           members.stream().filter(each -> each.need != Need.NONE).forEach(each -> each.wake.run());
         } else if (isFree() && !queue.isEmpty()) {
           queue.keySet().iterator().next().wake.run();
@@ -145,7 +149,7 @@ public final class RunLock {
       synchronized (RunLock.this) {
         update(Place.NOWHERE, Need.NONE, NO_RECORD);
         if (members.remove(this)) {
-          tally(-1);
+          tally(this, -1);
         }
       }
     }

@@ -138,7 +138,8 @@ public interface ElectionKeys {
   /**
    * In a framework, {@code auto}: a replica campaigns only in the elections that it uses. {@code
    * always}: also without work. {@code never}: it leads no election and no partition, and a member
-   * has priority 0.
+   * has priority 0. {@code on-demand}: like {@code auto}, but it holds a name only during a run or
+   * a call.
    */
   @WithDefault("auto")
   ConfigValue campaign();

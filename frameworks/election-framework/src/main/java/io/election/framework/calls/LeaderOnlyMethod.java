@@ -69,6 +69,7 @@ public final class LeaderOnlyMethod {
    * @return the method's result; on a follower null, or a future that is completed or has failed
    * @throws NotLeaderException on a follower, if the method is not skipped and returns no stage
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // The method's caller gets the future.
   public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
     NameLock lock = lock();
     if (lock != null && returnsStage && !ExclusiveCalls.mayWait(lock)) {

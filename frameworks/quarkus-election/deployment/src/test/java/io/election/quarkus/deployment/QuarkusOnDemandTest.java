@@ -89,7 +89,9 @@ class QuarkusOnDemandTest extends OnDemandContract {
     CompletableFuture<Void> failed =
         CompletableFuture.failedFuture(new IllegalStateException("no stock"));
     assertThatThrownBy(
-            CompletableFuture.completedFuture(failed).thenComposeAsync(work()::lasting, loop)::get)
+            CompletableFuture.completedFuture(work())
+                    .thenComposeAsync(bean -> bean.lasting(failed), loop)
+                ::get)
         .hasRootCauseMessage("no stock");
     assertThatThrownBy(CompletableFuture.runAsync(() -> work().skipping(() -> {}), loop)::get)
         .hasMessageContaining("which an event loop must not do");
