@@ -26,7 +26,7 @@
     <dependency>
       <groupId>io.election</groupId>
       <artifactId>election-spring-boot-starter</artifactId>
-      <version>0.3.0</version>
+      <version>0.4.0</version>
     </dependency>
     <!-- Only the dashboard and the command line need these two. -->
     <dependency>
