@@ -1,8 +1,8 @@
 package io.election.node;
 
-import io.election.http.Dashboard;
 import io.election.http.ProblemPages;
 import io.election.http.connections.RequestWatch;
+import io.election.quarkus.internal.Dashboard;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;

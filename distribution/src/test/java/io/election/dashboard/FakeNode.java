@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.election.http.Dashboard;
+import io.election.quarkus.internal.Dashboard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -340,7 +340,7 @@ final class FakeNode {
 
   private static void file(HttpExchange exchange, String path) throws IOException {
     try (InputStream file =
-        FakeNode.class.getResourceAsStream("/io/election/api/internal/page" + path)) {
+        FakeNode.class.getResourceAsStream("/io/election/framework/dashboard/page" + path)) {
       if (file == null) {
         send(exchange, 404, "text/plain", new byte[0]);
       } else {

@@ -57,7 +57,7 @@ class ScriptedApplicationIT extends ScriptedDashboard {
       return new Answer(200, "text/html", "<iframe src=index.html width=1200 height=800></iframe>");
     }
     try (InputStream file =
-        FakeNode.class.getResourceAsStream("/io/election/api/internal/page" + path)) {
+        FakeNode.class.getResourceAsStream("/io/election/framework/dashboard/page" + path)) {
       if (file == null) {
         return new Answer(404, "", "");
       }

@@ -1,7 +1,7 @@
 package io.election.client.participation;
 
-import io.election.api.internal.GivesWay;
-import io.election.api.internal.GivesWay.Obstacle;
+import io.election.tasks.internal.GivesWay;
+import io.election.tasks.internal.GivesWay.Obstacle;
 
 /**
  * Decides when a leader that cannot do its work offers its name to others (rule K16). Each cause

@@ -4,7 +4,6 @@ import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
-import io.election.api.internal.GivesWay;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.ClaimedRun;

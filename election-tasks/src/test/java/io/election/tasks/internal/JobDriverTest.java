@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.LeaderCall;
 import io.election.api.internal.LeaderMarks;
-import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;

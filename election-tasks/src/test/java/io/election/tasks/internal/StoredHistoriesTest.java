@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.internal.LeaderMarks;
-import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobHistoryEvent.Kind;

@@ -6,10 +6,10 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.lease.JobStore;
+import io.election.tasks.internal.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

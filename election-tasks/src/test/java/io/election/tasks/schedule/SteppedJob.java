@@ -1,9 +1,9 @@
 package io.election.tasks.schedule;
 
-import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.api.lease.JobStore;
+import io.election.tasks.internal.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

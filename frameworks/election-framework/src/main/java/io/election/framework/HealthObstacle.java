@@ -1,12 +1,12 @@
 package io.election.framework;
 
 import io.election.api.Registration;
-import io.election.api.internal.GivesWay;
-import io.election.api.internal.GivesWay.Obstacle;
 import io.election.api.log.QueuedLogger;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.runtime.HealthWatch;
+import io.election.tasks.internal.GivesWay;
+import io.election.tasks.internal.GivesWay.Obstacle;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;

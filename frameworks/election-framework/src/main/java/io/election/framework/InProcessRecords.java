@@ -1,9 +1,9 @@
 package io.election.framework;
 
-import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobStore;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
+import io.election.tasks.internal.MemoryJobStore;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.election.framework;
 
 import io.election.api.Registration;
-import io.election.api.internal.GivesWay;
 import io.election.framework.admin.LeaderAdmin;
 import io.election.member.runtime.HealthWatch;
+import io.election.tasks.internal.GivesWay;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.election.framework;
 
 import io.election.api.Election;
-import io.election.api.internal.GivesWay.Obstacle;
+import io.election.tasks.internal.GivesWay.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.election.framework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.api.internal.GivesWay;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
+import io.election.tasks.internal.GivesWay;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.election.framework;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.LeaseException;
 import io.election.member.keys.KeySource;
+import io.election.tasks.internal.MemoryJobStore;
 import io.election.tasks.schedule.JobRunner;
 import io.election.test.FakeElection;
 import java.time.Duration;

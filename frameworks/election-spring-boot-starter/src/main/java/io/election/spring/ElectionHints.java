@@ -21,8 +21,8 @@ final class ElectionHints implements RuntimeHintsRegistrar {
     hints
         .resources()
         .registerPattern("io/election/api/version.properties")
-        .registerPattern("io/election/api/internal/page/*")
-        .registerPattern("io/election/api/internal/page/dashboard/*")
+        .registerPattern("io/election/framework/dashboard/page/*")
+        .registerPattern("io/election/framework/dashboard/page/dashboard/*")
         .registerPattern("io/election/jdbc/schema/*.sql");
     // SpringRules reads them.
     for (Class<?> type :

@@ -3,9 +3,9 @@ package io.election.spring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.election.api.admin.ElectionAdmin;
-import io.election.api.internal.DashboardFile;
 import io.election.api.json.JsonValue;
 import io.election.framework.admin.AdminRoutes;
+import io.election.framework.dashboard.DashboardFile;
 import java.security.Principal;
 import java.util.Map;
 import java.util.Optional;

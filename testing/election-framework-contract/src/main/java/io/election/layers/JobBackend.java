@@ -2,7 +2,6 @@ package io.election.layers;
 
 import static io.election.fixtures.servers.LocalHost.await;
 
-import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseBackend;
@@ -12,6 +11,7 @@ import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
 import io.election.client.lease.RecordBackend;
 import io.election.contracts.lease.RecordsInMemory;
+import io.election.tasks.internal.MemoryJobStore;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Collection;

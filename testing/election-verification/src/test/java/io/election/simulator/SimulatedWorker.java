@@ -3,13 +3,13 @@ package io.election.simulator;
 import static io.election.simulator.SimulatedGroup.SECOND;
 
 import io.election.api.Leader;
-import io.election.api.internal.GivesWay.Obstacle;
 import io.election.api.named.PartitionGroup;
 import io.election.client.participation.ClientEffect;
 import io.election.client.participation.ClientStates;
 import io.election.client.partition.Candidacies;
 import io.election.client.partition.HolderList;
 import io.election.client.partition.PartitionPlanner;
+import io.election.tasks.internal.GivesWay.Obstacle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,11 +3,11 @@ package io.election.simulator;
 import static io.election.simulator.SimulatedGroup.SECOND;
 import static io.election.simulator.invariant.Violation.require;
 
-import io.election.api.internal.GivesWay;
-import io.election.api.internal.GivesWay.Obstacle;
 import io.election.engine.Timings;
 import io.election.simulator.SimulatedGroup.Server;
 import io.election.simulator.invariant.Violation;
+import io.election.tasks.internal.GivesWay;
+import io.election.tasks.internal.GivesWay.Obstacle;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;

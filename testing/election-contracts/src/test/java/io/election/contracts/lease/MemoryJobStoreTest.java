@@ -1,7 +1,7 @@
 package io.election.contracts.lease;
 
-import io.election.api.internal.MemoryJobStore;
 import io.election.api.lease.JobStore;
+import io.election.tasks.internal.MemoryJobStore;
 
 class MemoryJobStoreTest extends JobStoreContract {
 

@@ -1,9 +1,9 @@
 package io.election.quarkus.runtime;
 
-import io.election.api.internal.DashboardFile;
-import io.election.http.Dashboard;
+import io.election.framework.dashboard.DashboardFile;
 import io.election.http.access.Endpoints;
 import io.election.http.access.NodePresence;
+import io.election.quarkus.internal.Dashboard;
 import io.quarkus.runtime.LaunchMode;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.event.Observes;

@@ -1,13 +1,13 @@
 package io.election.quarkus.runtime;
 
-import io.election.api.internal.DashboardFile;
-import io.election.http.Dashboard;
+import io.election.framework.dashboard.DashboardFile;
 import io.election.http.access.Demand;
 import io.election.http.access.RouteGuard;
 import io.election.http.json.Json;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
+import io.election.quarkus.internal.Dashboard;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.vertx.http.ManagementInterface;
 import io.vertx.core.buffer.Buffer;

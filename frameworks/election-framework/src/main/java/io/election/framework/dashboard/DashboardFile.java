@@ -1,4 +1,4 @@
-package io.election.api.internal;
+package io.election.framework.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

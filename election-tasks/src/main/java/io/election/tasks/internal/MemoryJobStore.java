@@ -1,4 +1,4 @@
-package io.election.api.internal;
+package io.election.tasks.internal;
 
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;

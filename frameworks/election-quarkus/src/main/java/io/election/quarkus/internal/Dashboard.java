@@ -1,6 +1,6 @@
-package io.election.http;
+package io.election.quarkus.internal;
 
-import io.election.api.internal.DashboardFile;
+import io.election.framework.dashboard.DashboardFile;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

@@ -1,4 +1,4 @@
-package io.election.api.internal;
+package io.election.tasks.internal;
 
 import io.election.api.Registration;
 import java.time.Duration;
