@@ -239,8 +239,8 @@ public final class MemberRuntime implements AutoCloseable {
     loop.election()
         .subscribe(
             event -> {
-              founding.look(loop.monitor().status());
               if (event instanceof MembersChanged changed) {
+                founding.look(loop.monitor().status());
                 transport.membersChanged(changed.configuration().members());
               }
             });
