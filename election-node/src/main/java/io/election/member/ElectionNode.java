@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  *     .members("1=a:7101,2=b:7101,3=c:7101")
  *     .dataDirectory(Path.of("data"))
  *     .sharedSecretFile(Path.of("secret"))
+ *     .set("election.bootstrap", "false") // waits for one `election members init`
  *     .start()) {
  *   node.election().runAsLeader(leadership -> work(leadership));
  *   awaitShutdown();

@@ -1,7 +1,7 @@
 package io.election.simulator.jobs;
 
 /**
- * All exemptions from the invariants of {@link JobLedger}. Each is a limit that the manual states.
+ * The exemptions from the invariants of {@link JobLedger}. Each is a limit that the manual states.
  */
 enum Exemption {
   /** From Alone: the run was frozen or cut off beyond its ttl. */
