@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -31,6 +32,10 @@ class ReleasedSurfaceTest {
       Set.of("description", "summary", "example", "examples", "tags");
   private static final Set<String> FOLLOW_THE_MACHINE = Set.of("--threads");
 
+  /** The metrics of an application stand outside the table, each with its name in Prometheus. */
+  private static final Pattern METRIC_IN_PROSE =
+      Pattern.compile("`(election\\.[a-z.]+)` \\(`(election_\\w+)`\\)");
+
   @Test
   void keysKeepTheirNamesAndDefaults() throws IOException {
     Baseline.ofProject().isKeptBy("configuration.txt", rows("configuration.md", 3, 2));
@@ -38,7 +43,12 @@ class ReleasedSurfaceTest {
 
   @Test
   void metricsKeepTheirNamesKindsAndTags() throws IOException {
-    Baseline.ofProject().isKeptBy("metrics.txt", rows("metrics.md", 5, 4));
+    List<String> metrics = new ArrayList<>(rows("metrics.md", 5, 4));
+    METRIC_IN_PROSE
+        .matcher(Files.readString(Path.of("../docs/reference/metrics.md")))
+        .results()
+        .forEach(metric -> metrics.add(metric.group(1) + " | " + metric.group(2)));
+    Baseline.ofProject().isKeptBy("metrics.txt", metrics);
   }
 
   /** The first cells of each row about one of our names, in the tables with so many columns. */

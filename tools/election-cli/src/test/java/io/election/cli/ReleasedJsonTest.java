@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.election.api.json.JsonValue;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import io.election.fixtures.release.Baseline;
@@ -46,6 +47,13 @@ class ReleasedJsonTest {
         "running":{"id":"run-1","alive":true},
         "result":{"outcome":"FAILED","durationMs":12,"error":"no disk"},
         "lastSuccess":"2025-12-30T02:00:01Z"}]}
+      """;
+
+  private static final String HISTORY =
+      """
+      {"note":null,"events":[{"kind":"FAILED","time":"2026-01-01T02:00:01Z",
+       "due":"2026-01-01T02:00:00Z","firstDue":"2026-01-01T02:00:00Z","count":1,"replica":"web-1",
+       "attempt":1,"durationMs":12,"detail":"no disk","login":"ada"}]}
       """;
 
   private final ScriptedNodes nodes = new ScriptedNodes();
@@ -111,7 +119,11 @@ class ReleasedJsonTest {
     for (String command : List.of("jobs pause", "jobs resume", "jobs run", "jobs abandon")) {
       run(command, "report", "--url", replica.url());
     }
+    run("jobs forget", "report", "--url", replica.url());
     run("elections transfer", "orders", "web-2", "--url", replica.url());
+    JsonValue withHistory = JsonValue.parse(OVERVIEW).with(JsonValue.parse(HISTORY));
+    replica.answers("/actuator/election/overview", 200, withHistory.toString());
+    run("jobs history", "report", "--url", replica.url());
 
     Baseline.ofProject().isKeptBy("json.txt", fields);
   }
