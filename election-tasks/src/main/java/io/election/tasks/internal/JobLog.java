@@ -124,6 +124,6 @@ final class JobLog {
         + job.method()
         + (job.schedule().countsFromStart()
             ? ""
-            : " (at least for election.schedule.max-clock-skew)");
+            : " (and perhaps for election.schedule.max-clock-skew)");
   }
 }
