@@ -52,6 +52,14 @@ class CampaignTest {
         .isBetween(1L, totals.elections() / 40);
   }
 
+  /** In this seed, the extra pre-vote told a leader that was just deposed of a newer list. */
+  @Test
+  void aQuestionBringsNoNewerList() {
+    Totals totals = run(10308164440098L, 1);
+
+    assertThat(totals.electionsByTrial()).containsOnlyKeys("QuestionsTrial");
+  }
+
   /** Half of these seeds, too, are drawn from the commit. */
   @Test
   void everythingHoldsWhenClientsLeadNames() throws InterruptedException {

@@ -1,6 +1,8 @@
 package io.election.simulator;
 
+import io.election.api.Configuration;
 import io.election.api.transport.PeerRequest;
+import io.election.api.transport.Sender;
 import io.election.engine.Effect;
 import io.election.engine.Input;
 import io.election.engine.View;
@@ -8,8 +10,8 @@ import io.election.simulator.Trial.Outcome;
 import io.election.simulator.invariant.Answer;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ final class QuestionedCourse {
   private final Fate fate;
   private final List<Runnable> troubles;
   private final Consumer<Happening> outside;
-  private Function<PeerRequest, @Nullable PeerRequest> questions = heard -> null;
+  private BiFunction<Sender, Long, @Nullable PeerRequest> questions = (sender, term) -> null;
 
   /**
    * Something that came out of a node.
@@ -63,7 +65,7 @@ final class QuestionedCourse {
   }
 
   /** From now on nodes are asked; by null they are not. */
-  void ask(Function<PeerRequest, @Nullable PeerRequest> asked) {
+  void ask(BiFunction<Sender, Long, @Nullable PeerRequest> asked) {
     questions = asked;
   }
 
@@ -115,7 +117,8 @@ final class QuestionedCourse {
       return;
     }
     node.step(new Input.WakeUp());
-    PeerRequest question = questions.apply(message.request());
+    PeerRequest heard = message.request();
+    PeerRequest question = questions.apply(withoutNews(heard.sender(), node.view()), heard.term());
     if (question != null) {
       node.receive(new Message(message.asker(), NOBODY, node.id(), question, null));
     }
@@ -127,6 +130,25 @@ final class QuestionedCourse {
           new Answer(
               node.id(), now, now, view.term(), view.votedFor(), view.leaderId(), node.isLeader()));
     }
+  }
+
+  /**
+   * A node adopts a newer list from any message (rule C1), so a question must not bring one. A
+   * leader adopts none, so the message that has just deposed it leaves its list behind.
+   */
+  private static Sender withoutNews(Sender sender, @Nullable View asked) {
+    Configuration theirs = sender.configuration();
+    Configuration own = asked == null ? theirs : asked.configuration();
+    if (own.birth() != theirs.birth() || !own.isOlderThan(theirs)) {
+      return sender;
+    }
+    return new Sender(
+        sender.clusterId(),
+        sender.protocolVersion(),
+        sender.nodeId(),
+        sender.incarnation(),
+        own,
+        sender.report());
   }
 
   private void tell(int node, Object what) {

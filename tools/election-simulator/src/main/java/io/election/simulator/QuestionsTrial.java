@@ -1,6 +1,7 @@
 package io.election.simulator;
 
 import io.election.api.transport.PeerRequest;
+import io.election.api.transport.Sender;
 import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.VoteRequest;
 import io.election.simulator.QuestionedCourse.Happening;
@@ -31,7 +32,7 @@ public final class QuestionsTrial implements Trial {
 
     Comparison comparison = new Comparison(kind, without);
     QuestionedCourse with = new QuestionedCourse(setting, seed, onlookers, comparison);
-    with.ask(heard -> kind.question(heard, words));
+    with.ask((sender, term) -> kind.question(sender, term, words));
     Outcome outcome = with.run();
     comparison.end();
     return outcome;
@@ -41,22 +42,20 @@ public final class QuestionsTrial implements Trial {
   private enum Kind {
     PRE_VOTE("P1") {
       @Override
-      PeerRequest question(PeerRequest heard, SplittableRandom random) {
-        return new VoteRequest(
-            heard.sender(), heard.term() + random.nextInt(3), random.nextInt(1000), true);
+      PeerRequest question(Sender sender, long term, SplittableRandom random) {
+        return new VoteRequest(sender, term + random.nextInt(3), random.nextInt(1000), true);
       }
     },
     FOREIGN_MESSAGE("T6") {
       @Override
-      PeerRequest question(PeerRequest heard, SplittableRandom random) {
-        return Strangers.foreignMessage(heard.sender().nodeId(), random);
+      PeerRequest question(Sender sender, long term, SplittableRandom random) {
+        return Strangers.foreignMessage(sender.nodeId(), random);
       }
     },
     FALSE_WORD("P3") {
       @Override
-      PeerRequest question(PeerRequest heard, SplittableRandom random) {
-        return new TimeoutNowRequest(
-            heard.sender(), heard.term(), 1, Long.toHexString(random.nextLong()));
+      PeerRequest question(Sender sender, long term, SplittableRandom random) {
+        return new TimeoutNowRequest(sender, term, 1, Long.toHexString(random.nextLong()));
       }
     };
 
@@ -69,9 +68,9 @@ public final class QuestionsTrial implements Trial {
     /**
      * Such a question.
      *
-     * @param heard what has just come from a member, in whose name it is asked
+     * @param sender the member that has just sent a message with this term
      */
-    abstract PeerRequest question(PeerRequest heard, SplittableRandom random);
+    abstract PeerRequest question(Sender sender, long term, SplittableRandom random);
   }
 
   /** Fails where the course departs from the one without questions. */
