@@ -47,9 +47,13 @@ final class StoredJobs {
   }
 
   static void load(String dump, String url) throws IOException, SQLException {
+    execute(read(dump), url);
+  }
+
+  static void execute(String script, String url) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
-      for (String sql : read(dump).strip().split(";\n", -1)) {
+      for (String sql : script.strip().split(";\n", -1)) {
         statement.execute(sql);
       }
     }
