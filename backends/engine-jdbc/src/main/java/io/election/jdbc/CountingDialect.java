@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.client.lease.LeaseRecords.Stored;
+import io.election.jdbc.TableSetup.Table;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -19,12 +20,12 @@ abstract class CountingDialect extends Dialect {
       throws SQLException;
 
   /** Replaces the rows that still have their version, and counts them. */
-  abstract int replace(DatabaseCall call, String table, List<Stored> writes) throws SQLException;
+  abstract int replace(DatabaseCall call, Table table, List<Stored> writes) throws SQLException;
 
   @Override
-  final Set<String> update(DatabaseCall call, String table, List<Stored> writes)
+  final Set<String> update(DatabaseCall call, Table table, List<Stored> writes)
       throws SQLException {
-    Set<String> unlocked = Set.copyOf(unlocked(call, table, writes));
+    Set<String> unlocked = Set.copyOf(unlocked(call, table.sql(), writes));
     List<Stored> tried =
         writes.stream().filter(write -> unlocked.contains(write.record().name())).toList();
     int count = tried.isEmpty() ? 0 : replace(call, table, tried);
@@ -36,7 +37,7 @@ abstract class CountingDialect extends Dialect {
     }
     // Somebody wrote in between. A record names the instance that holds it, so it tells whose it
     // is.
-    Map<String, Stored> found = read(call, table, names(tried));
+    Map<String, Stored> found = read(call, table.sql(), names(tried));
     Set<String> written = new HashSet<>();
     for (Stored write : tried) {
       Stored now = found.get(write.record().name());

@@ -29,8 +29,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL of one kind of database. Each parameter {@code table} is a quoted and qualified name. The
+ * The SQL of one kind of database. Each text {@code table} is a quoted and qualified name. The
  * number of statements of a method does not depend on the number of rows.
+ *
+ * <p>G12: in a table without its key, each write either changes no row or {@linkplain
+ * SqlFailures#lacksKey fails}. It needs no further statement for that.
  */
 abstract class Dialect {
 
@@ -40,10 +43,14 @@ abstract class Dialect {
   /** So many of the columns, from the first on, are text. */
   static final int TEXT_COLUMNS = 5;
 
-  /** The row {@code t} is the record {@code w}, whatever its beat. */
-  static final String SAME_RECORD =
-      "t.holder = w.holder AND t.instance = w.instance AND t.token = w.token"
-          + " AND t.ttl_millis = w.ttl_millis AND t.wanted = w.wanted";
+  /** The row {@code t} has the holder and the token of the values {@code w}. */
+  private static final String SAME_GRANT =
+      "t.holder = w.holder AND t.instance = w.instance AND t.token = w.token";
+
+  /** Sets the row {@code t} to the values {@code w}; see {@link #updateIf}. */
+  static final String ALL_ASSIGNMENTS =
+      "@holder = w.holder, @address = w.address, @instance = w.instance, @wanted = w.wanted,"
+          + " @token = w.token, @ttl_millis = w.ttl_millis, @beat = t.beat + 1";
 
   /** How long an insert waits for a row that another transaction has inserted. */
   static final int INSERT_WAIT_MILLIS = 20;
@@ -225,16 +232,40 @@ abstract class Dialect {
    *
    * @return the names that were written, durably
    */
-  abstract Set<String> update(DatabaseCall call, String table, List<Stored> writes)
+  abstract Set<String> update(DatabaseCall call, Table table, List<Stored> writes)
       throws SQLException;
 
+  /** Raises the beat of each row that is stored like its record (rule G13). */
+  final Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException {
+    String condition = SAME_GRANT + " AND t.ttl_millis = w.ttl_millis AND t.wanted = w.wanted";
+    return updateIf(call, table, held, condition, "@beat = t.beat + 1");
+  }
+
   /**
-   * Raises the beat of each row that is the {@link #SAME_RECORD}, and skips locked rows (rule G13).
-   * It writes nothing into a table without its key.
+   * Clears the holder of each row that has this grant and no transfer (rule G13).
    *
+   * @param held the holder and the token to compare, with the ttl and {@code wanted} to store
+   */
+  final Set<String> release(DatabaseCall call, Table table, List<Stored> held) throws SQLException {
+    return updateIf(
+        call,
+        table,
+        held,
+        SAME_GRANT + " AND t.wanted = '" + emptyText() + "'",
+        "@holder = NULL, @address = NULL, @instance = NULL, @wanted = w.wanted,"
+            + " @ttl_millis = w.ttl_millis, @beat = t.beat + 1");
+  }
+
+  /**
+   * Changes each row {@code t} that meets a condition on its values {@code w}, and skips locked
+   * rows.
+   *
+   * @param assignments have an {@code @} in front of each column that they set
    * @return the names that were certainly written, durably
    */
-  abstract Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException;
+  abstract Set<String> updateIf(
+      DatabaseCall call, Table table, List<Stored> rows, String condition, String assignments)
+      throws SQLException;
 
   /**
    * G12: whether the table refuses a second row of a name. Also true of a table that is missing.
@@ -246,15 +277,15 @@ abstract class Dialect {
    *
    * @return the names that were written, durably
    */
-  abstract Set<String> insert(DatabaseCall call, String table, List<Stored> writes)
+  abstract Set<String> insert(DatabaseCall call, Table table, List<Stored> writes)
       throws SQLException;
 
-  /** Replaces a row durably, unless it has another version or a lock, or the table has no key. */
+  /** Replaces a row durably, unless it has another version or a lock. */
   abstract boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
       throws SQLException;
 
   /** Inserts a row durably. If the row exists or is locked, it fails or returns false. */
-  abstract boolean insertRow(DatabaseCall call, String table, VersionedRow row) throws SQLException;
+  abstract boolean insertRow(DatabaseCall call, Table table, VersionedRow row) throws SQLException;
 
   /** The value that a column holds for an empty text. */
   String emptyText() {
@@ -307,13 +338,6 @@ abstract class Dialect {
       }
     }
     return columns;
-  }
-
-  /** Sets the row {@code t} to the values {@code w}. */
-  static String assignments(String prefix) {
-    return ("@holder = w.holder, @address = w.address, @instance = w.instance, @wanted = w.wanted,"
-            + " @token = w.token, @ttl_millis = w.ttl_millis, @beat = t.beat + 1")
-        .replace("@", prefix);
   }
 
   static String repeated(String text, int times, String separator) {

@@ -6,10 +6,10 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** H2, embedded or as a server, in any of its compatibility modes. */
 final class H2Dialect extends CountingDialect {
@@ -28,6 +28,8 @@ final class H2Dialect extends CountingDialect {
           + " AND b.TABLE_NAME = ? AND b.TABLE_TYPE = 'BASE TABLE' AND NOT EXISTS (SELECT 1"
           + " FROM INFORMATION_SCHEMA.INDEX_COLUMNS i WHERE i.TABLE_SCHEMA = b.TABLE_SCHEMA"
           + " AND i.TABLE_NAME = b.TABLE_NAME AND i.IS_UNIQUE AND UPPER(i.COLUMN_NAME) = 'NAME')";
+
+  private static final String HAS_KEY = "NOT EXISTS (" + KEYLESS + ")";
 
   private static final String NO_ADMIN = "90040";
 
@@ -150,18 +152,34 @@ final class H2Dialect extends CountingDialect {
   }
 
   @Override
-  int replace(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+  int replace(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
+    return merge(call, table, writes, "t.beat = w.beat", ALL_ASSIGNMENTS);
+  }
+
+  private int merge(
+      DatabaseCall call, Table table, List<Stored> rows, String condition, String assignments)
+      throws SQLException {
     int count =
         call.update(
             "MERGE INTO "
-                + table
+                + table.sql()
                 + " t USING "
                 + ROWS
-                + " ON t.name = w.name AND t.beat = w.beat WHEN MATCHED THEN UPDATE SET "
-                + assignments(""),
-            columns(writes));
+                + " ON t.name = w.name AND "
+                + condition
+                + " WHEN MATCHED AND "
+                + HAS_KEY
+                + " THEN UPDATE SET "
+                + assignments.replace("@", ""),
+            withKey(columns(rows), table));
     sync(call);
     return count;
+  }
+
+  /** Adds the parameters of {@link #HAS_KEY}. */
+  private static List<?> withKey(List<?> parameters, Table table) {
+    return Stream.<Object>concat(parameters.stream(), Stream.of(table.schema(), table.name()))
+        .toList();
   }
 
   @Override
@@ -171,33 +189,22 @@ final class H2Dialect extends CountingDialect {
 
   /** H2 needs a query of its own to find locked rows. */
   @Override
-  Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException {
-    if (!canSkipLocked || unlocked(call, table.sql(), held).size() != held.size()) {
-      return Set.of();
-    }
-    List<Object> parameters = new ArrayList<>(columns(held));
-    parameters.addAll(List.of(table.schema(), table.name()));
-    int count =
-        call.update(
-            "MERGE INTO "
-                + table.sql()
-                + " t USING "
-                + ROWS
-                + " ON t.name = w.name AND "
-                + SAME_RECORD
-                + " WHEN MATCHED AND NOT EXISTS ("
-                + KEYLESS
-                + ") THEN UPDATE SET beat = t.beat + 1",
-            parameters);
-    sync(call);
-    return count == held.size() ? Set.copyOf(names(held)) : Set.of();
+  Set<String> updateIf(
+      DatabaseCall call, Table table, List<Stored> rows, String condition, String assignments)
+      throws SQLException {
+    boolean isWritten =
+        canSkipLocked
+            && unlocked(call, table.sql(), rows).size() == rows.size()
+            && merge(call, table, rows, condition, assignments) == rows.size();
+    return isWritten ? Set.copyOf(names(rows)) : Set.of();
   }
 
   @Override
-  Set<String> insert(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
-    insertWithShortWait(
-        call, "INSERT INTO " + table + " (" + COLUMNS + ") SELECT * FROM " + ROWS, columns(writes));
-    return Set.copyOf(names(writes));
+  Set<String> insert(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
+    String sql = "INSERT INTO " + table.sql() + " (" + COLUMNS + ") SELECT * FROM " + ROWS;
+    return insertWithShortWait(call, table, sql, columns(writes))
+        ? Set.copyOf(names(writes))
+        : Set.of();
   }
 
   @Override
@@ -206,7 +213,7 @@ final class H2Dialect extends CountingDialect {
     if (unlockedNames(call, table.sql(), List.of(row.name())).isEmpty()) {
       return false;
     }
-    String conditions = " AND name = ? AND NOT EXISTS (" + KEYLESS + ")";
+    String conditions = " AND name = ? AND " + HAS_KEY;
     int count =
         call.update(
             "UPDATE " + table.sql() + row.setIfVersion() + conditions,
@@ -216,21 +223,22 @@ final class H2Dialect extends CountingDialect {
   }
 
   @Override
-  boolean insertRow(DatabaseCall call, String table, VersionedRow row) throws SQLException {
-    insertWithShortWait(call, row.insertInto(table), row.valuesAnd(row.name()));
-    return true;
+  boolean insertRow(DatabaseCall call, Table table, VersionedRow row) throws SQLException {
+    return insertWithShortWait(call, table, row.insertInto(table.sql()), row.valuesAnd(row.name()));
   }
 
-  private void insertWithShortWait(DatabaseCall call, String sql, List<?> parameters)
-      throws SQLException {
+  private boolean insertWithShortWait(
+      DatabaseCall call, Table table, String sql, List<?> parameters) throws SQLException {
     int usualMillis = Integer.parseInt(call.texts("SELECT LOCK_TIMEOUT()", List.of()).get(0));
+    int count;
     try {
       call.update("SET LOCK_TIMEOUT " + INSERT_WAIT_MILLIS, List.of());
-      call.update(sql, parameters);
+      count = call.update(sql + " WHERE " + HAS_KEY, withKey(parameters, table));
     } finally {
       call.restore("SET LOCK_TIMEOUT " + usualMillis);
     }
     sync(call);
+    return count > 0;
   }
 
   /**

@@ -141,13 +141,15 @@ final class JobTable implements JobStore {
   /** Returns false if the row has another version or is locked. */
   static boolean write(DatabaseCall call, Table table, VersionedRow row, String version)
       throws SQLException {
-    boolean isNew = version.equals(NO_VERSION);
     try {
-      if (!isNew && table.dialect().updateRow(call, table, row, Long.parseLong(version))) {
-        return true;
-      }
-      TableSetup.requireKey(call, table);
-      return isNew && table.dialect().insertRow(call, table.sql(), row);
+      return TableSetup.write(
+          call,
+          table,
+          false,
+          same ->
+              version.equals(NO_VERSION)
+                  ? table.dialect().insertRow(call, table, row)
+                  : table.dialect().updateRow(call, table, row, Long.parseLong(version)));
     } catch (SQLException failure) {
       if (SqlFailures.isOfRace(failure)) {
         return false;

@@ -1,6 +1,7 @@
 package io.election.jdbc;
 
 import io.election.api.lease.CallPolicy;
+import io.election.api.lease.Grant;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -97,6 +99,11 @@ public final class LeaseTable implements LeaseRecords {
   }
 
   @Override
+  public boolean readsInOneRequest() {
+    return true;
+  }
+
+  @Override
   public Map<String, Stored> list(String prefix) throws LeaseException {
     Table table = setup.table();
     try {
@@ -130,16 +137,36 @@ public final class LeaseTable implements LeaseRecords {
 
   @Override
   public Set<String> touch(List<LeaseRecord> held) throws LeaseException {
+    return writeUnread(
+        held.stream(), (call, table, rows) -> table.dialect().touch(call, table, rows));
+  }
+
+  @Override
+  public Set<String> releaseUnread(Map<Grant, LeaseRecord> released) throws LeaseException {
+    return writeUnread(
+        released.entrySet().stream().map(each -> heldBy(each.getKey(), each.getValue())),
+        (call, table, rows) -> table.dialect().release(call, table, rows));
+  }
+
+  private static LeaseRecord heldBy(Grant grant, LeaseRecord next) {
+    return new LeaseRecord(grant.name(), grant.owner(), grant.token(), next.ttl(), next.wanted());
+  }
+
+  private interface UnreadWrite {
+    Set<String> run(DatabaseCall call, Table table, List<Stored> rows) throws SQLException;
+  }
+
+  private Set<String> writeUnread(Stream<LeaseRecord> held, UnreadWrite write)
+      throws LeaseException {
     Table table = setup.table();
     List<Stored> rows =
-        held.stream()
-            .sorted(Comparator.comparing(LeaseRecord::name))
+        held.sorted(Comparator.comparing(LeaseRecord::name))
             .map(record -> new Stored(record, NO_VERSION))
             .toList();
-    Set<String> touched = new HashSet<>();
+    Set<String> written = new HashSet<>();
     for (List<Stored> part : BatchWriter.inParts(rows)) {
       try {
-        touched.addAll(threads.call(call -> table.dialect().touch(call, table, part)));
+        written.addAll(threads.call(call -> write.run(call, table, part)));
       } catch (SQLException failure) {
         if (SqlFailures.isOfConnection(failure) || SqlFailures.isReadOnly(failure)) {
           throw setup.failure(table, failure);
@@ -147,7 +174,7 @@ public final class LeaseTable implements LeaseRecords {
         // The read and the write that follow find the row or the cause, and report it.
       }
     }
-    return touched;
+    return written;
   }
 
   private final class Statements implements BatchWriter.Rows {
@@ -157,12 +184,15 @@ public final class LeaseTable implements LeaseRecords {
       Table table = setup.table();
       try {
         return threads.call(
-            call -> {
-              TableSetup.requireKey(call, table);
-              return BatchWriter.isInsert(batch.get(0))
-                  ? table.dialect().insert(call, table.sql(), batch)
-                  : table.dialect().update(call, table.sql(), batch);
-            });
+            call ->
+                TableSetup.write(
+                    call,
+                    table,
+                    Set.of(),
+                    same ->
+                        BatchWriter.isInsert(batch.get(0))
+                            ? table.dialect().insert(call, table, batch)
+                            : table.dialect().update(call, table, batch)));
       } catch (SQLException failure) {
         if (SqlFailures.mayBeOfOneRow(failure)) {
           throw failure;

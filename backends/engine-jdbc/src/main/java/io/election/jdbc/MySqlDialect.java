@@ -25,8 +25,6 @@ final class MySqlDialect extends CountingDialect {
 
   private static final int UNSAFE_UPDATE = 1175;
 
-  private static final int NO_SUCH_KEY = 1176;
-
   private final String product;
 
   /** Compares bytes, and unlike {@code utf8mb4_bin} also trailing blanks. */
@@ -128,7 +126,8 @@ final class MySqlDialect extends CountingDialect {
 
   /**
    * Joins the values {@code w} with the rows {@code t}. The empty first query gives the values the
-   * collation of the table. The hints forbid a scan, which would lock the rows of other names.
+   * collation of the table. The hints forbid a scan, which would lock the rows of other names, and
+   * fail without the key (rule G12).
    */
   private static String joined(String table, int rows) {
     return "(SELECT "
@@ -177,10 +176,13 @@ final class MySqlDialect extends CountingDialect {
   }
 
   @Override
-  int replace(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+  int replace(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
     return updateJoined(
         call,
-        joined(table, writes.size()) + " SET " + assignments("t.") + " WHERE t.beat = w.beat",
+        joined(table.sql(), writes.size())
+            + " SET "
+            + ALL_ASSIGNMENTS.replace("@", "t.")
+            + " WHERE t.beat = w.beat",
         parameters(writes));
   }
 
@@ -191,7 +193,7 @@ final class MySqlDialect extends CountingDialect {
           "SELECT name FROM " + table.sql() + " FORCE INDEX (PRIMARY) WHERE 1 = 0", List.of());
       return true;
     } catch (SQLException failure) {
-      if (failure.getErrorCode() == NO_SUCH_KEY) {
+      if (SqlFailures.lacksKey(failure)) {
         return false;
       }
       throw failure;
@@ -200,29 +202,32 @@ final class MySqlDialect extends CountingDialect {
 
   /** The limit makes the server run the inner query first, so the update meets no locked row. */
   @Override
-  Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException {
+  Set<String> updateIf(
+      DatabaseCall call, Table table, List<Stored> rows, String condition, String assignments)
+      throws SQLException {
     String unlocked =
-        "SELECT t.name, t.beat FROM "
-            + joined(table.sql(), held.size())
+        "SELECT t.name, t.beat, w.wanted, w.ttl_millis FROM "
+            + joined(table.sql(), rows.size())
             + " AND "
-            + SAME_RECORD
+            + condition
             + " LIMIT "
-            + held.size()
+            + rows.size()
             + " FOR UPDATE SKIP LOCKED";
     int count =
         updateJoined(
             call,
             "("
                 + unlocked
-                + ") s STRAIGHT_JOIN "
+                + ") w STRAIGHT_JOIN "
                 + table.sql()
-                + " u FORCE INDEX (PRIMARY) ON u.name = s.name SET u.beat = u.beat + 1"
-                + " WHERE u.beat = s.beat",
-            parameters(held));
-    return count == held.size() ? Set.copyOf(names(held)) : Set.of();
+                + " t FORCE INDEX (PRIMARY) ON t.name = w.name SET "
+                + assignments.replace("@", "t.")
+                + " WHERE t.beat = w.beat",
+            parameters(rows));
+    return count == rows.size() ? Set.copyOf(names(rows)) : Set.of();
   }
 
-  /** Skips a locked row as {@link #touch} does. */
+  /** Skips a locked row as {@link #updateIf} does. */
   @Override
   boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
       throws SQLException {
@@ -232,32 +237,28 @@ final class MySqlDialect extends CountingDialect {
     String rest = unlocked + " STRAIGHT_JOIN " + keyed + " ON t.name = s.name" + row.setIfVersion();
     List<@Nullable Object> parameters = row.valuesAnd(version);
     parameters.add(0, row.name());
-    try {
-      return updateJoined(call, rest, parameters) > 0;
-    } catch (SQLException failure) {
-      if (failure.getErrorCode() == NO_SUCH_KEY) {
-        return false;
-      }
-      throw failure;
-    }
+    return updateJoined(call, rest, parameters) > 0;
   }
 
   @Override
-  boolean insertRow(DatabaseCall call, String table, VersionedRow row) throws SQLException {
+  boolean insertRow(DatabaseCall call, Table table, VersionedRow row) throws SQLException {
     call.texts(
-        "SELECT name FROM " + table + " WHERE name = ? FOR UPDATE NOWAIT", List.of(row.name()));
-    return call.update(row.insertInto(table), row.valuesAnd(row.name())) > 0;
+        "SELECT name FROM "
+            + table.sql()
+            + " FORCE INDEX (PRIMARY) WHERE name = ? FOR UPDATE NOWAIT",
+        List.of(row.name()));
+    return call.update(row.insertInto(table.sql()), row.valuesAnd(row.name())) > 0;
   }
 
   @Override
-  Set<String> insert(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
+  Set<String> insert(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
     // This fails at once on a row that is not committed yet, for which the insert would wait.
     call.texts(
-        "SELECT t.name FROM " + joined(table, writes.size()) + " FOR UPDATE NOWAIT",
+        "SELECT t.name FROM " + joined(table.sql(), writes.size()) + " FOR UPDATE NOWAIT",
         parameters(writes));
     call.update(
         "INSERT INTO "
-            + table
+            + table.sql()
             + " ("
             + COLUMNS
             + ") VALUES "

@@ -27,7 +27,7 @@ final class PostgreSqlDialect extends Dialect {
       "(SELECT CASE current_setting('synchronous_commit') WHEN 'off'"
           + " THEN set_config('synchronous_commit', 'local', true) ELSE '' END) IS NOT NULL";
 
-  /** Ends an insert. G12: with the column named, it fails if the key was dropped a moment ago. */
+  /** Ends an insert. G12: with the column named, it fails in a table without its key. */
   private static final String UNLESS_PRESENT =
       " WHERE (SELECT set_config('lock_timeout', '"
           + INSERT_WAIT_MILLIS
@@ -150,46 +150,40 @@ final class PostgreSqlDialect extends Dialect {
   }
 
   @Override
-  Set<String> touch(DatabaseCall call, Table table, List<Stored> held) throws SQLException {
-    String sql = updateWhere(table.sql(), SAME_RECORD, "beat = t.beat + 1");
-    return write(
-        call,
-        sql + " AND NOT EXISTS (" + KEYLESS + ") RETURNING t.name",
-        held,
-        table.schema(),
-        table.name());
+  Set<String> update(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
+    return updateIf(call, table, writes, "t.beat = w.beat", ALL_ASSIGNMENTS);
   }
 
   @Override
-  Set<String> update(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
-    return write(
-        call, updateWhere(table, "t.beat = w.beat", assignments("")) + " RETURNING t.name", writes);
-  }
-
-  private static String updateWhere(String table, String condition, String assignments) {
-    return "WITH unlocked AS (SELECT w.* FROM "
-        + ROWS
-        + " JOIN "
-        + table
-        + " t ON t.name = w.name AND "
-        + condition
-        + " FOR NO KEY UPDATE OF t SKIP LOCKED)"
-        + " UPDATE "
-        + table
-        + " t SET "
-        + assignments
-        + " FROM unlocked w WHERE t.name = w.name AND "
-        + condition
-        + " AND "
-        + DURABLY;
+  Set<String> updateIf(
+      DatabaseCall call, Table table, List<Stored> rows, String condition, String assignments)
+      throws SQLException {
+    String sql =
+        "WITH unlocked AS (SELECT w.* FROM "
+            + ROWS
+            + " JOIN "
+            + table.sql()
+            + " t ON t.name = w.name AND "
+            + condition
+            + " FOR NO KEY UPDATE OF t SKIP LOCKED)"
+            + " UPDATE "
+            + table.sql()
+            + " t SET "
+            + assignments.replace("@", "")
+            + " FROM unlocked w WHERE t.name = w.name AND "
+            + condition
+            + " AND "
+            + DURABLY
+            + " AND NOT EXISTS ("
+            + KEYLESS
+            + ") RETURNING t.name";
+    return write(call, sql, rows, table.schema(), table.name());
   }
 
   @Override
-  Set<String> insert(DatabaseCall call, String table, List<Stored> writes) throws SQLException {
-    return write(
-        call,
-        "INSERT INTO " + table + " (" + COLUMNS + ") SELECT w.* FROM " + ROWS + UNLESS_PRESENT,
-        writes);
+  Set<String> insert(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
+    String sql = "INSERT INTO " + table.sql() + " (" + COLUMNS + ") SELECT w.* FROM " + ROWS;
+    return write(call, sql + UNLESS_PRESENT, writes);
   }
 
   @Override
@@ -205,8 +199,8 @@ final class PostgreSqlDialect extends Dialect {
   }
 
   @Override
-  boolean insertRow(DatabaseCall call, String table, VersionedRow row) throws SQLException {
-    return !written(call, row.insertInto(table) + UNLESS_PRESENT, row.valuesAnd(row.name()))
+  boolean insertRow(DatabaseCall call, Table table, VersionedRow row) throws SQLException {
+    return !written(call, row.insertInto(table.sql()) + UNLESS_PRESENT, row.valuesAnd(row.name()))
         .isEmpty();
   }
 

@@ -33,6 +33,7 @@ final class SqlFailures {
   private static final Set<Integer> MYSQL_TOO_MANY = Set.of(1040, 1203, 1226);
   private static final int MYSQL_CHECK_VIOLATED = 3819;
   private static final int MYSQL_ROW_CHANGED = 1020;
+  private static final int MYSQL_NO_SUCH_KEY = 1176;
 
   /** Causes may form a circle. */
   private static final int MOST_CAUSES = 32;
@@ -54,6 +55,11 @@ final class SqlFailures {
 
   static boolean isMissingTable(SQLException failure) {
     return has(failure, "42P01", "42S02", "42S03", "42S04", "3F000", "90079");
+  }
+
+  /** The statement names a key that the table lacks. */
+  static boolean lacksKey(SQLException failure) {
+    return has(failure, "42P10") || failure.getErrorCode() == MYSQL_NO_SUCH_KEY;
   }
 
   /** A value does not fit its column, or the character set of the database. */

@@ -244,6 +244,28 @@ final class TableSetup {
     }
   }
 
+  /**
+   * Runs a write of a {@link Dialect}, and reports a missing key if that is why it wrote nothing.
+   *
+   * @param nothing the result of such a write
+   */
+  static <T> T write(DatabaseCall call, Table table, T nothing, DatabaseCall.Work<T> write)
+      throws SQLException {
+    T result;
+    try {
+      result = write.with(call);
+    } catch (SQLException failure) {
+      if (SqlFailures.lacksKey(failure)) {
+        requireKey(call, table);
+      }
+      throw failure;
+    }
+    if (nothing.equals(result)) {
+      requireKey(call, table);
+    }
+    return result;
+  }
+
   /** Words the failure of a statement. If the table is gone, the next call looks for it again. */
   LeaseException failure(Table table, SQLException failure) {
     if (!SqlFailures.isMissingTable(failure)) {

@@ -1,15 +1,20 @@
 package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
+import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.Grant;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
+import io.election.client.lease.LeaseRecord;
+import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.RecordBackend;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +76,7 @@ abstract class RecordRulesContract extends DatabaseTestBase {
   void tableWithoutItsKeyIsNotWritten() throws Exception {
     RecordBackend ada = replica();
     List<Grant> grants = ada.acquire(BILLING, ADA, TTL);
+    ada.release(ada.acquire(List.of("free"), ADA, TTL));
     String key =
         url.startsWith("jdbc:postgresql") ? "CONSTRAINT election_lease_pkey" : "PRIMARY KEY";
 
@@ -78,7 +84,11 @@ abstract class RecordRulesContract extends DatabaseTestBase {
 
     assertThat(failure(() -> ada.acquire(shards(2), ADA, TTL))).contains("has no primary key");
     assertThat(failure(() -> ada.renew(grants))).contains("ADD PRIMARY KEY (name)");
-    assertThat(column(url, "SELECT beat FROM election_lease")).containsExactly("1");
+    assertThat(failure(() -> ada.acquire(List.of("free"), ADA, TTL)))
+        .contains("has no primary key");
+    assertThatThrownBy(() -> ada.release(grants)).hasMessageContaining("has no primary key");
+    assertThat(column(url, "SELECT beat FROM election_lease ORDER BY name"))
+        .containsExactly("1", "2");
     Servers.execute(url, "ALTER TABLE election_lease ADD PRIMARY KEY (name)");
     assertThat(ada.renew(grants).values()).containsExactly(Renewal.RENEWED);
   }
@@ -94,6 +104,77 @@ abstract class RecordRulesContract extends DatabaseTestBase {
 
     assertThat(spy.statementsOnLeases() - before).isEqualTo(url.startsWith("jdbc:h2") ? 2 : 1);
     assertThat(column(url, "SELECT beat FROM election_lease")).containsOnly("2");
+  }
+
+  /** The other databases need one further query to find locked rows, and H2 two. */
+  @Test
+  void grantAndReleaseAreThreeStatementsAndARefusalIsOne() throws Exception {
+    Spy spy = new Spy(pool(url));
+    RecordBackend ada = new RecordBackend(table(spy.source(), PATIENT), clock::get);
+    ada.release(ada.acquire(BILLING, ADA, TTL));
+    int before = spy.statements();
+
+    ada.release(ada.acquire(BILLING, ADA, TTL));
+
+    int expected = url.startsWith("jdbc:postgresql") ? 3 : url.startsWith("jdbc:h2") ? 5 : 4;
+    assertThat(spy.statements() - before).isEqualTo(expected);
+    assertThat(replica().acquire(BILLING, BOB, TTL)).extracting(Grant::token).containsExactly(3L);
+    assertThat(ada.acquire(BILLING, ADA, TTL)).isEmpty();
+    assertThat(spy.statements() - before).isEqualTo(expected + 1);
+  }
+
+  @Test
+  void eachGrantReadsTheFloor() throws Exception {
+    RecordBackend ada = replica();
+    ada.release(ada.acquire(BILLING, ADA, TTL));
+    RecordBackend bob = replica();
+    bob.raiseTokenFloor(100);
+    bob.acquire(List.of("other"), BOB, TTL);
+
+    assertThat(ada.acquire(BILLING, ADA, TTL)).extracting(Grant::token).containsExactly(101L);
+  }
+
+  @Test
+  void releaseKeepsATransferAndStoresAReservation() throws Exception {
+    RecordBackend ada = replica();
+    Owner marked = new Owner("ada", "there", LeaderMarks.INSTANCE_PREFIX + 1);
+    List<Grant> grants = ada.acquire(shards(4), marked, TTL);
+    replica().prefer("shards/1", "bob");
+    replica().prefer("shards/3", "bob");
+    ada.reserve("shards/2", Duration.ofSeconds(2));
+    ada.reserve("shards/3", Duration.ofSeconds(3));
+
+    ada.release(grants.subList(0, 1));
+    ada.release(grants.subList(1, 4));
+
+    assertThat(table(url).read(shards(4)).values())
+        .extracting(Stored::record)
+        .containsExactlyInAnyOrder(
+            new LeaseRecord("shards/0", null, 1, TTL, ""),
+            new LeaseRecord("shards/1", null, 1, TTL, "bob"),
+            new LeaseRecord("shards/2", null, 1, Duration.ofSeconds(2), "(keeps job records)"),
+            new LeaseRecord("shards/3", null, 1, Duration.ofSeconds(3), "(keeps job records)bob"));
+    assertThat(column(url, "SELECT COALESCE(holder, address, instance) FROM election_lease"))
+        .containsOnlyNulls();
+  }
+
+  @Test
+  void releaseLeavesOtherGrantsAloneAndWaitsForNoLockedRow() throws Exception {
+    RecordBackend ada = replica();
+    List<String> edits = List.of("holder = 'bob'", "instance = '2'", "token = 2", "holder = NULL");
+    List<Grant> grants = ada.acquire(shards(6), ADA, TTL);
+    for (int row = 0; row < edits.size(); row++) {
+      Servers.execute(
+          url,
+          "UPDATE election_lease SET " + edits.get(row) + " WHERE name = 'shards/" + row + "'");
+    }
+    uncommitted(url, "UPDATE election_lease SET beat = 9 WHERE name = 'shards/4'");
+    Map<String, Stored> before = table(url).read(shards(5));
+
+    assertThatThrownBy(() -> ada.release(grants)).hasMessageContaining("shards/4 is locked");
+
+    assertThat(table(url).read(shards(5))).isEqualTo(before);
+    assertThat(replica().acquire(List.of("shards/5"), BOB, TTL)).hasSize(1);
   }
 
   @Test

@@ -74,6 +74,10 @@ final class Spy {
     return threads;
   }
 
+  int statements() {
+    return statements.size();
+  }
+
   /** Counts the reads and writes, and not the search for the table. */
   int statementsOnLeases() {
     return (int)

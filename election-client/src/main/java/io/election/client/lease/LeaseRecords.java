@@ -1,6 +1,7 @@
 package io.election.client.lease;
 
 import io.election.api.lease.CallPolicy;
+import io.election.api.lease.Grant;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import java.util.Collection;
@@ -34,6 +35,14 @@ public interface LeaseRecords extends AutoCloseable {
    * @return by name; a name that has no record is missing
    */
   Map<String, Stored> read(Collection<String> names) throws LeaseException;
+
+  /**
+   * Whether a {@link #read} of several names is one request. The floor for tokens is then read with
+   * the names, and not before each grant (rule F1). Never blocks.
+   */
+  default boolean readsInOneRequest() {
+    return false;
+  }
 
   /**
    * The latest records of all names that begin with a prefix. Only partitions need it.
@@ -101,6 +110,19 @@ public interface LeaseRecords extends AutoCloseable {
    * @throws LeaseException if the call failed as a whole
    */
   default Set<String> touch(List<LeaseRecord> held) throws LeaseException {
+    return Set.of();
+  }
+
+  /**
+   * Replaces each record that has the holder and the token of its grant and an empty {@code
+   * wanted}, without a read (rule G13). The comparison and the write must be one atomic step. The
+   * default writes nothing.
+   *
+   * @param released the new record of each grant, which has the same token and no holder
+   * @return the names that were certainly written. The others are then read and written
+   * @throws LeaseException if the call failed as a whole
+   */
+  default Set<String> releaseUnread(Map<Grant, LeaseRecord> released) throws LeaseException {
     return Set.of();
   }
 

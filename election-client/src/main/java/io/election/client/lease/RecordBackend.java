@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,7 +78,18 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     storeFloor();
     sightings.useTtl(ttl);
     outages.useTtl(ttl);
-    Map<String, Sighting> seen = look(names, () -> view.read(names));
+    Set<String> asked = new LinkedHashSet<>(names);
+    if (records.readsInOneRequest()) {
+      asked.add(FLOOR);
+    }
+    Map<String, Stored> found = new HashMap<>();
+    Map<String, Sighting> seen =
+        look(
+            names,
+            () -> {
+              found.putAll(view.read(asked));
+              return found;
+            });
     long now = clock.getAsLong();
     Map<String, Sighting> free = new LinkedHashMap<>();
     List<Stored> repairs = new ArrayList<>();
@@ -97,8 +109,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     if (free.isEmpty()) {
       return List.of();
     }
-    // Read only for a grant, so that a replica that waits costs no further request.
-    long floor = storedFloor();
+    long floor = storedFloor(found);
     List<Stored> writes = new ArrayList<>();
     free.forEach(
         (name, sighting) -> {
@@ -149,8 +160,9 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     }
   }
 
-  private long storedFloor() throws LeaseException {
-    Stored stored = records.read(List.of(FLOOR)).get(FLOOR);
+  /** F1: each grant reads the floor, and a replica that only waits sends no request for it. */
+  private long storedFloor(Map<String, Stored> found) throws LeaseException {
+    Stored stored = (records.readsInOneRequest() ? found : records.read(List.of(FLOOR))).get(FLOOR);
     return stored == null ? TokenFloor.NONE : stored.record().token();
   }
 
@@ -247,8 +259,13 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
 
   @Override
   public void release(Collection<Grant> grants) throws LeaseException {
+    UnaryOperator<LeaseRecord> release = record -> RecordMarks.released(record, reservations);
+    Set<String> written = sessions.releaseUnread(grants, release);
+    written.forEach(sightings::released);
     RecordUpdate update =
-        changeHeld(grants, (record, grant) -> RecordMarks.released(record, reservations));
+        changeHeld(
+            grants.stream().filter(grant -> !written.contains(grant.name())).toList(),
+            (record, grant) -> release.apply(record));
     update.written.keySet().forEach(sightings::released);
     update.requireSuccess();
   }

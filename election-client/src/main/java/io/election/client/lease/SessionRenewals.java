@@ -1,11 +1,14 @@
 package io.election.client.lease;
 
+import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecords.Stored;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,6 +148,23 @@ final class SessionRenewals {
       renewed.addAll(written);
     }
     return renewed;
+  }
+
+  /** Calls {@link LeaseRecords#releaseUnread} for the names that are not attached. */
+  Set<String> releaseUnread(Collection<Grant> grants, UnaryOperator<LeaseRecord> release)
+      throws LeaseException {
+    Session session = present;
+    Map<Grant, LeaseRecord> released = new LinkedHashMap<>();
+    for (Grant grant : grants) {
+      if (session == null || !session.attached.contains(grant.name())) {
+        released.put(grant, release.apply(LeaseRecord.of(grant)));
+      }
+    }
+    Set<String> written = released.isEmpty() ? Set.of() : records.releaseUnread(released);
+    if (session != null) {
+      written.forEach(session.renewedNanos::remove);
+    }
+    return written;
   }
 
   /** Runs an update by which the holder writes these names itself, and so detaches them. */

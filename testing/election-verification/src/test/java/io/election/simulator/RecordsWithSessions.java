@@ -1,5 +1,6 @@
 package io.election.simulator;
 
+import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -31,6 +32,16 @@ public record RecordsWithSessions(LeaseRecords records) implements LeaseRecords 
     Collection<Stored> found = read(held.stream().map(LeaseRecord::name).toList()).values();
     return writeAll(found.stream().filter(stored -> expected.contains(stored.record())).toList())
         .written();
+  }
+
+  @Override
+  public Set<String> releaseUnread(Map<Grant, LeaseRecord> released) throws LeaseException {
+    return records.releaseUnread(released);
+  }
+
+  @Override
+  public boolean readsInOneRequest() {
+    return records.readsInOneRequest();
   }
 
   @Override

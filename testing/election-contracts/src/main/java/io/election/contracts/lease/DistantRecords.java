@@ -1,6 +1,7 @@
 package io.election.contracts.lease;
 
 import io.election.api.lease.CallPolicy;
+import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -38,6 +39,18 @@ public record DistantRecords(LeaseRecords records, LeaseNetwork network) impleme
   public Set<String> touch(List<LeaseRecord> held) throws LeaseException {
     // The default sends no request.
     return isDefault("touch") ? Set.of() : network.ask(() -> records.touch(held));
+  }
+
+  @Override
+  public Set<String> releaseUnread(Map<Grant, LeaseRecord> released) throws LeaseException {
+    return isDefault("releaseUnread")
+        ? Set.of()
+        : network.ask(() -> records.releaseUnread(released));
+  }
+
+  @Override
+  public boolean readsInOneRequest() {
+    return records.readsInOneRequest();
   }
 
   private boolean isDefault(String name) {

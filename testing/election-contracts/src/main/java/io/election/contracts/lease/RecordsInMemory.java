@@ -1,5 +1,6 @@
 package io.election.contracts.lease;
 
+import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseBackend;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -7,8 +8,10 @@ import io.election.client.lease.RecordBackend;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** The simplest server that there can be. */
@@ -40,6 +43,28 @@ public final class RecordsInMemory implements LeaseRecords, LeaseServer {
     if (present == null || !present.record().equals(record)) {
       hints.forEach(Runnable::run);
     }
+    return true;
+  }
+
+  @Override
+  public synchronized Set<String> releaseUnread(Map<Grant, LeaseRecord> released) {
+    Set<String> written = new HashSet<>();
+    released.forEach(
+        (grant, next) -> {
+          Stored present = records.get(grant.name());
+          if (present != null
+              && grant.owner().equals(present.record().holder())
+              && grant.token() == present.record().token()
+              && present.record().wanted().isEmpty()
+              && write(next, present.version())) {
+            written.add(grant.name());
+          }
+        });
+    return written;
+  }
+
+  @Override
+  public boolean readsInOneRequest() {
     return true;
   }
 

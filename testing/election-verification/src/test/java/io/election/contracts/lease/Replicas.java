@@ -74,6 +74,7 @@ final class Replicas {
     LeaseNetwork network = new LeaseNetwork(world, random.split(), nanos(0.125));
     double rate = random.nextBoolean() ? 1 : 1 / (1 - drift);
     SimulatedTable own = new SimulatedTable(table);
+    own.savesRequests = started % 3 != 0;
     LeaseClient replica =
         new LeaseClient(world, network, new Server(own, version), owner, TTL, rate, drift);
     running.add(replica);

@@ -1,5 +1,6 @@
 package io.election.contracts.lease;
 
+import io.election.api.lease.Grant;
 import io.election.api.lease.LeaseException;
 import io.election.client.lease.LeaseRecord;
 import io.election.client.lease.LeaseRecords;
@@ -30,6 +31,9 @@ final class SimulatedTable implements LeaseRecords {
 
   Predicate<LeaseRecord> isRefused = record -> false;
   long rowVersions;
+
+  /** If false, the floor and each release take a read of their own, as up to 0.4.0. */
+  boolean savesRequests = true;
 
   SimulatedTable(World world) {
     this.world = world;
@@ -113,6 +117,30 @@ final class SimulatedTable implements LeaseRecords {
       }
     }
     return touched;
+  }
+
+  @Override
+  public Set<String> releaseUnread(Map<Grant, LeaseRecord> released) {
+    Set<String> written = new HashSet<>();
+    released.forEach(
+        (grant, next) -> {
+          Stored row = row(grant.name());
+          if (savesRequests
+              && row != null
+              && grant.owner().equals(row.record().holder())
+              && grant.token() == row.record().token()
+              && row.record().wanted().isEmpty()
+              && !shared.isRefused.test(next)) {
+            put(next);
+            written.add(grant.name());
+          }
+        });
+    return written;
+  }
+
+  @Override
+  public boolean readsInOneRequest() {
+    return savesRequests;
   }
 
   @Override
