@@ -12,12 +12,14 @@ import io.election.api.lease.Renewal;
 import io.election.client.participation.Leases;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,7 @@ public final class LeaseSession implements Leases {
   private long lookedAtNanos = Long.MIN_VALUE;
   private boolean isHinted;
   private long hintedAtNanos = Long.MIN_VALUE;
+  private ObjLongConsumer<Set<String>> refusals = (names, sentAtNanos) -> {};
 
   /** Something that the application is told. Of one name, the first two alternate. */
   public sealed interface Change {
@@ -149,6 +152,11 @@ public final class LeaseSession implements Leases {
 
   private void release(Grant grant) {
     schedule.releases.schedule(grant, Long.MIN_VALUE);
+  }
+
+  /** Sets who hears the names that an answer has not granted, and when their call was sent. */
+  public void onRefusal(ObjLongConsumer<Set<String>> listener) {
+    refusals = listener;
   }
 
   /** Something may have changed at the server. */
@@ -380,7 +388,13 @@ public final class LeaseSession implements Leases {
     @Override
     public Answer make(LeaseBackend backend) throws LeaseException {
       List<Grant> grants = backend.acquire(keys, owner, ttl);
-      return answer(now -> acquired(grants, sentAtNanos, now));
+      Set<String> refused = new HashSet<>(keys);
+      grants.forEach(grant -> refused.remove(grant.name()));
+      return answer(
+          now -> {
+            acquired(grants, sentAtNanos, now);
+            refusals.accept(refused, sentAtNanos);
+          });
     }
   }
 
@@ -407,7 +421,15 @@ public final class LeaseSession implements Leases {
     @Override
     public Answer make(LeaseBackend backend) throws LeaseException {
       backend.release(keys);
-      return answer(now -> keys.forEach(schedule.releases::remove));
+      return answer(now -> keys.forEach(this::released));
+    }
+
+    private void released(Grant grant) {
+      schedule.releases.remove(grant);
+      if (desires.containsKey(grant.name())) {
+        // A request that was sent meanwhile may have lost to the release.
+        want(grant.name());
+      }
     }
   }
 }

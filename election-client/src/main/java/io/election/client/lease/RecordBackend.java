@@ -19,7 +19,6 @@ import io.election.client.lease.Sighting.Moment;
 import io.election.client.lease.internal.Outages;
 import io.election.client.lease.internal.Reservations;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -306,7 +305,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   public Optional<Leader> observe(String name) throws LeaseException {
     List<String> names = List.of(name);
     Sighting sighting = Objects.requireNonNull(look(names, () -> view.read(names)).get(name));
-    return holder(sighting, clock.getAsLong());
+    return sighting.holder(clock.getAsLong());
   }
 
   @Override
@@ -317,7 +316,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     List<Stored> repairs = new ArrayList<>();
     seen.forEach(
         (name, sighting) -> {
-          holder(sighting, now).ifPresent(held -> holders.put(name, held));
+          sighting.holder(now).ifPresent(held -> holders.put(name, held));
           raiseLowToken(sighting).or(() -> clearAbandoned(sighting, now)).ifPresent(repairs::add);
         });
     tryToWrite(repairs);
@@ -335,16 +334,6 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
         .filter(record -> record.holder() != null && hasExpired(sighting, time, now))
         .map(record -> RecordMarks.released(record, reservations))
         .map(record -> new Stored(record.raisedTo(sighting.token()), sighting.version()));
-  }
-
-  /** Q1: a holder whose record has not changed for its ttl counts as absent. */
-  private static Optional<Leader> holder(Sighting sighting, long now) {
-    LeaseRecord record = sighting.record();
-    if (record == null || !sighting.isHeld() || sighting.isOlderThan(sighting.ttl(), now)) {
-      return Optional.empty();
-    }
-    Owner holder = Objects.requireNonNull(record.holder());
-    return Optional.of(new Leader(holder.name(), holder.address(), record.token(), Instant.now()));
   }
 
   @Override
@@ -368,6 +357,11 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   /** Returns the version in which a name was last seen. It changes with each renewal. */
   public String seenVersion(String name) {
     return sightings.version(name);
+  }
+
+  /** Returns the holder that the latest read of a name has found alive. It sends nothing. */
+  public Optional<Leader> seenHolder(String name) {
+    return sightings.holder(name);
   }
 
   /** The number of names in memory (rule G14). */

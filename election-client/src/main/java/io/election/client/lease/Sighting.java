@@ -1,10 +1,14 @@
 package io.election.client.lease;
 
+import io.election.api.Leader;
+import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.internal.ClearedHolder;
 import io.election.client.lease.internal.Reservations;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +99,15 @@ record Sighting(
 
   boolean isHeld() {
     return record != null && record.holder() != null && !ClearedHolder.is(record.holder());
+  }
+
+  /** Q1: a holder whose record has not changed for its ttl counts as absent. */
+  Optional<Leader> holder(long nowNanos) {
+    if (record == null || !isHeld() || isOlderThan(ttl(), nowNanos)) {
+      return Optional.empty();
+    }
+    Owner holder = Objects.requireNonNull(record.holder());
+    return Optional.of(new Leader(holder.name(), holder.address(), record.token(), Instant.now()));
   }
 
   /** The time for which the record has to stay unchanged before a take-over (rule G3). */

@@ -1,5 +1,6 @@
 package io.election.client.lease;
 
+import io.election.api.Leader;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.client.lease.LeaseRecords.Stored;
@@ -110,6 +111,13 @@ final class Sightings {
   synchronized String version(String name) {
     Entry entry = entries.get(name);
     return entry == null ? LeaseRecords.NO_VERSION : entry.sighting().version();
+  }
+
+  /** Returns the holder that the latest read has found alive. */
+  synchronized Optional<Leader> holder(String name) {
+    return Optional.ofNullable(entries.get(name))
+        .filter(entry -> !entry.sighting().version().equals(Sighting.WRITTEN_HERE))
+        .flatMap(entry -> entry.sighting().holder(entry.readNanos()));
   }
 
   synchronized void released(String name) {

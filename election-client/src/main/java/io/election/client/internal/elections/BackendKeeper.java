@@ -66,6 +66,7 @@ public final class BackendKeeper extends LeaseKeeper {
     this.backend = backend;
     this.pollNanos = session.pollNanos();
     backend.onChange(() -> execute(this::look));
+    session.onRefusal(demanded::refused);
   }
 
   private void look() {
@@ -120,6 +121,11 @@ public final class BackendKeeper extends LeaseKeeper {
   @Override
   String seenVersion(String name) {
     return backend instanceof RecordBackend records ? records.seenVersion(name) : "";
+  }
+
+  @Override
+  Optional<Leader> seenHolder(String name) {
+    return backend instanceof RecordBackend records ? records.seenHolder(name) : Optional.empty();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.client.internal.elections;
 
+import io.election.api.Leader;
 import io.election.client.participation.Leases;
 import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * and a name that only {@code runExclusively} has used is forgotten after its release.
  */
 final class DemandedNames {
+  private static final int LOOKS_IN_LEASE = 5;
+
   private final LeaseKeeper keeper;
 
   /** The keeper's lock, which guards the users of each name. */
@@ -41,12 +44,24 @@ final class DemandedNames {
     }
   }
 
+  /** Takes in the names that a request has not brought. On the keeper's thread. */
+  void refused(Set<String> names, long askedNanos) {
+    for (Demanded name : active) {
+      if (names.contains(name.election.name())) {
+        name.refused(askedNanos);
+      }
+    }
+  }
+
   /** Returns when the next turn is due. */
   long turn() {
     long dueNanos = Long.MAX_VALUE;
     for (Demanded name : active) {
       name.isWoken = false;
       long nanos = name.lock.turn();
+      if (nanos == NameLock.IDLE) {
+        nanos = name.watchHolder();
+      }
       if (nanos == NameLock.IDLE) {
         name.rest();
       } else {
@@ -60,9 +75,12 @@ final class DemandedNames {
   final class Demanded implements NameCampaign, AutoCloseable {
     final LeasedElection election;
     final NameLock lock;
-    volatile @Nullable SeenHolder seen;
+    private volatile @Nullable SeenHolder seen;
     private volatile boolean isWoken;
     private int users;
+
+    /** The latest refusal or look since then; null without a watch. Of the keeper's thread. */
+    private @Nullable Long watchedNanos;
 
     private Demanded(LeasedElection election, Container container) {
       this.election = election;
@@ -131,6 +149,46 @@ final class DemandedNames {
       isWoken = true;
       active.add(this);
       keeper.wake();
+    }
+
+    /** Notes the server's answer to the question who holds the name. For any thread. */
+    void saw(Optional<Leader> holder, long askedNanos) {
+      String version = keeper.seenVersion(election.name());
+      seen = holder.map(one -> new SeenHolder(one, version, askedNanos, nanos())).orElse(null);
+    }
+
+    /** A refusal by a record names the holder, unless the request has lost a race. */
+    private void refused(long askedNanos) {
+      watchedNanos = askedNanos;
+      Optional<Leader> holder = keeper.seenHolder(election.name());
+      if (holder.isPresent()) {
+        saw(holder, askedNanos);
+      } else {
+        lookUp();
+      }
+    }
+
+    /**
+     * G3: a record expires only for a client that has seen its last renewal. So a refused client
+     * watches the holder until it is gone, and its next call need not wait for a dead one.
+     *
+     * @return the nanoseconds until the next look, or {@link NameLock#IDLE}
+     */
+    private long watchHolder() {
+      if (watchedNanos == null
+          || isKept()
+          || isOver()
+          || keeper.seenHolder(election.name()).isEmpty()) {
+        watchedNanos = null;
+        return NameLock.IDLE;
+      }
+      long now = nanos();
+      long intervalNanos = leaseNanos() / LOOKS_IN_LEASE;
+      if (now - watchedNanos >= intervalNanos) {
+        watchedNanos = now;
+        lookUp();
+      }
+      return watchedNanos + intervalNanos - now;
     }
 
     private void rest() {

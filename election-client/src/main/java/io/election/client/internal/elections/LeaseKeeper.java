@@ -151,6 +151,11 @@ abstract class LeaseKeeper {
     return "";
   }
 
+  /** Returns the holder that the latest request has shown, if only this client can expire it. */
+  Optional<Leader> seenHolder(String name) {
+    return Optional.empty();
+  }
+
   // What is done for leases. On the keeper's thread.
 
   /**
@@ -425,13 +430,7 @@ abstract class LeaseKeeper {
     Optional<Leader> leader = leaderOf(election.name());
     DemandedNames.Demanded name = election.demanded;
     if (name != null) {
-      name.seen =
-          leader
-              .map(
-                  holder ->
-                      new NameCampaign.SeenHolder(
-                          holder, seenVersion(election.name()), askedNanos, clock.getAsLong()))
-              .orElse(null);
+      name.saw(leader, askedNanos);
     }
     leader.ifPresent(
         holder -> step(now -> participation.sawHolder(election.name(), holder.term(), now)));
