@@ -1,5 +1,6 @@
 package io.election.api;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
@@ -85,7 +86,8 @@ public interface Elections {
    * the same name. An exception of the task is passed on.
    *
    * <p>If the name is taken, the call waits until it is free, or until its holder is known to be
-   * alive. A name that a replica has {@linkplain #election entered} stays with its leader.
+   * alive. In a framework, {@code election.call-wait} sets another wait. A name that a replica has
+   * {@linkplain #election entered} stays with its leader.
    *
    * @return false if other work holds the name, so that the task has not run
    * @throws NotLeaderException if the application stops, or there is no decision within twice the
@@ -97,5 +99,19 @@ public interface Elections {
     throw new UnsupportedOperationException(
         getClass().getName()
             + " does not implement Elections.runExclusively; a wrapper must pass the call on");
+  }
+
+  /**
+   * The same as {@link #runExclusively(String, Runnable)} with a wait of the caller's choice. The
+   * call returns false if the name is still held after that time, even by a dead replica. A server
+   * that does not answer makes it throw as usual, after the wait.
+   *
+   * @param wait zero refuses a busy name at once
+   * @throws IllegalArgumentException also if the wait is negative
+   */
+  default boolean runExclusively(String name, Duration wait, Runnable task) {
+    throw new UnsupportedOperationException(
+        getClass().getName()
+            + " does not implement Elections.runExclusively with a wait; a wrapper must pass the call on");
   }
 }

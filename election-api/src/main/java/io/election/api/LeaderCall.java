@@ -36,8 +36,11 @@ public interface LeaderCall {
   /**
    * Returns whether a lease covers this call at this instant. It stays true during a drain, and a
    * later leadership does not count. A job with a record has a lease of its own, which outlasts a
-   * change of leader, and which it can resume until the run is abandoned. A run whose last answer
-   * was false counts as abandoned, even if it returns.
+   * change of leader, and which it can resume until the run is abandoned.
+   *
+   * <p>A run counts as abandoned if the last answer to any thread was false, even if it returns. A
+   * thread that later gets true has resumed its work. So a task on a pool that stops must throw, or
+   * tell the job in another way: the next task of its thread may get true.
    */
   boolean mayWork();
 
@@ -74,7 +77,11 @@ public interface LeaderCall {
     return 1;
   }
 
-  /** Runs work on the calling thread as a part of this call, so that {@link #current} finds it. */
+  /**
+   * Runs work on the calling thread as a part of this call. {@link #current} then finds this call,
+   * and guarded calls of its election share its lease. On demand they also share its lock, as long
+   * as this call or any of its inner calls lasts; later ones are new calls.
+   */
   default <T extends @Nullable Object> T include(Callable<T> work) throws Exception {
     try (CallScope scope = CallScope.enter(this)) {
       return work.call();

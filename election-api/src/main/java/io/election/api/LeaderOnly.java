@@ -10,17 +10,27 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a method of a bean only where this node leads: the lease is checked at each call (rule L2).
+ * Runs a method of a bean only on the replica that leads an election. The lease is checked at each
+ * call, and for a {@code Mono}, {@code Flux} or {@code Uni} at each subscription. On a class it
+ * stands for all business methods.
  *
- * <p>Elsewhere the call is skipped, which a method can only survive unnoticed if it returns
- * nothing: {@code void}, {@code Uni<Void>} or {@code CompletionStage<Void>}. With {@link
- * OnFollower#THROW} it may stand on any method. Any other use is refused when the application is
- * built or started.
+ * <ul>
+ *   <li>A scheduled method is a job: each firing runs on one replica. See {@link JobOptions}.
+ *   <li>A message listener consumes only on the leader.
+ *   <li>With {@code election.campaign=on-demand}, a {@linkplain #value name} is a lock. A call runs
+ *       on the replica that makes it, and the calls and runs of one name do not overlap.
+ * </ul>
  *
- * <p>On a class it stands for all its business methods. The method is not interrupted when
- * leadership ends while it runs: long work belongs into {@link Election#runAsLeader}, and what is
- * written should be {@link Fenced}. A voluntary hand-over waits for running calls, for up to {@code
- * election.drain-timeout}. Only a stop of the application interrupts the calls that remain then.
+ * <p>A follower skips a call. So a method that is not scheduled must return {@code void}, or a
+ * future or a publisher of {@code Void}, unless it has {@link OnFollower#THROW}. Any other use is
+ * refused when the application is built or started.
+ *
+ * <p>A call goes on when its leadership ends, so long work should ask {@link LeaderCall#mayWork},
+ * and its writes should be {@link Fenced}. A hand-over waits for running calls, for up to {@code
+ * election.drain-timeout}. A call's thread is interrupted, or its future or publisher is cancelled,
+ * if an operator abandons its run, or if it outlasts the drain of a stop. On demand, any drain that
+ * a direct call outlasts does that. {@link LeaderCall#interruptOnLoss} asks for an interrupt at any
+ * loss of the lease.
  */
 @Documented
 @Inherited
@@ -41,6 +51,15 @@ public @interface LeaderOnly {
   /** What a call does where this node does not lead. */
   @Nonbinding
   OnFollower onFollower() default OnFollower.SKIP;
+
+  /**
+   * How long a direct call waits for a busy name on demand, like {@code 0s} or {@code 30s}, and at
+   * most a day. The call is then skipped or throws, even if the holder is dead. It may be an
+   * expression, like the name. If it is empty, {@code election.call-wait} applies. It has no effect
+   * on a job's firings, or under a lasting leader.
+   */
+  @Nonbinding
+  String waitAtMost() default "";
 
   /** What a call does where this node does not lead. */
   enum OnFollower {

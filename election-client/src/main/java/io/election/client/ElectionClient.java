@@ -22,6 +22,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -271,7 +272,12 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
 
   @Override
   public boolean runExclusively(String name, Runnable task) {
-    return participation.runExclusively(name, task);
+    return participation.runExclusively(name, null, task);
+  }
+
+  @Override
+  public boolean runExclusively(String name, Duration wait, Runnable task) {
+    return participation.runExclusively(name, Objects.requireNonNull(wait, "wait"), task);
   }
 
   @Override

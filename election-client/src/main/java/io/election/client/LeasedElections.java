@@ -29,6 +29,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -305,7 +306,12 @@ public final class LeasedElections implements BackendElections, WatchableElectio
 
   @Override
   public boolean runExclusively(String name, Runnable task) {
-    return participation.runExclusively(name, task);
+    return participation.runExclusively(name, null, task);
+  }
+
+  @Override
+  public boolean runExclusively(String name, Duration wait, Runnable task) {
+    return participation.runExclusively(name, Objects.requireNonNull(wait, "wait"), task);
   }
 
   @Override

@@ -8,6 +8,8 @@ import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.RunLease;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +27,14 @@ public final class ClaimedRun {
   private final LongSupplier clock;
   private final Consumer<FenceStore> usedFences;
 
-  /** The job's last {@code mayWork()} was false, or it was interrupted since. */
-  private volatile boolean isToldToStop;
+  /** The threads whose last {@code mayWork()} was false, or that were interrupted since. */
+  private final Set<Thread> toldToStop = ConcurrentHashMap.newKeySet();
 
-  // An inner call or a transaction was refused: at any time, and the latest one.
+  /** The threads whose latest inner call or transaction was refused. */
+  private final Set<Thread> refused = ConcurrentHashMap.newKeySet();
+
   private volatile boolean wasRefused;
-  private volatile boolean isRefused;
+  private volatile boolean hasLostPart;
   private volatile boolean isAbandoned;
   private volatile boolean hasEnded;
 
@@ -53,7 +57,7 @@ public final class ClaimedRun {
     return lease.equals(other);
   }
 
-  private boolean isAbandoned() {
+  boolean isAbandoned() {
     return isAbandoned || lease.isAbandoned();
   }
 
@@ -64,12 +68,34 @@ public final class ClaimedRun {
   /** Answers the job's own code, and remembers the answer. */
   boolean mayWork() {
     boolean may = admits();
-    isToldToStop = !may;
+    if (may) {
+      toldToStop.remove(Thread.currentThread());
+    } else {
+      toldToStop.add(Thread.currentThread());
+    }
     return may;
   }
 
-  void interrupted() {
-    isToldToStop = true;
+  void interrupted(Thread thread) {
+    toldToStop.add(thread);
+  }
+
+  /** The calling thread ends a part of the run. Its next part does not resume this one. */
+  void partEnds() {
+    if (toldToStop.contains(Thread.currentThread()) || refused.contains(Thread.currentThread())) {
+      losePart();
+    }
+  }
+
+  /** An inner call ends with a refusal after the job's method, which can no longer repeat it. */
+  void refusedTooLate() {
+    if (wasRefused) {
+      losePart();
+    }
+  }
+
+  void losePart() {
+    hasLostPart = true;
   }
 
   /** Decides about an inner call. */
@@ -78,13 +104,13 @@ public final class ClaimedRun {
       refuse();
       return false;
     }
-    isRefused = false;
+    refused.remove(Thread.currentThread());
     return true;
   }
 
   private void refuse() {
     wasRefused = true;
-    isRefused = true;
+    refused.add(Thread.currentThread());
   }
 
   /** Tells the job's code to stop for good. */
@@ -97,15 +123,21 @@ public final class ClaimedRun {
    * done only a part of its work.
    */
   boolean end(@Nullable Throwable failure) {
-    if (isToldToStop || isRefused || (wasRefused && GuardedCall.refusalIn(failure) != null)) {
+    boolean hasStopped = hasLostPart || !toldToStop.isEmpty() || !refused.isEmpty();
+    if (hasStopped || (wasRefused && GuardedCall.refusalIn(failure) != null)) {
       abandon();
     }
     hasEnded = true;
     return isAbandoned();
   }
 
-  /** See {@link FenceStore.Call#raise}. */
-  Fence raise(FenceStore store, @Nullable String election) throws SQLException {
+  /**
+   * See {@link FenceStore.Call#raise}.
+   *
+   * @param lock the name that the run holds on demand, if it has one
+   */
+  Fence raise(FenceStore store, @Nullable String election, @Nullable String lock)
+      throws SQLException {
     usedFences.accept(store);
     Fence own;
     try {
@@ -116,10 +148,9 @@ public final class ClaimedRun {
     }
     try {
       // This also stops a predecessor's direct calls, and its firings without a record.
-      return new RunFence(
-          this,
-          own,
-          election == null ? null : store.raise(election, claim.token(), this::hasLease));
+      String row = election != null ? election : lock;
+      Fence ofName = row == null ? null : store.raise(row, claim.token(), this::hasLease);
+      return new RunFence(this, own, election == null ? null : ofName);
     } catch (NotLeaderException superseded) {
       // J9: a run holds its job whoever leads meanwhile.
       return new RunFence(this, own, null);
@@ -143,7 +174,7 @@ public final class ClaimedRun {
         } else if (!run.hasLease()) {
           checkLapsed(connection);
         }
-        run.isRefused = false;
+        run.refused.remove(Thread.currentThread());
       } catch (NotLeaderException refused) {
         run.refuse();
         throw refused;

@@ -14,31 +14,28 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One call of a {@code @LeaderOnly} method, from the check of the lease to the end of its work. It
- * carries its election, its run, its fence and its thread. A drain waits for it (rule R2), and a
- * stop interrupts it if it outlasts the drain (rule R3). Safe for use by any thread.
+ * carries its election, its run and its fence, and on demand its {@link Hold}. A drain waits for it
+ * (rule R2), and its {@link CallStop} ends it early (rules R3, O8). Safe for use by any thread.
+ *
+ * <p>A call is an inner one if a call of its election is in the thread's {@link CallScope}, or
+ * around a call that is. An adapter that carries a call to another thread puts it into that scope.
  */
 public final class GuardedCall extends DrainHold implements LeaderCall, FenceStore.Call {
   private static final System.Logger LOG = QueuedLogger.create();
 
   /** Causes may form a circle. */
   private static final int MOST_CAUSES = 32;
-
-  /** The calls that have a thread, for interrupts. */
-  private static final Set<GuardedCall> ENTERED = ConcurrentHashMap.newKeySet();
 
   /** Null in {@code runOnce}. */
   private final @Nullable Election election;
@@ -54,7 +51,12 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   private final @Nullable ClaimedRun run;
 
   private final @Nullable Instant due;
-  private final boolean isInner;
+
+  /** The first call of its election that it is a part of; itself unless it is an inner call. */
+  private final GuardedCall outermost;
+
+  private final CallStop stop = new CallStop(this);
+  private volatile boolean isStopped;
   private volatile @Nullable Throwable failure;
   private volatile boolean wantsInterrupt;
   private volatile boolean forbidsInnerSkips;
@@ -62,44 +64,26 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   private volatile boolean hadTransaction;
   private volatile @Nullable Outcome outcome;
 
+  /** The nearest call around it that it is no part of. */
   private volatile @Nullable GuardedCall outer;
 
-  // Only a direct call on demand has one of these.
-  private volatile NameLock.@Nullable Ticket ticket;
+  // Only a call on demand has one of these.
+  private volatile @Nullable Hold hold;
   private volatile @Nullable CallDenial denial;
+  private volatile boolean forbidsSkip;
 
-  /** Guarded by this, so that no interrupt reaches a thread that has left the call. */
-  private @Nullable Thread thread;
-
-  private boolean isInterruptedByOperator;
-
+  /** Takes the leadership of a call that does not begin under the present one. */
   private GuardedCall(
       @Nullable Election election,
       String description,
       @Nullable ClaimedRun run,
       @Nullable Instant due,
-      @Nullable GuardedCall around) {
-    this(
-        election,
-        description,
-        run,
-        due,
-        around != null,
-        around != null && around.isOfDelivery,
-        around != null ? around.leadership : null);
-  }
-
-  private GuardedCall(
-      @Nullable Election election,
-      String description,
-      @Nullable ClaimedRun run,
-      @Nullable Instant due,
-      boolean isInner,
+      @Nullable GuardedCall around,
       boolean isOfDelivery,
       @Nullable Leadership inherited) {
     super(description);
     this.isOfDelivery = isOfDelivery;
-    this.isInner = isInner;
+    this.outermost = around == null ? this : around.outermost;
     this.run = run;
     this.due = due;
     this.election = election;
@@ -110,10 +94,13 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     } else if (awaitedBy != null) {
       // Before the lease is read, so that no hand-over slips in between.
       awaitedBy.add(this);
-      this.leadership = isInner || isOfDelivery ? inherited : election.leadership().orElse(null);
+      this.leadership =
+          around != null || isOfDelivery || inherited != null
+              ? inherited
+              : election.leadership().orElse(null);
       // J5: a claimed firing runs even if a drain has begun.
       this.leads =
-          run != null ? run.admits() : leadership != null && (!isInner || lasts(leadership));
+          run != null ? run.admits() : leadership != null && (around == null || lasts(leadership));
     } else {
       // An application's test may stub isLeader() alone.
       this.leads = election.isLeader();
@@ -127,62 +114,120 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
    * @param description names the call in the log
    */
   public static GuardedCall begin(Election election, String description) {
+    GuardedCall inner = beginInner(election, description);
+    return inner != null ? inner : under(election, description, null, innermost());
+  }
+
+  /** Begins a call that is no inner one, under this leadership or else the present one. */
+  static GuardedCall under(
+      Election election,
+      String description,
+      @Nullable Leadership leadership,
+      @Nullable GuardedCall outer) {
+    GuardedCall call = new GuardedCall(election, description, null, null, null, false, leadership);
+    call.outer = outer;
+    return call;
+  }
+
+  /** Begins an inner call. Returns null if the calling thread is in no call of this election. */
+  static @Nullable GuardedCall beginInner(Election election, String description) {
     GuardedCall around = around(election);
-    return around == null ? outermost(election, description) : around.inner(election, description);
+    if (around == null) {
+      return null;
+    }
+    Hold held = around.hold;
+    GuardedCall inner =
+        held == null || around.wasCutShort()
+            ? around.inner(election, description)
+            : held.inner(around, election, description);
+    if (inner != null) {
+      GuardedCall innermost = innermost();
+      inner.outer = around.equals(innermost) ? around.outer : innermost;
+    }
+    return inner;
   }
 
   /** Returns the innermost call of an election that the calling thread is in. */
-  static @Nullable GuardedCall around(Election election) {
-    if (LeaderCall.find().orElse(null) instanceof GuardedCall innermost) {
+  private static @Nullable GuardedCall around(Election election) {
+    for (GuardedCall call = innermost(); call != null; call = withoutPast(call.outer)) {
       // An annotation and runExclusively reach one lock through different objects.
       NameLock lock = NameLock.of(election);
-      for (GuardedCall around : withOuter(innermost)) {
-        Election other = around.election;
-        if (election.equals(other)
-            || (lock != null && other != null && lock.equals(NameLock.of(other)))) {
-          return around;
-        }
+      Election other = call.election;
+      if (election.equals(other)
+          || (lock != null && other != null && lock.equals(NameLock.of(other)))) {
+        return call;
       }
     }
     return null;
   }
 
-  static GuardedCall outermost(Election election, String description) {
-    return new GuardedCall(election, description, null, null, null);
+  /** Returns the call of this name on demand that the calling thread is in, if there is one. */
+  public static Optional<GuardedCall> holder(Election election) {
+    return Optional.ofNullable(around(election)).filter(GuardedCall::holdsName);
+  }
+
+  /** Returns the innermost call in the calling thread's scope. */
+  static @Nullable GuardedCall innermost() {
+    return LeaderCall.find().orElse(null) instanceof GuardedCall call ? withoutPast(call) : null;
+  }
+
+  /** Returns whether the calling thread is in any call, also a fake one. */
+  static boolean hasCaller() {
+    return LeaderCall.find()
+        .filter(call -> !(call instanceof GuardedCall ours) || withoutPast(ours) != null)
+        .isPresent();
+  }
+
+  /** O7: code that goes on after a hold has ended, as a continuation does, is no part of it. */
+  private static @Nullable GuardedCall withoutPast(@Nullable GuardedCall innermost) {
+    GuardedCall call = innermost;
+    while (call != null && call.hold != null && !call.hold.serves(call) && !call.wasCutShort()) {
+      call = call.outer;
+    }
+    return call;
+  }
+
+  /** Its later parts are refused, and do not begin anew. */
+  private boolean wasCutShort() {
+    return outermost.isStopped || (run != null && run.isAbandoned());
   }
 
   GuardedCall inner(Election same, String named) {
-    GuardedCall call = new GuardedCall(same, named, run, due, this);
-    Optional.ofNullable(ticket).ifPresent(call::share);
-    return call;
+    return new GuardedCall(same, named, run, due, this, isOfDelivery, leadership);
   }
 
-  static GuardedCall denied(String description, CallDenial denial) {
-    GuardedCall call = new GuardedCall(null, description, null, null, null);
+  /** Returns a call on demand that has not got its name. One that has a caller is never skipped. */
+  static GuardedCall denied(String description, CallDenial denial, boolean hasCaller) {
+    GuardedCall call = new GuardedCall(null, description, null, null, null, false, null);
     call.denial = denial;
+    call.forbidsSkip = hasCaller;
     return call;
   }
 
-  void share(NameLock.Ticket held) {
-    ticket = held;
-    if (!held.add(this)) {
-      denial =
-          new CallDenial(description + " does not run: the call around it has ended", null, false);
-    }
+  void belongTo(Hold held) {
+    hold = held;
   }
 
-  NameLock.@Nullable Ticket ticket() {
-    return ticket;
+  @Nullable Hold hold() {
+    return hold;
+  }
+
+  /** Returns whether it holds a name on demand, or has held one. */
+  public boolean holdsName() {
+    return hold != null;
+  }
+
+  GuardedCall outermost() {
+    return outermost;
+  }
+
+  private boolean isInner() {
+    return !outermost.equals(this);
   }
 
   /** Returns why a call on demand has not got its name. */
   public Optional<CallDenial> denial() {
     return Optional.ofNullable(denial);
-  }
-
-  /** Makes a refused call throw, since its caller must not take a skip for a result. */
-  public void forbidSkip() {
-    denial().ifPresent(busy -> denial = new CallDenial(busy.message(), busy.holder(), false));
   }
 
   /**
@@ -194,80 +239,97 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   public static GuardedCall ofDelivery(
       Election election, String description, @Nullable Leadership latest) {
     return new GuardedCall(
-        election, description, null, null, false, true, election.leadership().orElse(latest));
+        election, description, null, null, null, true, election.leadership().orElse(latest));
   }
 
   /** Begins the call of a firing that has no record. */
   public static GuardedCall ofFiring(Election election, String description, Instant due) {
-    return new GuardedCall(election, description, null, due, null);
+    return new GuardedCall(election, description, null, due, null, false, null);
   }
 
-  /** Begins the call that carries out a run. The run ends with it. */
+  /** Begins the call that carries out a run. The run ends with it, or on demand with its hold. */
   public static GuardedCall ofRun(@Nullable Election election, String description, ClaimedRun run) {
-    return new GuardedCall(election, description, run, run.claim.due(), null);
+    GuardedCall call =
+        new GuardedCall(election, description, run, run.claim.due(), null, false, null);
+    NameLock lock = election == null ? null : NameLock.onDemand(election);
+    if (lock != null) {
+      call.hold = new Hold(lock, call);
+    }
+    return call;
   }
 
   /** Returns the calls that the calling thread is in, the innermost first. */
   public static List<GuardedCall> ofThisThread() {
     return CallScope.all(GuardedCall.class).stream()
-        .filter(call -> call.isOn(Thread.currentThread()))
+        .filter(call -> Thread.currentThread().equals(call.stop.thread()))
         .distinct()
         .toList();
   }
 
-  private synchronized boolean isOn(Thread other) {
-    return other.equals(thread);
+  /**
+   * Stops each call of these elections, once. To be called after their last drain; otherwise a
+   * framework would wait for the calls again, while the next leader works.
+   */
+  public static void stopAll(Set<Election> elections) {
+    // No drain has waited for the calls of an election that the application implements.
+    List<CallStop> drained =
+        CallStop.of(
+            call ->
+                call.awaitedBy != null
+                    && elections.contains(call.election)
+                    && (call.run != null || !call.isStopped()));
+    for (GuardedCall call : drained.stream().map(each -> each.call.outermost).distinct().toList()) {
+      LOG.log(
+          Level.INFO,
+          "the application is stopping and no longer leads, so it interrupts " + call.description);
+      call.isStopped = true;
+      if (call.run != null) {
+        call.run.abandon();
+      }
+    }
+    CallStop.stopAll(drained, false);
   }
 
-  private static List<GuardedCall> withOuter(@Nullable GuardedCall innermost) {
-    List<GuardedCall> calls = new ArrayList<>();
-    for (GuardedCall call = innermost; call != null; call = call.outer) {
-      calls.add(call);
+  /** O8: stops it and its inner calls, because an operator has freed its job or its name. */
+  public void stop() {
+    isStopped = true;
+    List<CallStop> own = CallStop.of(call -> call.outermost.equals(this));
+    if (awaitedBy != null && hold != null) {
+      // Each later release would report them again.
+      awaitedBy.forget(this);
+      own.forEach(each -> awaitedBy.forget(each.call));
     }
-    return calls;
+    CallStop.stopAll(own, true);
+  }
+
+  /** Returns whether it was stopped, alone or with the call that it is a part of. */
+  public boolean isStopped() {
+    return outermost.isStopped;
   }
 
   /**
-   * Interrupts each thread that is in a call of these elections, once. To be called after their
-   * last drain; otherwise a framework would wait for the calls again, while the next leader works.
+   * Says how work is stopped that goes on without a thread.
+   *
+   * @param cancellation cancels the future or the publisher; the call ends after it
    */
-  public static void interruptAll(Set<Election> elections) {
-    // No drain has waited for the calls of an election that the application implements.
-    Predicate<GuardedCall> isDrained =
-        call -> call.awaitedBy != null && elections.contains(call.election);
-    ENTERED.stream()
-        .filter(call -> isDrained.test(call) && withOuter(call.outer).stream().noneMatch(isDrained))
-        .forEach(GuardedCall::interruptForStop);
-  }
-
-  /** Interrupts a run that an operator has abandoned. The interrupt does not outlast the call. */
-  public synchronized void interruptForOperator() {
-    isInterruptedByOperator = thread != null;
-    if (awaitedBy != null && NameLock.onDemand(election()) != null) {
-      // Each later release would report it again.
-      awaitedBy.forget(this);
-    }
-    interrupt();
-  }
-
-  private synchronized void interrupt() {
-    if (thread != null) {
-      if (run != null) {
-        run.interrupted();
-      }
-      thread.interrupt();
+  public void onStop(Runnable cancellation) {
+    stop.cancelBy(
+        () -> {
+          try {
+            cancellation.run();
+          } finally {
+            end();
+          }
+        });
+    onEnd(stop::forgetCancellation);
+    if (isStopped()) {
+      stop.cancel();
     }
   }
 
-  private synchronized void interruptForStop() {
-    if (thread != null) {
-      LOG.log(
-          Level.INFO,
-          "the application is stopping and no longer leads, so it interrupts " + description);
-      if (run != null) {
-        run.abandon();
-      }
-      thread.interrupt();
+  void toldToStop(Thread thread) {
+    if (run != null) {
+      run.interrupted(thread);
     }
   }
 
@@ -291,7 +353,10 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   /** Returns whether it belongs to work that has begun, which must not take a skip for a result. */
   public boolean isOfRun() {
-    return run != null || isInner || ofThisThread().stream().anyMatch(GuardedCall::needsInnerCalls);
+    return run != null
+        || isInner()
+        || forbidsSkip
+        || ofThisThread().stream().anyMatch(GuardedCall::needsInnerCalls);
   }
 
   /** Work on demand runs on any replica, so that need not lead the election of an inner call. */
@@ -310,7 +375,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   public void interruptOnLoss() {
     wantsInterrupt = true;
     if (election != null && !hasLease()) {
-      interrupt();
+      stop.interrupt();
     }
   }
 
@@ -320,7 +385,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   boolean checkLease() {
     // In this order, since a drain releases the lease as soon as the call has ended.
     boolean isLost = leads && !hasLease() && !end.isDone();
-    if (isLost && !isInner) {
+    if (isLost && !isInner()) {
       LOG.log(
           Level.WARNING,
           description
@@ -335,18 +400,18 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   }
 
   /** An inner call may have begun during the drain, when nothing began to watch it. */
-  private synchronized void interruptIfWanted() {
-    boolean isWanted = false;
-    for (GuardedCall call : ENTERED) {
-      if (call.wantsInterrupt
-          && election().equals(call.election)
-          && withOuter(call).contains(this)) {
-        call.wantsInterrupt = false;
-        isWanted = true;
-      }
-    }
-    if (isWanted) {
-      interrupt();
+  private void interruptIfWanted() {
+    Thread thread = stop.thread();
+    List<CallStop> wanting =
+        CallStop.of(
+            call ->
+                call.wantsInterrupt
+                    && election().equals(call.election)
+                    && thread != null
+                    && thread.equals(call.stop.thread()));
+    wanting.forEach(each -> each.call.wantsInterrupt = false);
+    if (!wanting.isEmpty()) {
+      stop.interrupt();
     }
   }
 
@@ -359,8 +424,8 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     if (run != null) {
       return run.hasLease();
     }
-    NameLock.Ticket held = ticket;
-    if (held != null && held.isOver()) {
+    Hold held = hold;
+    if (held != null && !held.covers(this)) {
       // The grant may serve the next call by now.
       return false;
     }
@@ -408,31 +473,44 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     }
   }
 
-  /** The same until the result is closed, which adds no frame to the method's stack. */
+  /** Runs a part that its caller has handed to an executor, and that nobody repeats (rule J16). */
+  public <T extends @Nullable Object> T includePart(Callable<T> part) throws Exception {
+    try {
+      return include(part);
+    } finally {
+      if (run != null) {
+        run.partEnds();
+      }
+    }
+  }
+
+  /**
+   * Like {@link #proceed} until the result is closed, which adds no frame to the method's stack.
+   */
   public Registration enter() {
-    outer = ofThisThread().stream().findFirst().orElse(null);
-    setThread(Thread.currentThread());
-    ENTERED.add(this);
+    List<GuardedCall> entered = ofThisThread();
+    if (outer == null && !isInner() && !entered.isEmpty()) {
+      // A run begins on the driver's thread, and runOnce may stand inside another call.
+      outer = entered.stream().filter(call -> !call.equals(this)).findFirst().orElse(null);
+    }
+    stop.enter(entered.size());
     CallScope scope = CallScope.enter(this);
     return () -> {
       scope.close();
-      ENTERED.remove(this);
-      setThread(null);
+      stop.leave();
     };
-  }
-
-  private synchronized void setThread(@Nullable Thread running) {
-    thread = running;
-    if (running == null && isInterruptedByOperator) {
-      Thread.interrupted();
-    }
   }
 
   @Override
   public Fence raise(FenceStore store, @Nullable String row) throws SQLException {
-    return run != null
-        ? run.raise(store, row)
-        : store.raise(Objects.requireNonNull(row), token(), this::hasLease);
+    Hold held = hold;
+    String name = held == null ? null : held.lock.name;
+    if (run != null) {
+      return run.raise(store, row, name);
+    } else if (row == null && name == null) {
+      throw new IllegalArgumentException(FenceStore.NO_ROW);
+    }
+    return store.raise(Objects.requireNonNullElse(row, name), token(), this::hasLease);
   }
 
   /**
@@ -487,6 +565,9 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     if (thrown != null) {
       failure = thrown;
     }
+    if (run != null && outermost.hasEnded() && refusalIn(thrown) != null) {
+      run.refusedTooLate();
+    }
   }
 
   /** Runs an action when the call has ended. */
@@ -497,8 +578,23 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   /** Ends the call. It may be repeated. */
   public void end() {
-    outcome();
+    if (hold == null) {
+      outcome();
+    }
     end.complete(null);
+  }
+
+  /** Runs an action when the call has ended, and on demand its hold too. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The actions do not fail.
+  public void onOver(Runnable action) {
+    Hold held = hold;
+    (held == null ? end : held.ended).thenRun(action);
+  }
+
+  /** Returns whether it has ended, and on demand each inner call too. */
+  public boolean isOver() {
+    Hold held = hold;
+    return hasEnded() && (held == null || !held.serves(this));
   }
 
   /** Returns whether it has ended. */
@@ -506,11 +602,11 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     return end.isDone();
   }
 
-  /** Returns the outcome of a call that ends. The first answer stays. */
+  /** Returns the outcome of a call that is over. The first answer stays. */
   public Outcome outcome() {
     Outcome known = outcome;
     if (known == null) {
-      boolean isAbandoned = (run != null && !isInner) ? run.end(failure) : !leads;
+      boolean isAbandoned = (run != null && !isInner()) ? run.end(failure) : !leads;
       known =
           isAbandoned ? Outcome.ABANDONED : failure != null ? Outcome.FAILED : Outcome.SUCCEEDED;
       outcome = known;
@@ -524,9 +620,12 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     return outcome() == Outcome.FAILED && thrown != null ? FailureText.of(thrown) : "";
   }
 
-  /** Ends the call after a delay, for work that goes on and will not report its end. */
+  /** Notes that its subscriber has cancelled it. Its work may go on, so it ends after a delay. */
   @SuppressWarnings("FutureReturnValueIgnored") // It returns the same future.
-  public void endAfter(Duration delay) {
+  public void cancelled(Duration delay) {
+    if (run != null && !isInner() && !hasEnded()) {
+      run.losePart();
+    }
     end.completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

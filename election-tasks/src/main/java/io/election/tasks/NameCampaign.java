@@ -30,8 +30,14 @@ public interface NameCampaign {
   /** Finds out in the background who holds the name. */
   void lookUp();
 
-  /** Returns the answer to the latest {@link #lookUp}. */
+  /** Returns the holder that the server has shown last. */
   Optional<SeenHolder> holder();
+
+  /** Returns whether a holder has the name of this client. */
+  boolean isOwn(Leader holder);
+
+  /** Returns whether a grant has ended by a drain or by the server's word, and not by expiry. */
+  boolean wasGivenUp(long token);
 
   /** Returns why the client's requests fail at present. */
   Optional<String> trouble();
@@ -41,6 +47,11 @@ public interface NameCampaign {
 
   /** Reads the monotonic clock. */
   long nanos();
+
+  /** Identifies the calling thread. */
+  default Object caller() {
+    return Thread.currentThread();
+  }
 
   /** Has {@link NameLock#turn} called soon, and after each grant until the lock is idle. */
   void wake();

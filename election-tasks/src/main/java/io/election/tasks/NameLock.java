@@ -1,46 +1,49 @@
 package io.election.tasks;
 
 import io.election.api.Election;
-import io.election.api.Leader;
 import io.election.api.Leadership;
 import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign.SeenHolder;
 import io.election.tasks.schedule.RunLock;
-import io.election.tasks.schedule.RunLock.Need;
 import io.election.tasks.schedule.RunLock.Place;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a name only while a job or a call needs it, and decides about the calls (rules O1, O2, O6).
- * No method blocks; {@link ExclusiveCalls} waits for the answers. Safe for use by any thread.
+ * Asks for a name only while a job or the {@link Hold} of a call needs it, and watches its holder
+ * (rules O1, O2, O9). No method blocks. Safe for use by any thread.
  */
 public final class NameLock {
   /** {@link #turn} returns this if nothing is left to watch. */
   public static final long IDLE = -1;
 
+  static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
   /** A server may round a ttl up, and notice its end late. */
   private static final long EXPIRY_SLACK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final int RENEWALS_IN_LEASE = 5;
 
+  final String name;
+  final NameCampaign campaign;
   final Container container;
-  private final String name;
-  private final NameCampaign campaign;
 
-  /** Its monitor guards the fields below, and those of the tickets. */
+  private volatile @Nullable ExpectedJobs expected;
+
+  /** Its monitor guards the fields below, and those of the holds. */
   private final RunLock runs = new RunLock(this::changed);
 
-  private final Set<Ticket> tickets = new LinkedHashSet<>();
+  /** The holds of direct calls, until the name is released. */
+  private final Set<Hold> holds = new LinkedHashSet<>();
+
+  private final Turns turns;
   private boolean isAsking;
   private long lookedNanos;
+  private long ownToken;
 
   /** Makes the lock of a name that is not asked for yet. */
   public NameLock(String name, NameCampaign campaign, Container container) {
@@ -48,9 +51,11 @@ public final class NameLock {
     this.campaign = campaign;
     this.container = container;
     this.lookedNanos = campaign.nanos();
+    this.turns = new Turns(lookedNanos);
   }
 
-  static @Nullable NameLock of(Election election) {
+  /** Returns the lock of an election, even if that has a lasting leader; null if it has none. */
+  public static @Nullable NameLock of(Election election) {
     return election instanceof LeaderCalls.Awaited ours ? ours.nameLock() : null;
   }
 
@@ -65,6 +70,11 @@ public final class NameLock {
     return runs;
   }
 
+  /** Makes calls respect the runs of jobs that have not joined yet. */
+  public void expect(ExpectedJobs jobs) {
+    expected = jobs;
+  }
+
   /** O5: campaigns all the time from now on. Returns false if that changes nothing. */
   public boolean keepName() {
     synchronized (runs) {
@@ -74,241 +84,143 @@ public final class NameLock {
     }
   }
 
-  /** Under the monitor, so that no work begins under a grant that is being given up. */
   private void changed() {
-    if (isAsking != runs.needsName()) {
-      campaign.ask(!isAsking);
-      isAsking = !isAsking;
-    }
+    askIfNeeded(campaign.nanos());
     campaign.wake();
   }
 
-  /**
-   * Asks for the lock. The result may complete on the client's thread, which must not run the call.
-   * A caller that gives up cancels it.
-   *
-   * @return the call, which has to be ended; one that does not lead has a {@link CallDenial}
-   */
-  public CompletableFuture<GuardedCall> request(Election election, String description) {
-    synchronized (runs) {
-      if (campaign.isOver()) {
-        return CompletableFuture.completedFuture(deny(description, left(), null, false));
-      }
-      Ticket ticket = new Ticket(election, description);
-      tickets.add(ticket);
-      ticket.show(Place.NOWHERE, Need.NAME);
-      return ticket.answer;
+  /** Under the monitor, so that no work begins under a grant that is being given up. */
+  private void askIfNeeded(long now) {
+    if (isAsking != turns.asks(runs.needsName(), isHeldHere(), !holds.isEmpty(), now)) {
+      campaign.ask(!isAsking);
+      isAsking = !isAsking;
     }
+  }
+
+  /**
+   * Adds a request to the hold of its siblings or to a new one, and returns whether one is ahead.
+   */
+  boolean add(CallRequest request, @Nullable Object context) {
+    Hold hold;
+    boolean followsSibling;
+    synchronized (runs) {
+      Object thread = campaign.caller();
+      hold =
+          holds.stream()
+              .filter(open -> open.isSharedWith(thread, context))
+              .findFirst()
+              .orElseGet(() -> new Hold(this, context));
+      if (!campaign.isOver()) {
+        holds.add(hold);
+      }
+      followsSibling = hold.add(request);
+    }
+    hold.settle();
+    return followsSibling;
   }
 
   /**
    * Answers the calls that wait, and returns the nanoseconds until the next turn, or {@link #IDLE}.
    */
   public long turn() {
-    List<Ticket> open;
-    boolean isIdle;
+    List<Hold> open;
+    long nanos;
     synchronized (runs) {
       long now = campaign.nanos();
-      open = List.copyOf(tickets);
-      open.forEach(ticket -> ticket.advance(now));
-      boolean isAwaited =
-          tickets.stream()
-              .anyMatch(ticket -> ticket.call == null && now - ticket.sinceNanos >= LOOK_NANOS);
-      // G3: the name of a runner that dies expires only while somebody watches it.
-      boolean runsElsewhere = runs.isHeld(Place.ELSEWHERE);
-      if (now - lookedNanos >= (isAwaited ? LOOK_NANOS : renewalNanos())
-          && (isAwaited || runsElsewhere)) {
-        lookedNanos = now;
-        campaign.lookUp();
-      }
-      isIdle = tickets.isEmpty() && !runsElsewhere;
+      askIfNeeded(now);
+      open = List.copyOf(holds);
+      open.forEach(hold -> hold.advance(now));
+      nanos = watchHolder(now);
     }
-    open.forEach(Ticket::deliver);
-    return isIdle ? IDLE : LOOK_NANOS;
+    open.forEach(Hold::deliver);
+    synchronized (runs) {
+      for (Hold hold : open) {
+        if (hold.isOver() && (isAsking || campaign.isKept() || campaign.isReleased())) {
+          hold.released.complete(null);
+          holds.remove(hold);
+        }
+      }
+      long now = campaign.nanos();
+      if (holds.isEmpty() && !runs.isHeld(Place.ELSEWHERE) && turns.isIdle(now)) {
+        return IDLE;
+      }
+      return turns.restNanos(now) > 0 ? Math.min(nanos, turns.restNanos(now)) : nanos;
+    }
+  }
+
+  /** Looks the holder up if that is due, and returns the nanoseconds until the next look. */
+  private long watchHolder(long now) {
+    long next = LOOK_NANOS;
+    // G3: the name of a runner that dies expires only while somebody watches it.
+    boolean isDue = runs.isHeld(Place.ELSEWHERE) && now - lookedNanos >= renewalNanos();
+    for (long from : holds.stream().flatMapToLong(hold -> hold.lookNanos(now)).toArray()) {
+      if (from - now > 0) {
+        next = Math.min(next, from - now);
+      } else {
+        isDue |= lookedNanos - from < 0 || now - lookedNanos >= LOOK_NANOS;
+      }
+    }
+    if (isDue) {
+      lookedNanos = now;
+      campaign.lookUp();
+    }
+    return next;
+  }
+
+  // The holds and their requests ask these under the monitor.
+
+  /** Returns whether the records of all jobs were read under this grant, and show no new run. */
+  boolean admitsUnder(long token) {
+    ownToken = token;
+    return isReadUnder(token) && !hasExpectedRun();
+  }
+
+  /** In this order, since a job stops being expected after it has joined. */
+  private boolean isReadUnder(long token) {
+    ExpectedJobs jobs = expected;
+    return (jobs == null || jobs.isReadUnder(token, campaign::wake)) && runs.isReadUnder(token);
+  }
+
+  private boolean hasExpectedRun() {
+    ExpectedJobs jobs = expected;
+    return jobs != null && jobs.hasRun();
+  }
+
+  boolean isHeldHere() {
+    return runs.isHeld(Place.HERE);
+  }
+
+  /** Returns whether this replica has the name, and a record shows a run of another replica. */
+  boolean isHeldByRunElsewhere(Election election) {
+    return election.leadership().map(Leadership::term).filter(this::isReadUnder).isPresent()
+        && (runs.isHeld(Place.ELSEWHERE) || hasExpectedRun());
+  }
+
+  long renewalsElsewhere() {
+    ExpectedJobs jobs = expected;
+    return runs.renewalsElsewhere() + (jobs == null ? 0 : jobs.renewals());
+  }
+
+  /** Returns the holder that the server has shown since then, unless it is this replica's grant. */
+  Optional<SeenHolder> holderSince(long nanos) {
+    return campaign
+        .holder()
+        .filter(seen -> seen.askedNanos() - nanos >= 0 && seen.leader().term() != ownToken);
+  }
+
+  CallDenial left(String description) {
+    return CallDenial.of(description, "this replica is stopping, or has left the election " + name);
   }
 
   long renewalNanos() {
     return campaign.leaseNanos() / RENEWALS_IN_LEASE;
   }
 
-  private long expiryNanos() {
+  long expiryNanos() {
     return campaign.leaseNanos() + EXPIRY_SLACK_NANOS;
   }
 
   long patienceNanos() {
     return 2 * expiryNanos();
-  }
-
-  private String left() {
-    return "this replica is stopping, or has left the election " + name;
-  }
-
-  static GuardedCall deny(
-      String description, String cause, @Nullable Leader holder, boolean isBusy) {
-    return GuardedCall.denied(
-        description, new CallDenial(description + " does not run: " + cause, holder, isBusy));
-  }
-
-  /** Returns the call that holds the lock until the calling thread's transaction ends. */
-  @Nullable GuardedCall keptByThisThread() {
-    synchronized (runs) {
-      return tickets.stream()
-          .filter(ticket -> Thread.currentThread().equals(ticket.transaction))
-          .findAny()
-          .map(ticket -> ticket.call)
-          .orElse(null);
-    }
-  }
-
-  /** One request, from its wait until the name is released. Its inner calls share it. */
-  final class Ticket {
-    /** The thread whose transaction outlasts the call. */
-    volatile @Nullable Thread transaction;
-
-    private final Election election;
-    private final String description;
-    private final long sinceNanos = campaign.nanos();
-    private final RunLock.Entrant member = runs.join(campaign::wake);
-    private final CompletableFuture<GuardedCall> answer = new CompletableFuture<>();
-    private final CompletableFuture<Void> released = new CompletableFuture<>();
-    private final Set<GuardedCall> users = new HashSet<>();
-    private volatile @Nullable GuardedCall call;
-    private volatile boolean isOver;
-    private @Nullable SeenHolder firstSeen;
-
-    private Ticket(Election election, String description) {
-      this.election = election;
-      this.description = description;
-    }
-
-    private void show(Place place, Need need) {
-      member.update(place, need, RunLock.NO_RECORD);
-    }
-
-    private void advance(long now) {
-      GuardedCall begun = call;
-      if (begun == null && !answer.isDone()) {
-        call = begin(now).or(() -> refuse(now)).orElse(null);
-      } else if (begun != null && begun.leads() && !isOver && !begun.mayWork()) {
-        // Its code may hang, so it excludes only the work of this replica from now on.
-        show(Place.HERE, Need.NONE);
-      }
-      if (call != null || answer.isDone()) {
-        endIfUnused();
-      }
-      if (isOver && (isAsking || campaign.isKept() || campaign.isReleased())) {
-        released.complete(null);
-        tickets.remove(this);
-      }
-    }
-
-    private Optional<GuardedCall> begin(long now) {
-      Leadership leadership = election.leadership().orElse(null);
-      if (leadership == null || !runs.isReadUnder(leadership.term()) || !member.take(now)) {
-        return Optional.empty();
-      }
-      GuardedCall begun = GuardedCall.outermost(election, description);
-      if (begun.leads() && begun.token() == leadership.term()) {
-        begun.share(this);
-        return Optional.of(begun);
-      }
-      // A drain has begun meanwhile.
-      begun.end();
-      show(Place.NOWHERE, Need.NAME);
-      return Optional.empty();
-    }
-
-    /**
-     * O6: a call is refused when the other work is known to be alive, and else waits for its end.
-     */
-    private Optional<GuardedCall> refuse(long now) {
-      SeenHolder seen =
-          campaign.holder().filter(holder -> holder.askedNanos() - sinceNanos >= 0).orElse(null);
-      if (campaign.isOver()) {
-        return Optional.of(deny(description, left(), null, false));
-      } else if (runs.isHeld(Place.HERE) && now - sinceNanos >= renewalNanos()) {
-        return Optional.of(
-            deny(description, "other work of " + name + " runs on this replica", null, true));
-      } else if (seen != null && !election.isLeader() && hasRenewed(seen)) {
-        return Optional.of(
-            deny(
-                description,
-                "replica " + seen.leader().id() + " holds " + name,
-                seen.leader(),
-                true));
-      } else if (now - sinceNanos < patienceNanos()) {
-        return Optional.empty();
-      }
-      long seconds = Math.round((now - sinceNanos) / 1e9);
-      return Optional.of(
-          deny(
-              description,
-              "it has waited " + seconds + " s for " + name + ", but " + obstacle(seen),
-              null,
-              false));
-    }
-
-    private boolean hasRenewed(SeenHolder seen) {
-      if (firstSeen == null || firstSeen.leader().term() != seen.leader().term()) {
-        firstSeen = seen;
-      }
-      return !seen.version().equals(firstSeen.version())
-          || seen.askedNanos() - firstSeen.answeredNanos() >= expiryNanos();
-    }
-
-    private String obstacle(@Nullable SeenHolder seen) {
-      if (election.isLeader()) {
-        return runs.isHeld(Place.ELSEWHERE)
-            ? "the run of one of its jobs on another replica has neither ended nor expired"
-            : "the records of its jobs cannot be read";
-      }
-      return campaign
-          .trouble()
-          .map(cause -> "the server fails: " + cause)
-          .orElse(seen == null ? "it was not granted" : "other replicas kept taking it");
-    }
-
-    /** Not under the monitor, since it runs the caller's code. */
-    private void deliver() {
-      GuardedCall decided = call;
-      if (decided != null && !answer.complete(decided) && answer.isCancelled()) {
-        decided.end();
-      }
-    }
-
-    boolean isOver() {
-      return isOver;
-    }
-
-    /** Holds the lock until this call has ended too. Returns false if it is too late for that. */
-    boolean add(GuardedCall user) {
-      synchronized (runs) {
-        if (isOver) {
-          return false;
-        }
-        users.add(user);
-      }
-      user.onEnd(this::endIfUnused);
-      return true;
-    }
-
-    private void endIfUnused() {
-      synchronized (runs) {
-        users.removeIf(GuardedCall::hasEnded);
-        if (users.isEmpty()) {
-          isOver = true;
-          member.leave();
-        }
-      }
-    }
-
-    /** Completes when the name is released or serves other work. */
-    CompletableFuture<Void> released() {
-      return released;
-    }
-
-    NameLock lock() {
-      return NameLock.this;
-    }
   }
 }

@@ -60,22 +60,19 @@ public final class JdbcFences implements AutoCloseable {
   }
 
   /**
-   * The same for the run of a job, such as {@link LeaderCall#current} inside {@code runOnce}. This
-   * fence also refuses while the run has no lease.
+   * The same for the run of a job, such as {@link LeaderCall#current} inside {@code runOnce}, or
+   * for a call of a name on demand. A run's fence also refuses while the run has no lease. On
+   * demand, the runs and the calls of one name fence each other.
    *
-   * @throws IllegalArgumentException if the call has no {@linkplain LeaderCall#job job record}
+   * @throws IllegalArgumentException if the call has neither a {@linkplain LeaderCall#job job
+   *     record} nor a name on demand
    */
   public Fence raise(LeaderCall run) throws SQLException {
-    String row =
-        run.job()
-            .map(FenceStore::rowOfJob)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "this call has no job record; pass the name of its election and its token"));
-    return run instanceof FenceStore.Call call
-        ? call.raise(table, null)
-        : table.raise(row, run.token(), run::mayWork);
+    if (run instanceof FenceStore.Call call) {
+      return call.raise(table, null);
+    }
+    String job = run.job().orElseThrow(() -> new IllegalArgumentException(FenceStore.NO_ROW));
+    return table.raise(FenceStore.rowOfJob(job), run.token(), run::mayWork);
   }
 
   /** Ends its threads. The data source stays open. */

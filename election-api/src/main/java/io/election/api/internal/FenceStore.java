@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** The table of fences, for the frameworks, which do not depend on {@code engine-jdbc}. */
 public interface FenceStore {
 
+  /** Refuses a call that has neither a job record nor a name on demand. */
+  String NO_ROW = "this call has no job record; pass the name of its election and its token";
+
   /** A service of {@code engine-jdbc}. */
   interface Provider {
 
@@ -27,7 +30,8 @@ public interface FenceStore {
     /**
      * Raises the rows of this call.
      *
-     * @param election the row of its election; null if it has a job record and only that counts
+     * @param election the row of its election; null if only its job and its name on demand count
+     * @throws IllegalArgumentException if it has none of these
      */
     Fence raise(FenceStore store, @Nullable String election) throws SQLException;
   }

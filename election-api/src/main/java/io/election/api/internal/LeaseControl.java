@@ -4,6 +4,8 @@ import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.lease.LeaseException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /** The part of a client that only the framework layers need. */
 public interface LeaseControl {
@@ -22,4 +24,15 @@ public interface LeaseControl {
 
   /** Returns the election of a name, in which the client campaigns only while it has work. */
   Election onDemand(String name);
+
+  /** Sets what prepares the election of each name that becomes a lock. It must not block. */
+  void prepareLocks(BiConsumer<String, Election> preparation);
+
+  /**
+   * Makes a close go on granting locks until the application's work has ended, within the drain
+   * timeout (rule O10).
+   *
+   * @param served completes when the application takes no further request
+   */
+  void keepLocksUntil(CompletableFuture<?> served);
 }

@@ -51,6 +51,7 @@ public final class ClientStates<E> {
   private final Leases.Listener listener = new SessionListener();
   private List<ClientEffect<E>> effects = new ArrayList<>();
   private long nowNanos;
+  private long closesByNanos = NEVER;
   private boolean isClosing;
   private boolean isClosed;
 
@@ -175,6 +176,16 @@ public final class ClientStates<E> {
     if (seat != null && seat.obstacle != null && seat.token != token) {
       seat.sawOtherHolder();
     }
+  }
+
+  /** O10: leaves these elections ahead of {@link #close}, whose drain has the same deadline. */
+  public void beginClose(Predicate<E> leaves, long now) {
+    catchUp(now);
+    closesByNanos = Math.min(closesByNanos, after(drainNanos));
+    seats.values().stream()
+        .filter(seat -> seat.entered != null && leaves.test(seat.entered))
+        .toList()
+        .forEach(seat -> seat.leave(LossReason.STOPPED));
   }
 
   /** R3: leaves all elections at one instant, so that they have one deadline. */
@@ -472,6 +483,7 @@ public final class ClientStates<E> {
 
     private void drain(LossReason reason) {
       become(State.DRAINING, after(drainNanos));
+      dueNanos = Math.min(dueNanos, closesByNanos);
       if (isHeld) {
         // R3: the work may rely on the lease that it was shown.
         dueNanos = Math.max(dueNanos, Math.max(shownUntilNanos, leases.leaseEndNanos(name)));

@@ -35,6 +35,7 @@ final class KeyTable {
                   entry("election.last-words", "off"),
                   entry("election.resign-when-unhealthy", "false"),
                   entry("election.campaign", "auto"),
+                  entry("election.call-wait", ""),
                   entry("election.warm-up", "true"),
                   entry("election.dashboard", "false"),
                   entry("election.control", "auto"),

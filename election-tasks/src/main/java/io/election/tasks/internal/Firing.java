@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>That thread {@linkplain #claim claims} it, and the driver stores the claim (rules J4, J5).
  *   <li>The answer begins a {@link GuardedCall}, in which the framework runs the method. The driver
  *       renews its lease meanwhile (rule J9).
- *   <li>The call ends, and the driver stores its outcome (rule J16).
+ *   <li>The call ends, on demand with its last inner call (rule O7), and the driver stores its
+ *       outcome (rule J16).
  * </ol>
  */
 public final class Firing {
@@ -117,7 +118,7 @@ public final class Firing {
           && call != null
           && claimed != null
           && claimed.isUnder(lost.lease())) {
-        call.interruptForOperator();
+        call.stop();
       }
     } else if (event instanceof JobEvent.Started started && started.request().equals(request)) {
       claimed = job.run(started);
@@ -133,7 +134,7 @@ public final class Firing {
   }
 
   private void begin(GuardedCall call) {
-    call.onEnd(() -> job.change(machine -> {}));
+    call.onOver(() -> job.change(machine -> {}));
     if (!answer.complete(Optional.of(call))) {
       call.end();
     }
@@ -151,7 +152,7 @@ public final class Firing {
     if (call == null) {
       job.history().ended(request, Outcome.ABANDONED, "");
       machine.end(request, Outcome.ABANDONED, "");
-    } else if (call.hasEnded()) {
+    } else if (call.isOver()) {
       job.history().ended(request, call.outcome(), call.error());
       machine.end(request, call.outcome(), call.error());
     } else {

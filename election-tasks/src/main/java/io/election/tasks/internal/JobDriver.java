@@ -4,6 +4,7 @@ import io.election.api.internal.FenceStore;
 import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.tasks.ExpectedJobs;
 import io.election.tasks.schedule.JobCall;
 import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.JobRunner;
@@ -110,6 +111,11 @@ public final class JobDriver {
   /** Returns the store, for an operator's reads and changes. */
   public JobStore store() {
     return store;
+  }
+
+  /** Returns the reader for jobs of a name that this driver does not drive yet. */
+  public ExpectedJobs expecting(String name, BooleanSupplier areExpected) {
+    return new ExpectedJobs(name, areExpected, store, platform);
   }
 
   /** Stores the history of jobs from now on, if the store can. */

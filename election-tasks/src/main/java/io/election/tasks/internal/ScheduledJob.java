@@ -331,6 +331,13 @@ public final class ScheduledJob implements AutoCloseable {
     return isDriven && asking.equals(driver);
   }
 
+  /**
+   * Returns whether it is a job of this name whose record no driver reads yet. It takes no lock.
+   */
+  public boolean isExpectedIn(String name) {
+    return !isDriven && declared.election().equals(name);
+  }
+
   void disconnect(JobDriver former) {
     tell(
         job -> {

@@ -52,6 +52,7 @@ final class RecordedPolicy {
   private OverdueCheck overdue;
   private long token = CronJob.NO_TOKEN;
   private long coveredToken = CronJob.NO_TOKEN;
+  private long coveredSinceNanos;
   private long readToken = CronJob.NO_TOKEN;
   private long changes;
 
@@ -78,6 +79,7 @@ final class RecordedPolicy {
       readiness.interrupted(time);
     }
     now = time;
+    coveredSinceNanos = covered == coveredToken ? coveredSinceNanos : now.nanos();
     coveredToken = covered;
     if (ownToken != token) {
       token = ownToken;
@@ -173,6 +175,10 @@ final class RecordedPolicy {
     return record == null || (state instanceof Leased leased && leased.lease().isIn(record))
         ? null
         : record.run();
+  }
+
+  String versionOfOtherRun() {
+    return runOfOther() == null ? "" : view.version();
   }
 
   boolean hasExpired(JobRecord.Run run) {
@@ -368,7 +374,8 @@ final class RecordedPolicy {
     JobRecord.Run other = runOfOther();
     boolean mayAbandon =
         other != null && (leads() || method.isOnDemand()) && view.mayHaveExpired(other, now);
-    if (!isCurrent() || mayAbandon || onDemand.wantsRead(now)) {
+    boolean isUnread = readsForCalls() && readToken != coveredToken;
+    if (!isCurrent() || mayAbandon || isUnread || onDemand.wantsRead(now)) {
       return view.mayAsk(now);
     }
     // A runner learns of a change from its renewal, and a read that lags must not mislead it.
@@ -529,9 +536,16 @@ final class RecordedPolicy {
   }
 
   private void answered(JobCall call) {
-    if (call.sentNanos() - readiness.leadsSinceNanos() >= 0) {
+    if (readsForCalls()) {
+      readToken = call.sentNanos() - coveredSinceNanos >= 0 ? coveredToken : readToken;
+    } else if (call.sentNanos() - readiness.leadsSinceNanos() >= 0) {
       readToken = token;
     }
+  }
+
+  /** O1: a job that has stopped claims nothing, but the calls of its name need its record. */
+  private boolean readsForCalls() {
+    return method.isOnDemand() && !leads() && coveredToken > 0;
   }
 
   void raised(JobCall.RaiseFence call) {

@@ -229,7 +229,15 @@ final class CdiApplication {
       Election election = election(written);
       LeaderOnlyMethod method =
           application.guard(
-              use.method(), use.onFollower(), expanded(written), election, CdiRules.SHARED);
+              use.method(),
+              use.onFollower(),
+              expanded(written),
+              election,
+              CdiRules.SHARED,
+              LeaderOnlyMethod.waitOf(
+                  use.description(),
+                  use.annotation().waitAtMost(),
+                  key -> Optional.ofNullable(keys.value(key))));
       if (use.annotated().isAnnotationPresent(Fenced.class)) {
         method.wrap(
             application
@@ -342,6 +350,11 @@ final class CdiApplication {
         publishEvents(written);
       }
       uses.values().forEach(ofClass -> ofClass.forEach(this::guard));
+      application.checkCampaign(
+          uses.values().stream()
+              .flatMap(List::stream)
+              .map(use -> use.annotation().value())
+              .toList());
       jobs().start();
       application.start();
       scheduler().start();

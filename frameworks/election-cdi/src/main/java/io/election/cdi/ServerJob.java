@@ -112,7 +112,7 @@ final class ServerJob implements JobTimer {
     Timeout last = latest;
     return last != null
         && last.due().equals(due)
-        && last.call().hasEnded()
+        && last.call().isOver()
         && last.call().outcome() == Outcome.FAILED
         && job.record().filter(JobRecord::paused).isEmpty();
   }

@@ -13,6 +13,7 @@ import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
+import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.GuardedCall;
@@ -20,6 +21,8 @@ import io.election.tasks.LeaderCalls;
 import io.election.tasks.internal.JobRecords;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,15 +41,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApplicationElections {
 
+  private static final Consumer<ElectionRuntime> NO_START = runtime -> {};
+
   private final Supplier<ElectionRuntime.Builder> description;
   private final ApplicationFences fences;
   private final Map<String, Election> declared = new ConcurrentHashMap<>();
   private final List<JobGuards> jobs = new CopyOnWriteArrayList<>();
+  private final List<CodeScheduler> schedulers = new CopyOnWriteArrayList<>();
+
+  /** The election of each job that the framework will declare later, by its method. */
+  private final Map<String, String> foreseenJobs = new ConcurrentHashMap<>();
+
   private final Set<Election> guarding = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
   private @Nullable ElectionRuntime runtime;
-  private boolean isRunning;
+  private Consumer<ElectionRuntime> latestStart = NO_START;
 
   /** Asks for the description of the runtime only when that is needed. */
   public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
@@ -64,19 +75,19 @@ public final class ApplicationElections {
   /** Returns the runtime, which runs if the application does. */
   public ElectionRuntime runtime() {
     ElectionRuntime made;
+    Consumer<ElectionRuntime> start;
     synchronized (this) {
       if (runtime != null) {
         return runtime;
       }
       made = description.get().afterDrain(this::interruptCalls).build();
+      made.expectJobs(this::expectsJob);
       runtime = made;
-      if (!isRunning) {
-        return made;
-      }
+      start = latestStart;
     }
     // Not under the lock: a start asks the framework for beans.
     try {
-      made.start();
+      start.accept(made);
       return made;
     } catch (RuntimeException refused) {
       // The next caller is refused too, and gets no election that never leads.
@@ -129,8 +140,62 @@ public final class ApplicationElections {
    */
   public LeaderOnlyMethod guard(
       Method method, OnFollower onFollower, String name, Election election, LeaderOnlyRules rules) {
+    return guard(method, onFollower, name, election, rules, null);
+  }
+
+  /** The same with the method's own wait, or null for that of the application. */
+  public LeaderOnlyMethod guard(
+      Method method,
+      OnFollower onFollower,
+      String name,
+      Election election,
+      LeaderOnlyRules rules,
+      @Nullable Duration wait) {
     guarding.add(election);
-    return new LeaderOnlyMethod(method, onFollower, name, election, rules);
+    Optional<ElectionRuntime> ours = name.isEmpty() ? Optional.empty() : existing();
+    return new LeaderOnlyMethod(
+        method,
+        onFollower,
+        name,
+        election,
+        rules,
+        new LeaderOnlyMethod.OnDemand(
+            wait != null ? wait : ours.flatMap(ElectionRuntime::callWait).orElse(null),
+            () -> ours.filter(made -> made.awaitsLock(name)).isPresent()));
+  }
+
+  /** O1: makes the calls of a name respect the runs of a job that is not declared yet. */
+  public void foreseeJob(String method, String name) {
+    foreseenJobs.put(method, name);
+  }
+
+  /** Ends {@link #foreseeJob}, after the job was declared. */
+  public void declaredJob(String method) {
+    foreseenJobs.remove(method);
+  }
+
+  /** In the order in which a job passes these stages. It takes no lock. */
+  private boolean expectsJob(String name) {
+    return foreseenJobs.containsValue(name)
+        || schedulers.stream().anyMatch(scheduler -> scheduler.expects(name::equals))
+        || jobs.stream().anyMatch(guards -> guards.expects(name));
+  }
+
+  /**
+   * Warns if {@code election.campaign=on-demand} changes nothing. To be called once.
+   *
+   * @param names those of all guarded methods, with an empty one for the default election
+   */
+  public void checkCampaign(Collection<String> names) {
+    if (!names.isEmpty()
+        && names.stream().allMatch(String::isEmpty)
+        && schedulers.stream().noneMatch(scheduler -> scheduler.expects(name -> !name.isEmpty()))
+        && existing().filter(made -> made.campaign() == CampaignChoice.ON_DEMAND).isPresent()) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "election.campaign=on-demand applies to no @LeaderOnly method, since none has a name, and followers skip their calls; write @LeaderOnly(\"billing\")");
+    }
   }
 
   /**
@@ -155,18 +220,21 @@ public final class ApplicationElections {
 
   /** Makes the scheduler of jobs in code. A stop interrupts their runs after the drain. */
   public CodeScheduler scheduler(Settings settings, JobGuards guards, SchedulerHost host) {
-    return new CodeScheduler(
-        guards,
-        host,
-        name -> {
-          Election election = host.election(name);
-          guarding.add(election);
-          return new CodeScheduler.Entered(
-              election,
-              SchedulerMark.of(name, election, settings),
-              () -> existing().ifPresent(made -> made.rejoin(name)));
-        },
-        this::jobRecords);
+    CodeScheduler scheduler =
+        new CodeScheduler(
+            guards,
+            host,
+            name -> {
+              Election election = host.election(name);
+              guarding.add(election);
+              return new CodeScheduler.Entered(
+                  election,
+                  SchedulerMark.of(name, election, settings),
+                  () -> existing().ifPresent(made -> made.rejoin(name)));
+            },
+            this::jobRecords);
+    schedulers.add(scheduler);
+    return scheduler;
   }
 
   /** Returns the operator's interface. It makes no runtime. */
@@ -179,35 +247,49 @@ public final class ApplicationElections {
     return jobs.stream().flatMap(guards -> guards.overdue().stream()).toList();
   }
 
-  /** Interrupts the guarded calls that have outlasted the last drain (rule R3). */
+  /** Stops the guarded calls that have outlasted the last drain (rule R3). */
   public void interruptCalls() {
-    GuardedCall.interruptAll(guarding);
+    GuardedCall.stopAll(guarding);
+  }
+
+  /** See {@link ElectionRuntime#startLocks}. */
+  public void startLocks() {
+    start(ElectionRuntime::startLocks);
   }
 
   /** Starts the runtime, now or when it is made. */
   public void start() {
     fences.requireTable();
-    setRunning(true).ifPresent(ElectionRuntime::start);
+    start(ElectionRuntime::start);
+  }
+
+  private void start(Consumer<ElectionRuntime> start) {
+    setStart(start).ifPresent(start);
   }
 
   /** See {@link ElectionRuntime#beginStop}. */
   public void beginStop() {
-    setRunning(false).ifPresent(ElectionRuntime::beginStop);
+    setStart(NO_START).ifPresent(ElectionRuntime::beginStop);
+  }
+
+  /** See {@link ElectionRuntime#stopAllButLocks}. */
+  public void stopAllButLocks() {
+    setStart(NO_START).ifPresent(ElectionRuntime::stopAllButLocks);
   }
 
   /** Stops, but keeps the stages of {@link Election#whenLeader} for the next start. */
   public void suspend() {
-    setRunning(false).ifPresent(ElectionRuntime::suspend);
+    setStart(NO_START).ifPresent(ElectionRuntime::suspend);
   }
 
   /** See {@link ElectionRuntime#stop}. */
   public void stop() {
-    setRunning(false).ifPresent(ElectionRuntime::stop);
+    setStart(NO_START).ifPresent(ElectionRuntime::stop);
     fences.close();
   }
 
-  private synchronized Optional<ElectionRuntime> setRunning(boolean runs) {
-    isRunning = runs;
+  private synchronized Optional<ElectionRuntime> setStart(Consumer<ElectionRuntime> start) {
+    latestStart = start;
     return existing();
   }
 }

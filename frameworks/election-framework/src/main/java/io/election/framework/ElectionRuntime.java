@@ -1,5 +1,6 @@
 package io.election.framework;
 
+import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -26,6 +27,7 @@ import io.election.tasks.internal.GivesWay;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.JobRecords;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +55,7 @@ public final class ElectionRuntime {
   private final Supplier<Instruments.Factory> metrics;
   private final Runnable afterDrain;
   private final boolean keepsHistory;
+  private final Duration drainTimeout;
   private final String defaultName;
   private final CampaignChoice campaign;
   private final boolean isMember;
@@ -65,6 +69,8 @@ public final class ElectionRuntime {
   // Guarded by this.
   private final List<Registration> watches = new ArrayList<>();
   private boolean showsDefault;
+  private boolean campaigns;
+  private boolean hasCampaigned;
   private @Nullable Participant participant;
   private @Nullable ShutdownDrain drain;
 
@@ -79,6 +85,7 @@ public final class ElectionRuntime {
             ? openings.withDatabaseJobs(opening, name -> electionsByMark(name, mode))
             : opening;
     this.keepsHistory = openings.settings().flag("election.schedule.history");
+    this.drainTimeout = openings.settings().drainTimeout();
     this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
     this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
@@ -99,6 +106,8 @@ public final class ElectionRuntime {
             : HealthObstacle.check(openings.settings(), builder.healthCheck, isMember);
     elections.staysOut = campaign == CampaignChoice.NEVER;
     elections.isOnDemand = written == CampaignChoice.ON_DEMAND;
+    elections.callWait =
+        openings.settings().optional("election.call-wait", DurationFormat::parse).orElse(null);
     // Named elections need a leader among the members, whether it has work or not.
     if (isMember || campaign == CampaignChoice.ALWAYS) {
       election.candidacy.begin();
@@ -139,6 +148,23 @@ public final class ElectionRuntime {
   /** Returns the named elections. */
   public Elections elections() {
     return elections;
+  }
+
+  /** Returns {@code election.drain-timeout}. */
+  public Duration drainTimeout() {
+    return drainTimeout;
+  }
+
+  Optional<Duration> callWait() {
+    return Optional.ofNullable(elections.callWait);
+  }
+
+  boolean awaitsLock(String name) {
+    return elections.awaitsLock(name);
+  }
+
+  void expectJobs(Predicate<String> expectsJob) {
+    elections.expectsJob = expectsJob;
   }
 
   void rejoin(String name) {
@@ -186,11 +212,19 @@ public final class ElectionRuntime {
   }
 
   /**
-   * Begins to take part, unless it does already. The server need not answer yet.
+   * O10: grants locks from now on, and leaves all campaigns to {@link #start}. A member's node
+   * campaigns as soon as it runs, so it waits for that start unless names are held on demand.
    *
-   * @throws StartRefusedException if a key, the data source or a member's port cannot be used
+   * @throws StartRefusedException as {@link #start} does
    */
-  public void start() {
+  public void startLocks() {
+    if (!isMember || elections.isOnDemand) {
+      finishEarlierStop();
+      openLocks();
+    }
+  }
+
+  private void finishEarlierStop() {
     ShutdownDrain earlier;
     synchronized (this) {
       earlier = drain;
@@ -198,7 +232,16 @@ public final class ElectionRuntime {
     if (earlier != null) {
       earlier.finish();
     }
-    if (open() && earlier == null) {
+  }
+
+  /**
+   * Begins to take part, unless it does already. The server need not answer yet.
+   *
+   * @throws StartRefusedException if a key, the data source or a member's port cannot be used
+   */
+  public void start() {
+    finishEarlierStop();
+    if (open()) {
       // Not under the lock: the framework may take its own locks to find the metrics.
       Instruments.Factory meters = metrics.get();
       used.observeNames(meters::showNames);
@@ -211,16 +254,27 @@ public final class ElectionRuntime {
     }
   }
 
+  private synchronized Participant openLocks() {
+    Participant opened = participant;
+    if (opened == null) {
+      opened = opening.get();
+      participant = opened;
+      // Before any election can lead, or a job would run without its record.
+      opened.jobs().filter(driver -> keepsHistory).ifPresent(JobDriver::keepHistory);
+      elections.jobs = opened.jobs();
+      elections.attachLocks(opened.elections());
+    }
+    return opened;
+  }
+
+  /** Returns whether this is the first start. */
   private synchronized boolean open() {
-    if (participant != null) {
+    if (campaigns) {
       return false;
     }
-    Participant opened = opening.get();
+    Participant opened = openLocks();
     watchObstacles(opened);
-    participant = opened;
-    // Before any election can lead, or a job would run without its record.
-    opened.jobs().filter(driver -> keepsHistory).ifPresent(JobDriver::keepHistory);
-    elections.jobs = opened.jobs();
+    campaigns = true;
     if (showsDefault) {
       attach(opened);
     }
@@ -237,7 +291,9 @@ public final class ElectionRuntime {
                   + defaultName
                   + ", and does not campaign until it has some");
     }
-    return true;
+    boolean isFirst = !hasCampaigned;
+    hasCampaigned = true;
+    return isFirst;
   }
 
   private void watchObstacles(Participant opened) {
@@ -252,6 +308,8 @@ public final class ElectionRuntime {
       RepeatedLook looks = new RepeatedLook("election-health-of-names", health::look);
       looks.start();
       watches.add(looks::close);
+      elections.illness = health::cause;
+      watches.add(() -> elections.illness = Optional::empty);
     }
   }
 
@@ -263,7 +321,7 @@ public final class ElectionRuntime {
 
   /** Shows the default election from now on. Only a {@linkplain Builder#host host} has to ask. */
   public synchronized ElectionRuntime showDefault() {
-    if (!showsDefault && participant != null) {
+    if (!showsDefault && participant != null && campaigns) {
       attach(participant);
     }
     showsDefault = true;
@@ -282,8 +340,8 @@ public final class ElectionRuntime {
 
   /**
    * Begins a stop and returns at once: this replica stops campaigning, {@code isLeader()} turns
-   * false, and tasks are interrupted. Its leases are renewed until {@link #stop}, at most for
-   * {@code election.drain-timeout}.
+   * false, tasks are interrupted, and no firing begins. Its leases are renewed, and locks are
+   * granted, until {@link #stop}, at most for {@code election.drain-timeout}.
    */
   public void beginStop() {
     beginStop(RestartableElection::stopWaiting);
@@ -297,8 +355,30 @@ public final class ElectionRuntime {
     all.add(election);
     all.forEach(waits);
     if (participant != null) {
-      drain = new ShutdownDrain(participant, all, afterDrain);
+      // A member would open its client only for this.
+      boolean keepsLocks = !isMember || elections.usesLocks();
+      drain = new ShutdownDrain(participant, all, keepsLocks, afterDrain);
       participant = null;
+      campaigns = false;
+    }
+  }
+
+  /**
+   * Drains like {@link #stop}, for a server that answers requests after that. If the application
+   * uses locks, they last until that stop. A member's do not: its node must hand over before.
+   */
+  public void stopAllButLocks() {
+    if (isMember || !elections.usesLocks()) {
+      stop();
+      return;
+    }
+    ShutdownDrain begun;
+    synchronized (this) {
+      beginStop();
+      begun = drain;
+    }
+    if (begun != null) {
+      begun.awaitWork(drainTimeout);
     }
   }
 

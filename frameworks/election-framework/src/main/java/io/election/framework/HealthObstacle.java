@@ -30,7 +30,7 @@ final class HealthObstacle {
   private final BooleanSupplier healthy;
   private final Supplier<Set<GivesWay>> elections;
   private final Map<GivesWay, Registration> reported = new HashMap<>();
-  private boolean givesWay;
+  private volatile boolean givesWay;
   private int looksForAChange;
 
   HealthObstacle(BooleanSupplier healthy, Supplier<Set<GivesWay>> elections) {
@@ -55,6 +55,11 @@ final class HealthObstacle {
       QueuedLogger.create().log(Level.WARNING, problem);
     }
     return Optional.empty();
+  }
+
+  /** Returns why this replica takes no lock at present. For any thread. */
+  Optional<String> cause() {
+    return givesWay ? Optional.of(UNHEALTHY.cause()) : Optional.empty();
   }
 
   /** Asks the check, which may block. For one thread. */

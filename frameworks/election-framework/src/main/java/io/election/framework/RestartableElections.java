@@ -2,16 +2,23 @@ package io.election.framework;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.LeaderCall;
 import io.election.api.NotLeaderException;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.LeaseControl;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.WatchableElections;
+import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.engine.loop.Container;
+import io.election.framework.jobs.UnrecordedCalls;
+import io.election.tasks.NameLock;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.SingleFiring;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +47,15 @@ class RestartableElections implements Elections, ReenterableElections {
   /** Whether the names of annotations are held on demand. */
   volatile boolean isOnDemand;
 
+  /** The wait of a call that states none; null for the usual one. */
+  volatile @Nullable Duration callWait;
+
+  /** Says why the application cannot work (rule K16). */
+  volatile Supplier<Optional<String>> illness = Optional::empty;
+
+  /** Says whether a job of a name has yet to join its lock. */
+  volatile Predicate<String> expectsJob = name -> false;
+
   /** Runs after a name or a group was entered or left. */
   volatile Runnable onChange = () -> {};
 
@@ -51,7 +68,15 @@ class RestartableElections implements Elections, ReenterableElections {
   private final Map<String, List<Consumer<Election>>> followers = new HashMap<>();
   private final Map<String, RestartablePartitions> groups = new LinkedHashMap<>();
   private final List<Consumer<? super Partitions>> observers = new ArrayList<>();
+  private final Set<String> attachedEarly = new HashSet<>();
+
+  /** The client while the replica campaigns. */
   private @Nullable Supplier<Elections> real;
+
+  /** The client of the latest start. It grants locks before and after the campaigns (rule O10). */
+  private @Nullable Supplier<Elections> locks;
+
+  private boolean hasRunExclusively;
   private boolean hasStopped;
 
   RestartableElections(Container container) {
@@ -59,14 +84,37 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   /**
-   * Enters all elections.
+   * Makes the names on demand locks of a new client.
    *
    * @param started is asked only if there is a name, since a member opens its client on demand
    */
+  synchronized void attachLocks(Supplier<Elections> started) {
+    locks = started;
+    hasStopped = false;
+    attachedEarly.clear();
+    Map.copyOf(entered).forEach(this::attachIfLock);
+  }
+
+  private void attachIfLock(String name, RestartableElection election) {
+    if (locks != null && demanded.contains(name)) {
+      election.attach(enter(locks.get(), name));
+      attachedEarly.add(name);
+    }
+  }
+
+  /** Enters all elections, with the same supplier. */
   synchronized void attach(Supplier<Elections> started) {
     real = started;
+    locks = started;
     hasStopped = false;
-    Map.copyOf(entered).forEach((name, election) -> election.attach(enter(started.get(), name)));
+    for (Map.Entry<String, RestartableElection> each : Map.copyOf(entered).entrySet()) {
+      // A name that has had a lasting use meanwhile is entered now, as the same election.
+      Election election = enter(started.get(), each.getKey());
+      if (!attachedEarly.contains(each.getKey())) {
+        each.getValue().attach(election);
+      }
+    }
+    attachedEarly.clear();
     if (!staysOut) {
       groups.values().forEach(group -> group.attach(started.get()));
     }
@@ -74,9 +122,29 @@ class RestartableElections implements Elections, ReenterableElections {
 
   private Election enter(Elections started, String name) {
     if (demanded.contains(name)) {
-      return ((WatchableElections) started).leaseControl().onDemand(name);
+      return prepared(started).onDemand(name);
     }
     return staysOut ? ((WatchableElections) started).watch(name) : started.election(name);
+  }
+
+  private LeaseControl prepared(Elections started) {
+    LeaseControl control = ((WatchableElections) started).leaseControl();
+    jobs.ifPresent(driver -> control.prepareLocks((name, lock) -> expectJobs(driver, name, lock)));
+    return control;
+  }
+
+  private void expectJobs(JobDriver driver, String name, Election lock) {
+    Objects.requireNonNull(NameLock.of(lock))
+        .expect(driver.expecting(name, () -> expectsJob.test(name)));
+  }
+
+  /** Returns whether the application holds names on demand, or has the key for that. */
+  synchronized boolean usesLocks() {
+    return isOnDemand || hasRunExclusively;
+  }
+
+  synchronized boolean awaitsLock(String name) {
+    return locks == null && demanded.contains(name);
   }
 
   /** Enters no further election before the next start, and returns those that are entered. */
@@ -89,6 +157,15 @@ class RestartableElections implements Elections, ReenterableElections {
   @Override
   public synchronized RestartableElection election(String name) {
     if (demanded.remove(name)) {
+      if (followers.containsKey(name) && entered.containsKey(name)) {
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                name
+                    + " is no lock any more, in spite of election.campaign=on-demand: the application has called election(\""
+                    + name
+                    + "\"), so the name keeps a leader, and followers skip its calls; to show its holder, use ElectionAdmin");
+      }
       Optional.ofNullable(real).ifPresent(started -> started.get().election(name));
       onChange.run();
     }
@@ -116,8 +193,11 @@ class RestartableElections implements Elections, ReenterableElections {
       election.forgetWork();
       if (real != null) {
         election.attach(enter(real.get(), name));
-      } else if (hasStopped) {
-        election.stopWaiting();
+      } else {
+        attachIfLock(name, election);
+        if (hasStopped) {
+          election.stopWaiting();
+        }
       }
       entered.put(name, election);
       onChange.run();
@@ -173,8 +253,8 @@ class RestartableElections implements Elections, ReenterableElections {
     if (left != null) {
       left.stopWaiting();
       onChange.run();
-      if (real != null) {
-        real.get().leave(name);
+      if (real != null || attachedEarly.remove(name)) {
+        Objects.requireNonNull(locks).get().leave(name);
       }
     }
   }
@@ -192,21 +272,47 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public boolean runExclusively(String name, Runnable task) {
-    Elections started;
-    synchronized (this) {
-      if (real == null && !hasStopped) {
-        throw new IllegalStateException(
-            "runExclusively works only after the application has started");
-      } else if (real == null || staysOut) {
-        throw new NotLeaderException(
-            "the exclusive task of "
-                + name
-                + " does not run: "
-                + (staysOut ? "election.campaign=never" : "this replica is stopping"));
-      }
-      started = real.get();
+    Elections started = beforeExclusiveTask(name);
+    Duration wait = callWait;
+    return wait == null
+        ? started.runExclusively(name, task)
+        : started.runExclusively(name, wait, task);
+  }
+
+  @Override
+  public boolean runExclusively(String name, Duration wait, Runnable task) {
+    return beforeExclusiveTask(name).runExclusively(name, wait, task);
+  }
+
+  /** Makes the checks of a guarded call, and returns the client. */
+  private synchronized Elections beforeExclusiveTask(String name) {
+    if (locks == null && !hasStopped) {
+      throw new IllegalStateException(
+          "runExclusively works only after the application has started");
+    } else if (locks == null || staysOut) {
+      throw refusal(name, staysOut ? "election.campaign=never" : "this replica is stopping");
     }
-    return started.runExclusively(name, task);
+    Optional<String> unfit = illness.get();
+    // An entered name has an obstacle instead, and work that has begun goes on.
+    if (unfit.isPresent() && !entered.containsKey(name) && LeaderCall.find().isEmpty()) {
+      throw refusal(name, unfit.get());
+    }
+    UnrecordedCalls.noteExclusive(name);
+    if (!hasRunExclusively) {
+      hasRunExclusively = true;
+      onChange.run();
+    }
+    try {
+      Elections started = locks.get();
+      prepared(started);
+      return started;
+    } catch (IllegalStateException closedMember) {
+      throw hasStopped ? refusal(name, "this replica is stopping") : closedMember;
+    }
+  }
+
+  private static NotLeaderException refusal(String name, String cause) {
+    return new NotLeaderException("the exclusive task of " + name + " does not run: " + cause);
   }
 
   @Override

@@ -1,25 +1,38 @@
 package io.election.framework;
 
+import io.election.api.internal.WatchableElections;
 import io.election.api.log.LogQueue;
 import io.election.api.thread.DaemonThreads;
 import io.election.tasks.ApplicationWork;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * One stop in two phases (rules R2, R3). The first ends all leaderships and keeps their leases. The
- * second lets the leases go, as soon as the running calls and tasks have ended.
+ * One stop in two phases (rules R2, R3, O10). The first ends all leaderships and keeps their
+ * leases, and still grants locks. The second lets the leases and the locks go, as soon as the
+ * running calls and tasks have ended.
  */
 final class ShutdownDrain {
 
+  private final List<LeaderCalls> calls;
   private final List<CompletableFuture<Void>> holds;
+  private final CompletableFuture<Void> served = new CompletableFuture<>();
   private final Thread closing;
 
   /** Begins the first phase. */
-  ShutdownDrain(Participant participant, List<RestartableElection> elections, Runnable afterDrain) {
+  ShutdownDrain(
+      Participant participant,
+      List<RestartableElection> elections,
+      boolean keepsLocks,
+      Runnable afterDrain) {
+    calls = elections.stream().map(LeaderCalls::of).filter(Objects::nonNull).toList();
     // Work that only asked isLeader() is unknown here, but the framework waits for it.
     holds =
         elections.stream()
@@ -27,10 +40,20 @@ final class ShutdownDrain {
             .filter(election -> NameLock.onDemand(election) == null)
             .map(LeaderCalls::of)
             .filter(Objects::nonNull)
-            .map(calls -> calls.begin("the application's scheduler and server"))
+            .map(each -> each.begin("the application's scheduler and server"))
             .toList();
+    if (keepsLocks && participant.elections().get() instanceof WatchableElections client) {
+      // A running job may still need locks.
+      client.leaseControl().keepLocksUntil(served.thenCompose(now -> workEnded()));
+    }
     closing = DaemonThreads.named("election-stop", () -> close(participant, afterDrain));
     closing.start();
+  }
+
+  private CompletableFuture<Void> workEnded() {
+    holds.forEach(hold -> hold.complete(null));
+    return CompletableFuture.allOf(
+        calls.stream().map(LeaderCalls::ended).toArray(CompletableFuture[]::new));
   }
 
   private static void close(Participant participant, Runnable afterDrain) {
@@ -43,12 +66,27 @@ final class ShutdownDrain {
     }
   }
 
+  /** Lets the leases go without the locks, and waits for the calls that run now. */
+  void awaitWork(Duration drainTimeout) {
+    CompletableFuture<Void> ended = workEnded();
+    try {
+      if (!ApplicationWork.isCalledByWork()) {
+        ended.get(drainTimeout.toNanos(), TimeUnit.NANOSECONDS);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException outlasting) {
+      // The drain reports the calls.
+    }
+  }
+
   /**
    * Begins the second phase and waits for its end. A task, a listener, a {@code @LeaderOnly} call
    * and an interrupted thread return at once, since the drain may wait for them (rule K4).
    */
   void finish() {
     holds.forEach(hold -> hold.complete(null));
+    served.complete(null);
     if (!ApplicationWork.isCalledByWork()) {
       try {
         closing.join();

@@ -32,7 +32,8 @@ public final class UsedElections {
   }
 
   /**
-   * A replica without any work counts as using the default election: its workers may be missing.
+   * A replica without any work or lock counts as using the default election: its workers may be
+   * missing.
    */
   boolean hasDefault() {
     return hasDefault;
@@ -80,7 +81,7 @@ public final class UsedElections {
                   .ifEntered(defaultName)
                   .filter(same -> !named.isDemanded(defaultName))
                   .isPresent()
-              || (first.isEmpty() && named.groups().isEmpty());
+              || (first.isEmpty() && named.groups().isEmpty() && !named.usesLocks());
       if (isUsed != hasDefault) {
         hasDefault = isUsed;
         defaultObservers.forEach(Runnable::run);

@@ -8,6 +8,7 @@ import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.GuardedCall;
 import io.smallrye.mutiny.Context;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.UniEmitter;
 import io.smallrye.mutiny.unchecked.Unchecked;
 import jakarta.annotation.Priority;
 import jakarta.interceptor.AroundInvoke;
@@ -17,7 +18,10 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +64,7 @@ class LeaderOnlyInterceptor {
   private Uni<?> whenSubscribed(InvocationContext context, Context shared) throws Exception {
     LeaderOnlyMethod method = method(context);
     GuardedCall run = shared.<Optional<GuardedCall>>getOrElse(RUN, Optional::empty).orElse(null);
-    SubscribedCall pending = new SubscribedCall(method, run);
+    SubscribedCall pending = new SubscribedCall(method, run, shared);
     return Uni.createFrom()
         .completionStage(pending.answer())
         .onItem()
@@ -73,13 +77,68 @@ class LeaderOnlyInterceptor {
         .invoke(pending::cancel);
   }
 
-  private static Uni<?> follow(
+  private Uni<?> follow(
       InvocationContext context, LeaderOnlyMethod method, GuardedCall call, Context shared) {
-    if (!shared.contains(RUN) && call.leads()) {
+    Uni<?> work = begun(context, method, call);
+    if (!call.leads()) {
+      call.end();
+      return work;
+    } else if (!call.holdsName() && !shared.contains(RUN)) {
       shared.put(RUN, Optional.of(call));
       call.onEnd(() -> shared.delete(RUN));
     }
-    return begun(context, method, call).onTermination().invoke(call::end);
+    return Uni.createFrom()
+        .emitter(
+            Unchecked.consumer(
+                (UniEmitter<? super Object> result) ->
+                    subscribe(work, method, call, shared, result)))
+        .onFailure()
+        .invoke(call::end);
+  }
+
+  /** Ends the call before the subscriber hears of the work's end (rule O7). */
+  @SuppressWarnings("FutureReturnValueIgnored") // The emitter takes each outcome.
+  private void subscribe(
+      Uni<?> work,
+      LeaderOnlyMethod method,
+      GuardedCall call,
+      Context shared,
+      UniEmitter<? super Object> result)
+      throws Exception {
+    InnerContext own = call.holdsName() ? new InnerContext(shared, RUN, Optional.of(call)) : null;
+    CompletableFuture<?> outcome =
+        own == null
+            ? work.subscribeAsCompletionStage(shared)
+            : call.include(() -> work.subscribeAsCompletionStage(own.context));
+    AtomicBoolean isOver = new AtomicBoolean();
+    BiConsumer<@Nullable Object, @Nullable Throwable> end =
+        (item, failure) -> {
+          if (!isOver.getAndSet(true)) {
+            outcome.cancel(false);
+            Optional.ofNullable(own).ifPresent(InnerContext::close);
+            call.end();
+            if (failure == null) {
+              result.complete(item);
+            } else {
+              result.fail(failure);
+            }
+          }
+        };
+    outcome.whenComplete(end);
+    call.onStop(() -> end.accept(null, SubscribedCall.stopped(method)));
+    result.onTermination(
+        () -> {
+          if (!isOver.getAndSet(true)) {
+            outcome.cancel(false);
+            if (own == null) {
+              call.end();
+            } else {
+              // A worker may go on after the cancellation, and the lock has to cover it.
+              own.close();
+              call.cancelled(beans.runtime().drainTimeout());
+            }
+          }
+        });
   }
 
   private static Uni<?> begun(

@@ -114,11 +114,11 @@ class NodeLifecycle {
   void drain(
       @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) ShutdownDelayInitiatedEvent shutdown,
       HandOverAnswers answers) {
-    beans.stop();
+    beans.stopAllButLocks();
     answers.await();
   }
 
-  /** Dev mode and tests stop without the event above. */
+  /** Locks last until now. Dev mode and tests stop without the event above. */
   void drainAtTheLatest(
       @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) ShutdownEvent shutdown) {
     beans.stop();

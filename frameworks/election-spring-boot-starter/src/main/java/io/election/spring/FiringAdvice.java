@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.LeaderCall;
 import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.jobs.UnrecordedCalls;
@@ -56,6 +57,7 @@ final class FiringAdvice implements MethodInterceptor {
 
   private static final String RUN = GuardedCall.class.getName();
   private static final String ATTRIBUTE = Claimer.class.getName();
+  private static final String HOLDER = FiringAdvice.class.getName();
 
   private final LeaderOnlyAdvisor advisor;
   private final String bean;
@@ -92,10 +94,7 @@ final class FiringAdvice implements MethodInterceptor {
     }
     FiringAdvice advice = new FiringAdvice(advisor, bean, async);
     if (async != null) {
-      MethodInterceptor onExecutor =
-          call ->
-              advice.run(
-                  call, (Claimer) ((ProxyMethodInvocation) call).getUserAttribute(ATTRIBUTE));
+      MethodInterceptor onExecutor = advice::runOnExecutor;
       proxy.addAdvisor(proxy.indexOf(async) + 1, new DefaultPointcutAdvisor(advisor, onExecutor));
     }
     proxy.addAdvisor(0, new DefaultPointcutAdvisor(advisor, advice));
@@ -153,7 +152,19 @@ final class FiringAdvice implements MethodInterceptor {
       ((ProxyMethodInvocation) call).setUserAttribute(ATTRIBUTE, claimer);
       return LeaderOnlyAdvisor.proceed(call);
     }
+    if (async != null && LeaderCall.find().isPresent() && describe(use).isAsync()) {
+      ((ProxyMethodInvocation) call)
+          .setUserAttribute(HOLDER, advisor.guard(use).holder().orElse(null));
+    }
     return run(call, claimer);
+  }
+
+  /** O7: on demand, an {@code @Async} call is a part of the call that has made it. */
+  private @Nullable Object runOnExecutor(MethodInvocation call) throws Exception {
+    ProxyMethodInvocation passed = (ProxyMethodInvocation) call;
+    return passed.getUserAttribute(HOLDER) instanceof GuardedCall holder
+        ? holder.<@Nullable Object>includePart(() -> LeaderOnlyAdvisor.proceed(call))
+        : run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
   }
 
   private @Nullable Object run(MethodInvocation call, @Nullable Claimer claimer) throws Exception {

@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.api.Election;
 import io.election.api.log.QueuedLogger;
+import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
 import io.election.member.keys.CampaignChoice;
@@ -39,13 +40,11 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
   void enterElections(List<Use> present, List<Use> later) {
     LeaderOnlyAdvisor advisor = beans.getBean(LeaderOnlyAdvisor.class);
     LeaderConsumers consumers = beans.getBean(LeaderConsumers.class);
+    ApplicationElections application = beans.getBean(RuntimeHolder.class).application();
+    application.checkCampaign(
+        Stream.concat(present.stream(), later.stream()).map(Use::election).toList());
     CampaignChoice choice =
-        beans
-            .getBean(RuntimeHolder.class)
-            .application()
-            .existing()
-            .map(ElectionRuntime::campaign)
-            .orElse(CampaignChoice.AUTO);
+        application.existing().map(ElectionRuntime::campaign).orElse(CampaignChoice.AUTO);
     for (Use use : Stream.concat(present.stream(), later.stream()).toList()) {
       if (use.isFenced()) {
         advisor.fence(use);
@@ -66,6 +65,10 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
       Candidacy.use(election);
     }
     for (Use use : present) {
+      // Spring declares its jobs only after the web server and the listeners have started.
+      if (isJob(use) && fires(use) && !beans.getBean(ScheduledJobs.class).hasDeclared(use)) {
+        application.foreseeJob(use.jobName(), use.election());
+      }
       if (choice != CampaignChoice.NEVER && isJob(use) && !isSchedulingOn()) {
         QueuedLogger.create()
             .log(

@@ -5,6 +5,7 @@ import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.named.ElectionName;
+import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
 import io.election.framework.calls.SelfCalls;
@@ -15,6 +16,7 @@ import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +58,12 @@ final class GuardedMethods {
    * @param election the expanded name; empty for the default election
    */
   record Use(
-      Class<?> bean, Method method, OnFollower onFollower, boolean isFenced, String election) {
+      Class<?> bean,
+      Method method,
+      OnFollower onFollower,
+      boolean isFenced,
+      String election,
+      @Nullable Duration waitAtMost) {
 
     String description() {
       return LeaderOnlyRules.describe(bean, method);
@@ -186,6 +193,9 @@ final class GuardedMethods {
       throw new StartRefusedException("%s", problem.get());
     }
     String written = annotation.value();
+    Duration wait =
+        LeaderOnlyMethod.waitOf(
+            LeaderOnlyRules.describe(bean, method), annotation.waitAtMost(), this::key);
     try {
       String name = NameTemplate.expand(written, this::key);
       return new Use(
@@ -193,7 +203,8 @@ final class GuardedMethods {
           method,
           SpringRules.onFollower(bean, method, annotation),
           isFenced(method),
-          name.isEmpty() ? "" : ElectionName.check(name));
+          name.isEmpty() ? "" : ElectionName.check(name),
+          wait);
     } catch (IllegalArgumentException unusable) {
       throw new StartRefusedException(
           unusable,

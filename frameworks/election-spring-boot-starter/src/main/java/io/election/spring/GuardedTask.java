@@ -122,8 +122,9 @@ final class GuardedTask implements SchedulingAwareRunnable {
     if (job != null) {
       job.fire(due, null).ifPresent(this::carryOut);
     } else {
-      try (CallScope offered =
-          CallScope.enter(new FiringAdvice.Offer(called -> adopt(called, due)))) {
+      try (CallScope watched = CallScope.enter(jobs.unrecorded.ofTask());
+          CallScope offered =
+              CallScope.enter(new FiringAdvice.Offer(called -> adopt(called, due)))) {
         task.run();
       }
     }

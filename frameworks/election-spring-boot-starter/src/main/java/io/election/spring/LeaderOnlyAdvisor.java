@@ -129,7 +129,8 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
                   use.onFollower(),
                   use.election(),
                   election(use),
-                  SpringRules.of(use.bean(), use.method()));
+                  SpringRules.of(use.bean(), use.method()),
+                  use.waitAtMost());
       if (use.isFenced()) {
         guard.wrap(fence(use));
       }

@@ -6,13 +6,16 @@ import io.election.tasks.GuardedCall;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import reactor.core.CoreSubscriber;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.SignalType;
 import reactor.util.context.ContextView;
 
 /**
@@ -50,12 +53,7 @@ final class ReactorCalls {
                   call ->
                       !pending.take()
                           ? Flux.empty()
-                          : follow(begun(guard, call, body), isMono, call, drainTimeout)
-                              .contextWrite(
-                                  inner ->
-                                      inner.hasKey(GuardedCall.class)
-                                          ? inner
-                                          : inner.put(GuardedCall.class, call)))
+                          : follow(begun(guard, call, body), isMono, guard, call, drainTimeout))
               .doOnCancel(pending::cancel);
         });
   }
@@ -77,8 +75,7 @@ final class ReactorCalls {
               if (run == null) {
                 return claimer == null ? Flux.<Object>from(work) : Flux.empty();
               }
-              return follow(work, work instanceof Mono, run, drainTimeout)
-                  .contextWrite(context -> context.put(GuardedCall.class, run));
+              return follow(work, work instanceof Mono, guard, run, drainTimeout);
             });
     return work instanceof Mono ? Mono.fromDirect(runs) : runs;
   }
@@ -88,27 +85,57 @@ final class ReactorCalls {
    */
   private static SubscribedCall begin(LeaderOnlyMethod guard, ContextView context) {
     try {
-      return new SubscribedCall(guard, context.getOrDefault(GuardedCall.class, null));
+      return new SubscribedCall(guard, context.getOrDefault(GuardedCall.class, null), null);
     } catch (Exception failure) {
       throw Exceptions.propagate(failure);
     }
   }
 
+  /** Ends the call before the subscriber hears of the work's end (rule O7). */
   private static Flux<Object> follow(
-      Publisher<?> work, boolean isMono, GuardedCall call, Duration drainTimeout) {
-    // A subscriber may cancel after a Mono's value, when the work has ended.
-    Flux<Object> signals = Flux.from(work);
-    return (isMono ? signals.doOnNext(value -> call.end()) : signals)
+      Publisher<?> work,
+      boolean isMono,
+      LeaderOnlyMethod guard,
+      GuardedCall call,
+      Duration drainTimeout) {
+    if (!call.leads()) {
+      call.end();
+      return Flux.from(work);
+    }
+    CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+    call.onStop(() -> stopped.complete(true));
+    Flux<Object> signals = isMono && call.holdsName() ? inside(call, work) : Flux.from(work);
+    // A Mono's work has ended with its value, after which a subscriber may cancel.
+    AtomicBoolean hasValue = new AtomicBoolean();
+    Consumer<Object> endWithValue =
+        value -> {
+          hasValue.set(true);
+          call.end();
+        };
+    return (isMono ? signals.doOnNext(endWithValue) : signals)
+        .takeUntilOther(Mono.fromFuture(stopped.copy()))
+        .concatWith(
+            Mono.defer(
+                () ->
+                    stopped.isDone() && !hasValue.get()
+                        ? Mono.error(SubscribedCall.stopped(guard))
+                        : Mono.empty()))
         .doOnError(call::fail)
-        .doFinally(signal -> end(call, signal, drainTimeout));
+        .doOnTerminate(call::end)
+        .doOnCancel(() -> call.cancelled(drainTimeout))
+        .contextWrite(context -> context.put(GuardedCall.class, call));
   }
 
-  private static void end(GuardedCall call, SignalType signal, Duration drainTimeout) {
-    if (signal == SignalType.CANCEL && call.leads()) {
-      call.endAfter(drainTimeout);
-    } else {
-      call.end();
-    }
+  /**
+   * The code that a subscription runs on its own thread is the holder's, like the method's body.
+   */
+  private static Flux<Object> inside(GuardedCall call, Publisher<?> work) {
+    return new Flux<>() {
+      @Override
+      public void subscribe(CoreSubscriber<? super Object> subscriber) {
+        call.run(() -> work.subscribe(subscriber));
+      }
+    };
   }
 
   private static Publisher<?> begun(

@@ -3,7 +3,10 @@ package io.election.spring;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
-/** Releases the leases after the web server and the scheduler have waited for their work. */
+/**
+ * Grants locks before the web server and the listeners start. It releases all leases after they and
+ * the scheduler have waited for their work.
+ */
 final class ReleaseLifecycle implements SmartLifecycle {
 
   private final RuntimeHolder holder;
@@ -20,6 +23,7 @@ final class ReleaseLifecycle implements SmartLifecycle {
 
   @Override
   public void start() {
+    holder.application().startLocks();
     isRunning = true;
   }
 

@@ -138,7 +138,14 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
       unrecorded.warn(use.description(), "has a custom trigger");
     }
     Election election = advisor.election(use);
-    return guards.job(methods.declaration(use, qualifier, schedule), () -> election, timer);
+    ScheduledJob job =
+        guards.job(methods.declaration(use, qualifier, schedule), () -> election, timer);
+    application.declaredJob(use.jobName());
+    return job;
+  }
+
+  boolean hasDeclared(Use use) {
+    return declared.keySet().stream().anyMatch(key -> key.get(0).equals(use.jobName()));
   }
 
   void forget(GuardedTask task, @Nullable ScheduledJob job) {

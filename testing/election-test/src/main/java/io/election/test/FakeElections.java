@@ -2,11 +2,13 @@ package io.election.test;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.NotLeaderException;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +17,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Named elections that a test decides, each on its own. Of each, this is node 1 of three, as in
@@ -131,10 +135,32 @@ public class FakeElections implements Elections, ReenterableElections {
    */
   @Override
   public boolean runExclusively(String name, Runnable task) {
+    return runLocked(name, Lock::tryLock, task);
+  }
+
+  /** The same, and waits for another thread's task for up to this time. */
+  @Override
+  public boolean runExclusively(String name, Duration wait, Runnable task) {
+    if (wait.isNegative()) {
+      throw new IllegalArgumentException("the wait for " + name + " must not be negative");
+    }
+    return runLocked(name, lock -> tryLock(lock, wait), task);
+  }
+
+  private static boolean tryLock(Lock lock, Duration wait) {
+    try {
+      return lock.tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new NotLeaderException("the exclusive task does not run: its thread was interrupted");
+    }
+  }
+
+  private boolean runLocked(String name, Predicate<Lock> takes, Runnable task) {
     FakeElection entered = elections.get(ElectionName.check(name));
     Lock lock = locks.computeIfAbsent(name, first -> new ReentrantLock());
     if ((entered != null && !entered.isLeader() && entered.leader().isPresent())
-        || !lock.tryLock()) {
+        || !takes.test(lock)) {
       return false;
     }
     try {

@@ -69,7 +69,8 @@ public final class BackendKeeper extends LeaseKeeper {
     session.onRefusal(demanded::refused);
   }
 
-  private void look() {
+  @Override
+  void look() {
     synchronized (session) {
       session.look();
     }

@@ -16,7 +16,7 @@ import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
 import io.election.tasks.ApplicationThreads;
 import io.election.tasks.ApplicationWork;
-import io.election.tasks.ExclusiveCalls;
+import io.election.tasks.DirectCall;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,8 +27,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The elections in which a client takes part, each once, from the first to the last. */
 public final class ClientElections implements LeaseControl {
@@ -49,6 +51,7 @@ public final class ClientElections implements LeaseControl {
   private final Container container;
   private final AtomicBoolean isClosing = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile CompletableFuture<?> locksEnd = CompletableFuture.completedFuture(null);
 
   public ClientElections(
       Client client, LeaseKeeper keeper, Duration drainTimeout, Container container) {
@@ -92,10 +95,23 @@ public final class ClientElections implements LeaseControl {
   }
 
   /** See {@link io.election.api.Elections#runExclusively}. */
-  public boolean runExclusively(String name, Runnable task) {
-    try (DemandedNames.Demanded demanded = demand(ElectionName.check(name))) {
-      return ExclusiveCalls.run(demanded.election, "the exclusive task of " + name, task);
+  public boolean runExclusively(String name, @Nullable Duration wait, Runnable task) {
+    if (wait != null && wait.isNegative()) {
+      throw new IllegalArgumentException("the wait for " + name + " must not be negative");
     }
+    try (DemandedNames.Demanded demanded = demand(ElectionName.check(name))) {
+      return DirectCall.run(demanded.election, "the exclusive task of " + name, wait, task);
+    }
+  }
+
+  @Override
+  public void prepareLocks(BiConsumer<String, Election> preparation) {
+    keeper.demanded.preparation = preparation;
+  }
+
+  @Override
+  public void keepLocksUntil(CompletableFuture<?> served) {
+    locksEnd = served.thenCompose(now -> keeper.demanded.callsEnded());
   }
 
   private DemandedNames.Demanded demand(String name) {
@@ -177,19 +193,25 @@ public final class ClientElections implements LeaseControl {
    */
   public void close(Supplier<CompletableFuture<?>> release, Runnable end) {
     keeper.partitions.close();
-    CompletableFuture<Void> drained = keeper.drain();
+    if (locksEnd.isDone()) {
+      var unused = keeper.drain();
+    } else {
+      keeper.drainAllButLocks();
+    }
     if (!isClosing.getAndSet(true)) {
-      keeper.asking.execute(() -> finish(drained, release, end));
+      keeper.asking.execute(() -> finish(release, end));
     }
     if (mayWait()) {
       endsWithin(closed, Long.MAX_VALUE);
     }
   }
 
-  private void finish(
-      CompletableFuture<Void> drained, Supplier<CompletableFuture<?>> release, Runnable end) {
+  private void finish(Supplier<CompletableFuture<?>> release, Runnable end) {
     long patienceNanos = PATIENCE_WHEN_CLOSING.toNanos();
     try (threads) {
+      // The lease of the last lock has to end within the drain timeout too.
+      endsWithin(locksEnd, TimeUnit.NANOSECONDS.convert(drainTimeout) - keeper.leaseNanos());
+      CompletableFuture<Void> drained = keeper.drain();
       // The keeper decides the deadline. If a listener for trouble blocks it, the leases run out.
       if (endsWithin(drained, longestDrainNanos()) || endsWithin(drained, patienceNanos)) {
         endsWithin(release.get(), patienceNanos);

@@ -1,15 +1,17 @@
 package io.election.client.internal.elections;
 
+import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.client.participation.Leases;
 import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign;
 import io.election.tasks.NameLock;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,8 @@ final class DemandedNames {
 
   private final Set<Demanded> active = ConcurrentHashMap.newKeySet();
 
+  volatile BiConsumer<String, Election> preparation = (name, election) -> {};
+
   DemandedNames(LeaseKeeper keeper, Leases session) {
     this.keeper = keeper;
     this.session = session;
@@ -36,9 +40,12 @@ final class DemandedNames {
   Demanded open(String name, Supplier<LeasedElection> fresh, Container container) {
     synchronized (session) {
       LeasedElection election = keeper.find(name, fresh);
-      Demanded demanded =
-          Objects.requireNonNullElseGet(election.demanded, () -> new Demanded(election, container));
-      election.demanded = demanded;
+      Demanded demanded = election.demanded;
+      if (demanded == null) {
+        demanded = new Demanded(election, container);
+        election.demanded = demanded;
+        preparation.accept(name, election);
+      }
       demanded.users++;
       return demanded;
     }
@@ -51,6 +58,14 @@ final class DemandedNames {
         name.refused(askedNanos);
       }
     }
+  }
+
+  /** Completes when the calls have ended that hold any of these names now. */
+  CompletableFuture<Void> callsEnded() {
+    return CompletableFuture.allOf(
+        active.stream()
+            .map(name -> name.election.leaderCalls().ended())
+            .toArray(CompletableFuture[]::new));
   }
 
   /** Returns when the next turn is due. */
@@ -130,6 +145,16 @@ final class DemandedNames {
     }
 
     @Override
+    public boolean isOwn(Leader holder) {
+      return election.isOwn(holder);
+    }
+
+    @Override
+    public boolean wasGivenUp(long token) {
+      return election.givenUpToken == token;
+    }
+
+    @Override
     public Optional<String> trouble() {
       return keeper.trouble();
     }
@@ -154,6 +179,10 @@ final class DemandedNames {
     /** Notes the server's answer to the question who holds the name. For any thread. */
     void saw(Optional<Leader> holder, long askedNanos) {
       String version = keeper.seenVersion(election.name());
+      if (seen != null && holder.isEmpty() && keeper.trouble().isEmpty()) {
+        // O9: the next poll may come after the holder's rest.
+        keeper.execute(keeper::look);
+      }
       seen = holder.map(one -> new SeenHolder(one, version, askedNanos, nanos())).orElse(null);
     }
 

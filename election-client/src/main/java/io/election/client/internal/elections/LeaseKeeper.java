@@ -84,6 +84,7 @@ abstract class LeaseKeeper {
   private volatile Consumer<? super String> troubleListener = cause -> {};
   private volatile boolean closed;
   private volatile boolean isClosing;
+  private volatile boolean grantsOnlyLocks;
 
   /** A replica that campaigns on demand does not poll the elections that it only shows. */
   volatile boolean pollsWatched = true;
@@ -157,6 +158,9 @@ abstract class LeaseKeeper {
   }
 
   // What is done for leases. On the keeper's thread.
+
+  /** Asks for the names that it waits for now, since one of them was seen free. */
+  void look() {}
 
   /**
    * Says what there is to say to whoever grants the leases.
@@ -277,6 +281,9 @@ abstract class LeaseKeeper {
   /** See {@link ClientStates#enter}. */
   final LeasedElection enter(String name, Supplier<LeasedElection> fresh) {
     synchronized (session) {
+      if (grantsOnlyLocks) {
+        throw new IllegalStateException("this client is closed");
+      }
       LeasedElection entered =
           participation.enter(
               name,
@@ -371,6 +378,12 @@ abstract class LeaseKeeper {
     isClosing = true;
     step(participation::close);
     return drained;
+  }
+
+  /** See {@link ClientStates#beginClose}. {@link #drain} must follow. */
+  final void drainAllButLocks() {
+    grantsOnlyLocks = true;
+    step(now -> participation.beginClose(election -> election.isEntered, now));
   }
 
   private void step(LongConsumer input) {

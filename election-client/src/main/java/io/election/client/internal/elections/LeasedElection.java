@@ -54,6 +54,9 @@ public final class LeasedElection
   /** Whether a framework shows it, so that it must not be forgotten. */
   volatile boolean isWatched;
 
+  /** The latest token that has ended for another reason than its expiry. */
+  volatile long givenUpToken = Numbered.NONE;
+
   private final String name;
   private final Client client;
   private final LeaseKeeper keeper;
@@ -87,6 +90,10 @@ public final class LeasedElection
             keeper::leaseNanos,
             leaderChanged(null, 0, "the client started"),
             () -> keeper.resign(this));
+  }
+
+  boolean isOwn(Leader leader) {
+    return leader.id().equals(client.name());
   }
 
   String name() {
@@ -249,6 +256,7 @@ public final class LeasedElection
    */
   CompletionStage<Void> lost(long token, LossReason reason) {
     self = null;
+    givenUpToken = reason == LossReason.LOST_MAJORITY ? givenUpToken : token;
     CompletionStage<Void> stopped =
         work.leadershipEnded(
             new LeadershipLost(++lastSequence, token, Role.FOLLOWER, reason, Instant.now()));

@@ -1,18 +1,20 @@
 package io.election.framework.calls;
 
+import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.api.Leader;
-import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
+import io.election.member.keys.StartRefusedException;
 import io.election.tasks.CallDenial;
-import io.election.tasks.ExclusiveCalls;
+import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +24,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderOnlyMethod {
 
+  private static final System.Logger LOG = QueuedLogger.create();
   private static final Duration LOOK = Duration.ofMillis(20);
 
   private final AtomicBoolean hasSkipped = new AtomicBoolean();
@@ -39,7 +44,16 @@ public final class LeaderOnlyMethod {
   private final boolean isSkipped;
   private final String name;
   private final Election election;
+  private final OnDemand onDemand;
   private volatile @Nullable Around around;
+
+  /**
+   * What the application says about the calls of a name on demand.
+   *
+   * @param waitAtMost null for the usual wait
+   * @param awaitsStart whether the name will be a lock when the application has started
+   */
+  public record OnDemand(@Nullable Duration waitAtMost, BooleanSupplier awaitsStart) {}
 
   /** Runs the body of a call that leads, as a fence does. */
   public interface Around {
@@ -53,13 +67,37 @@ public final class LeaderOnlyMethod {
    * @param name the expanded name of the election, for messages; empty for the default election
    */
   public LeaderOnlyMethod(
-      Method method, OnFollower onFollower, String name, Election election, LeaderOnlyRules rules) {
+      Method method,
+      OnFollower onFollower,
+      String name,
+      Election election,
+      LeaderOnlyRules rules,
+      OnDemand onDemand) {
     this.description = LeaderOnlyRules.describe(method.getDeclaringClass(), method);
     this.returned = method.getReturnType();
     this.returnsStage = rules.isStage(returned);
     this.isSkipped = onFollower == OnFollower.SKIP;
     this.name = name;
     this.election = election;
+    this.onDemand = onDemand;
+  }
+
+  /**
+   * Reads the {@link LeaderOnly#waitAtMost} of a method.
+   *
+   * @param keys the application's configuration, for expressions
+   * @return null if it has none
+   * @throws StartRefusedException if it is no duration
+   */
+  public static @Nullable Duration waitOf(
+      String method, String written, Function<String, Optional<String>> keys) {
+    try {
+      String text = NameTemplate.expandText(written, keys).strip();
+      return text.isEmpty() ? null : DurationFormat.parse(text);
+    } catch (IllegalArgumentException wrong) {
+      throw new StartRefusedException(
+          wrong, "waitAtMost = '%s' on %s cannot be used: %s", written, method, wrong.getMessage());
+    }
   }
 
   /**
@@ -72,16 +110,21 @@ public final class LeaderOnlyMethod {
   @SuppressWarnings("FutureReturnValueIgnored") // The method's caller gets the future.
   public @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
     NameLock lock = lock();
-    if (lock != null && returnsStage && !ExclusiveCalls.mayWait(lock)) {
-      return beginLater().thenCompose(call -> asStage(call, body)).copy();
-    } else if (lock == null && !returnsStage) {
-      awaitFirstDecision();
+    if (lock == null) {
+      if (!returnsStage) {
+        awaitFirstDecision();
+      }
+      return call(beginUnderLeader(), body);
     }
-    Object result = call(begin(), body);
-    // A caller's timeout completes the future that it gets, which must not free the lock.
-    return lock != null && returnsStage && result instanceof CompletableFuture<?> work
-        ? work.copy()
-        : result;
+    DirectCall asked = request(lock, null);
+    if (returnsStage && (asked.followsSibling() || !DirectCall.mayWait(lock))) {
+      return asked.later().thenCompose(call -> asStage(call, body)).copy();
+    }
+    return call(asked.await(), body);
+  }
+
+  private DirectCall request(NameLock lock, @Nullable Object context) {
+    return DirectCall.request(lock, election, description, onDemand.waitAtMost(), context);
   }
 
   private CompletionStage<?> asStage(GuardedCall call, Callable<@Nullable Object> body) {
@@ -111,7 +154,7 @@ public final class LeaderOnlyMethod {
       return;
     }
     try {
-      while (calls.isNew() && !ExclusiveCalls.isReactorThread() && !knowsLeader()) {
+      while (calls.isNew() && !DirectCall.isReactorThread() && !knowsLeader()) {
         if (election.awaitLeadership(LOOK).isPresent()) {
           return;
         }
@@ -142,22 +185,28 @@ public final class LeaderOnlyMethod {
         Around fence = around;
         result = fence == null ? body.call() : fence.run(call, body);
       }
-      return result;
     } catch (Exception | Error failure) {
       call.fail(failure);
       throw failure;
     } finally {
-      if (result instanceof CompletionStage<?> stage) {
+      if (!(result instanceof CompletionStage)) {
+        DirectCall.end(call);
+      }
+    }
+    return result instanceof CompletionStage<?> stage ? follow(call, stage) : result;
+  }
+
+  /** Ends the call with its stage, and returns the stage for the caller. */
+  private CompletionStage<?> follow(GuardedCall call, CompletionStage<?> stage) {
+    CompletionStage<?> ended =
         stage.whenComplete(
             (value, failure) -> {
               call.fail(failure);
               call.end();
             });
-      } else {
-        call.end();
-        ExclusiveCalls.awaitRelease(call);
-      }
-    }
+    call.onStop(() -> stage.toCompletableFuture().cancel(true));
+    // O7: the caller hears the result after the end, and its timeout frees no lock.
+    return call.holdsName() && returnsStage ? ended.thenApply(value -> value) : stage;
   }
 
   /** Returns the result of a firing that does not run: null, or a completed future. */
@@ -165,8 +214,14 @@ public final class LeaderOnlyMethod {
     return returnsStage ? CompletableFuture.completedFuture(null) : null;
   }
 
+  /** Returns whether a call that does not lead is skipped. On demand, each skip is logged. */
   private boolean skips(GuardedCall call) {
-    return isSkipped && !call.isOfRun() && call.denial().map(CallDenial::isBusy).orElse(true);
+    boolean skips =
+        isSkipped && !call.isOfRun() && call.denial().map(CallDenial::isBusy).orElse(true);
+    if (skips) {
+      call.denial().ifPresent(busy -> LOG.log(Level.WARNING, busy.warning()));
+    }
+    return skips;
   }
 
   private @Nullable Object onFollower(GuardedCall call) {
@@ -185,44 +240,43 @@ public final class LeaderOnlyMethod {
   /**
    * The same as {@link #begin} without blocking, for each subscription to a reactive result. A
    * subscriber that gives up cancels it.
+   *
+   * @param context subscriptions that share this object run one after the other on demand
    */
-  public CompletableFuture<GuardedCall> beginLater() {
+  public CompletableFuture<GuardedCall> beginLater(@Nullable Object context) {
     NameLock lock = lock();
-    boolean isInner = LeaderCall.find().isPresent();
     return lock == null
-        ? CompletableFuture.completedFuture(begin())
-        : ExclusiveCalls.beginLater(lock, election, description, call -> judge(call, isInner));
-  }
-
-  /** O6: an outer call must not take a skip for a result, and no skip is silent. */
-  private GuardedCall judge(GuardedCall call, boolean isInner) {
-    if (isInner) {
-      call.forbidSkip();
-    } else if (skips(call)) {
-      call.denial()
-          .ifPresent(
-              busy -> QueuedLogger.create().log(System.Logger.Level.WARNING, busy.message()));
-    }
-    return call;
+        ? CompletableFuture.completedFuture(beginUnderLeader())
+        : request(lock, context).later();
   }
 
   /** Begins a call and checks the lease. On demand, it waits for the name. */
   public GuardedCall begin() {
     NameLock lock = lock();
-    if (lock != null) {
-      return judge(
-          ExclusiveCalls.begin(lock, election, description), LeaderCall.find().isPresent());
-    }
+    return lock == null ? beginUnderLeader() : request(lock, null).await();
+  }
+
+  private GuardedCall beginUnderLeader() {
     GuardedCall call = GuardedCall.begin(election, description);
-    if (!call.leads() && isSkipped && !call.isOfRun() && !hasSkipped.getAndSet(true)) {
-      QueuedLogger.create()
-          .log(
-              System.Logger.Level.INFO,
-              "a call of "
-                  + description
-                  + " is skipped, since this replica does not lead; later skips are not logged");
+    if (call.leads() || !isSkipped || call.isOfRun()) {
+      return call;
+    } else if (onDemand.awaitsStart().getAsBoolean()) {
+      LOG.log(
+          Level.WARNING,
+          description + " does not run: the application has not started, so it has no locks yet");
+    } else if (!hasSkipped.getAndSet(true)) {
+      LOG.log(
+          Level.INFO,
+          "a call of "
+              + description
+              + " is skipped, since this replica does not lead; later skips are not logged");
     }
     return call;
+  }
+
+  /** Returns the call of this method's name on demand that the calling thread is in. */
+  public Optional<GuardedCall> holder() {
+    return GuardedCall.holder(election);
   }
 
   /** Returns the failure that a follower reports; empty if it skips the call. */
@@ -230,7 +284,10 @@ public final class LeaderOnlyMethod {
     return isSkipped ? Optional.empty() : Optional.of(notLeader());
   }
 
-  /** The same for a call that does not lead. A part of a run is never skipped (rule J13). */
+  /**
+   * The same for a call that does not lead, to be asked once. A part of a run is never skipped
+   * (rule J13).
+   */
   public Optional<NotLeaderException> refusal(GuardedCall call) {
     return skips(call) ? Optional.empty() : Optional.of(notLeader(call));
   }

@@ -1,6 +1,7 @@
 package io.election.framework.calls;
 
 import io.election.tasks.GuardedCall;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,15 @@ public final class SubscribedCall {
    * Begins the call.
    *
    * @param around the call in the subscription's context, if there is one (rule J13)
+   * @param context see {@link LeaderOnlyMethod#beginLater}
    */
-  public SubscribedCall(LeaderOnlyMethod method, @Nullable GuardedCall around) throws Exception {
-    answer = around == null ? method.beginLater() : around.include(method::beginLater);
+  public SubscribedCall(
+      LeaderOnlyMethod method, @Nullable GuardedCall around, @Nullable Object context)
+      throws Exception {
+    answer =
+        around == null
+            ? method.beginLater(context)
+            : around.include(() -> method.beginLater(context));
   }
 
   /** Completes when the call may be taken. */
@@ -30,6 +37,12 @@ public final class SubscribedCall {
   /** Returns true if the subscription has to end the call, and false if it was cancelled. */
   public boolean take() {
     return !isSettled.getAndSet(true);
+  }
+
+  /** Returns the failure that the subscriber of a stopped call gets (rule O8). */
+  public static CancellationException stopped(LeaderOnlyMethod method) {
+    return new CancellationException(
+        method.description() + " was stopped by an operator, or because it outlasted a drain");
   }
 
   /** Ends the call unless it was taken. */

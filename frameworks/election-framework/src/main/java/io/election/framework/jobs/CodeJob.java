@@ -52,6 +52,10 @@ final class CodeJob implements JobTimer {
     this.source = source;
   }
 
+  String election() {
+    return spec.election();
+  }
+
   /** Declares the job. It may be repeated. */
   void start() {
     // Not under the lock: the framework may take its own locks to find the election.

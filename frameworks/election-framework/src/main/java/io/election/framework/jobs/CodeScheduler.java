@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +114,11 @@ public final class CodeScheduler implements LeaderScheduler {
   @Override
   public Set<String> ids() {
     return Set.copyOf(jobs.keySet());
+  }
+
+  /** Returns whether it has collected a job of such an election, and has not started. */
+  public boolean expects(Predicate<String> election) {
+    return !hasStarted && jobs.values().stream().map(CodeJob::election).anyMatch(election);
   }
 
   /** To be called when the application has started, unless scheduling is off. */

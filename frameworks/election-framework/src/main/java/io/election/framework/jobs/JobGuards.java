@@ -139,6 +139,11 @@ public final class JobGuards implements AutoCloseable {
     return jobs.hasStarted() ? jobs.jobs() : Stream.empty();
   }
 
+  /** Returns whether a job of this name has yet to join its lock. It takes no lock. */
+  public boolean expects(String name) {
+    return jobs.jobs().anyMatch(job -> job.isExpectedIn(name));
+  }
+
   /** Returns the methods that are overdue or cannot run (rule J12). */
   public List<String> overdue() {
     return jobs.jobs()

@@ -27,7 +27,9 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.inject.Singleton;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -99,11 +101,30 @@ public class ElectionBeans {
   public LeaderOnlyMethod guard(Method method, LeaderOnly annotation, LeaderOnlyRules rules) {
     String written = annotation.value();
     LeaderOnlyMethod guard =
-        application.guard(method, annotation.onFollower(), name(written), election(written), rules);
+        application.guard(
+            method,
+            annotation.onFollower(),
+            name(written),
+            election(written),
+            rules,
+            waitOf(
+                LeaderOnlyRules.describe(method.getDeclaringClass(), method),
+                annotation.waitAtMost()));
     if (method.isAnnotationPresent(Fenced.class)) {
       guard.wrap(fences().around(method, name(written), rules, JtaHook::of));
     }
     return guard;
+  }
+
+  /** See {@link LeaderOnlyMethod#waitOf}. */
+  public @Nullable Duration waitOf(String method, String written) {
+    return LeaderOnlyMethod.waitOf(
+        method, written, key -> config.getOptionalValue(key, String.class));
+  }
+
+  /** See {@link ApplicationElections#checkCampaign}. */
+  public void checkCampaign(Collection<String> names) {
+    application.checkCampaign(names);
   }
 
   /** Returns the fences of guarded methods. */
@@ -145,6 +166,11 @@ public class ElectionBeans {
   /** See {@link ApplicationElections#overdueJobs}. */
   public List<String> overdueJobs() {
     return application.overdueJobs();
+  }
+
+  /** See {@link ElectionRuntime#stopAllButLocks}. */
+  public void stopAllButLocks() {
+    application.stopAllButLocks();
   }
 
   /** Drains all work and releases all leases. A member's node keeps running. */

@@ -1,29 +1,109 @@
 package io.election.simulator.jobs;
 
 import io.election.tasks.GuardedCall;
+import io.election.tasks.NameLock;
+import io.election.tasks.schedule.RunLock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /**
- * Makes direct calls on demand, and checks their invariants. Exclusive: two calls or runs of the
- * name never overlap while their leases hold. Answered: each call runs or is told why not.
+ * Checks the invariants of direct calls on demand. Each message begins with the invariant, and
+ * {@code docs/internals/jobs.md} explains them.
  */
 final class CallLedger {
   /** The bound that the manual states, with the drift of a clock. */
   private static final long LONGEST_WAIT = 14_500;
 
-  final List<DirectCall> running = new ArrayList<>();
+  /** The longest lease of a run, likewise. */
+  private static final long LONGEST_RUN_LEASE = 62_000;
+
+  /** The calls whose work goes on. */
+  final List<SimulatedCall> running = new ArrayList<>();
+
+  /** The calls that have run, until their transaction has ended. */
+  private final List<SimulatedCall> uncommitted = new ArrayList<>();
+
   private final JobWorld world;
 
   CallLedger(JobWorld world) {
     this.world = world;
   }
 
-  DirectCall call(JobReplica replica, long length) {
-    DirectCall call = new DirectCall(replica, length);
+  SimulatedCall call(JobReplica replica, long length) {
+    return call(replica, CallPlan.plain(length));
+  }
+
+  SimulatedCall call(JobReplica replica, CallPlan plan) {
+    SimulatedCall call = new SimulatedCall(replica, plan, null);
     replica.process.later(0, call::ask);
     return call;
+  }
+
+  boolean isAtWork() {
+    return !running.isEmpty() || !uncommitted.isEmpty();
+  }
+
+  /** A sibling waits without a bound, but only for an earlier call that runs. */
+  void asked(SimulatedCall call) {
+    long wait = call.plan.waitAtMost() == null ? 0 : call.plan.waitAtMost().toMillis();
+    call.replica.process.later(
+        wait + LONGEST_WAIT,
+        () -> {
+          boolean mayAwaitRun = call.plan.waitAtMost() == null && !call.replica.timers.isEmpty();
+          call.replica.process.later(
+              10 + (mayAwaitRun ? LONGEST_RUN_LEASE : 0),
+              () ->
+                  world.require(
+                      call.call != null
+                          || (running.contains(call.first) && !call.first.equals(call)),
+                      "Answered: a call waits for too long"));
+        });
+  }
+
+  void answered(SimulatedCall call) {
+    GuardedCall answer = call.call;
+    world.require(answer.leads() || answer.denial().isPresent(), "Answered: a call has no reason");
+    boolean followsSibling = call.first.call != null && !call.first.equals(call) && call.first.call.leads();
+    world.require(
+        !followsSibling || answer.denial().filter(denial -> denial.isBusy()).isEmpty(),
+        "Own: a call is skipped for its sibling");
+    if (answer.leads() && !call.replica.process.isDead) {
+      if (call.replica.isOnDemand() && answer.mayWork()) {
+        requireExclusive(call.replica, call.first);
+      }
+      running.add(call);
+      if (call.commit != null) {
+        uncommitted.add(call);
+      }
+    }
+  }
+
+  void ends(SimulatedCall call) {
+    running.remove(call);
+  }
+
+  void commits(SimulatedCall call) {
+    uncommitted.remove(call);
+  }
+
+  /** The caller is about to hear the result, and its continuation must find the name free. */
+  void freed(SimulatedCall call) {
+    world.require(
+        call.call.isStopped()
+            || !call.replica.election.campaign.lock.runs().isHeld(RunLock.Place.HERE),
+        "Own: a hold outlasts the result of its last call");
+  }
+
+  /** To be called a while after the last call, when all faults have ended. */
+  void requireNothingLeft() {
+    for (JobReplica replica : world.replicas) {
+      NameLock lock = replica.election.campaign.lock;
+      boolean hasRun =
+          world.ledgers.values().stream().anyMatch(ledger -> !ledger.running.isEmpty())
+              || !replica.driver.isIdle();
+      world.require(
+          hasRun || !lock.runs().isHeld(RunLock.Place.HERE), "Freed: a hold is left behind");
+    }
   }
 
   /**
@@ -31,16 +111,22 @@ final class CallLedger {
    */
   void begins(JobRun run) {
     if (run.replica.isOnDemand() && !run.plan.isRunOnce() && run.exemptions.isEmpty()) {
-      requireExclusive(run.replica);
+      requireExclusive(run.replica, null);
     }
   }
 
-  private void requireExclusive(JobReplica replica) {
+  /** The transaction of the first sibling does not exclude the second. */
+  private void requireExclusive(JobReplica replica, SimulatedCall first) {
     running.removeIf(other -> other.replica.process.isDead);
-    for (DirectCall other : running) {
+    uncommitted.removeIf(other -> other.replica.process.isDead);
+    for (SimulatedCall other : running) {
       world.require(
-          !other.replica.equals(replica) && !other.call.mayWork(),
+          other.call.isStopped() || (!other.replica.equals(replica) && !hasLease(other)),
           "Exclusive: work begins beside a call");
+    }
+    for (SimulatedCall other : uncommitted) {
+      world.require(
+          other.equals(first) || !hasLease(other), "Exclusive: work begins before a commit");
     }
     for (SimulatedTimer declared : replica.timers) {
       for (JobRun other : world.ledger(declared.plan.ledger()).running) {
@@ -55,48 +141,10 @@ final class CallLedger {
     }
   }
 
-  /** One call of an endpoint. */
-  final class DirectCall {
-    /** Null until it is answered. */
-    GuardedCall call;
-
-    private final JobReplica replica;
-    private final long length;
-
-    DirectCall(JobReplica replica, long length) {
-      this.replica = replica;
-      this.length = length;
-    }
-
-    private void ask() {
-
-      CompletionStage<GuardedCall> answer =
-          replica.election.campaign.lock.request(replica.election, "the call");
-      answer.thenAccept(decided -> world.after(0, () -> begin(decided)));
-      replica.process.later(
-          LONGEST_WAIT,
-          () ->
-              replica.process.later(
-                  10, () -> world.require(call != null, "Answered: a call waits for too long")));
-    }
-
-    private void begin(GuardedCall decided) {
-      call = decided;
-
-      world.trace(() -> replica + " calls for " + length + " " + call.denial());
-      world.require(call.leads() || call.denial().isPresent(), "Answered: a call has no reason");
-      if (call.leads() && !replica.process.isDead) {
-        if (replica.isOnDemand()) {
-          requireExclusive(replica);
-        }
-        running.add(this);
-        replica.process.later(
-            length,
-            () -> {
-              running.remove(this);
-              call.end();
-            });
-      }
-    }
+  /** It does not ask the call, whose hold may have ended too early. */
+  private boolean hasLease(SimulatedCall call) {
+    SimulatedElection election = call.replica.election;
+    long token = call.call.token();
+    return election.withdrawnTokens.contains(token) || (election.holds() && world.token == token);
   }
 }

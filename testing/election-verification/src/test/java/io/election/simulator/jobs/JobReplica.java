@@ -29,7 +29,16 @@ final class JobReplica {
   final boolean hasRecords;
 
   int freeThreads = 1_000;
+
+  /** It begins no firing any more. */
   boolean isStopping;
+
+  /** It grants no lock any more. */
+  boolean isClosing;
+
+  /** For how long its server answers requests after a stop has begun. */
+  long servesFor;
+
   long cutUntil;
   long refusedUntil;
 
@@ -160,9 +169,18 @@ final class JobReplica {
         () -> {
           isStopping = true;
           driver.beginStop();
-          election.handOver();
-          awaitExit(world.now + SimulatedElection.DRAIN_TIMEOUT);
+          if (servesFor > 0 && isOnDemand()) {
+            process.later(servesFor, this::close);
+          } else {
+            close();
+          }
         });
+  }
+
+  private void close() {
+    isClosing = true;
+    election.handOver();
+    awaitExit(world.now + SimulatedElection.DRAIN_TIMEOUT);
   }
 
   private void awaitExit(long deadline) {

@@ -38,6 +38,9 @@ final class JobRun {
   boolean isFenced;
   boolean fails;
 
+  /** Whether the method returns at once, and an inner future does the work. */
+  boolean endsInInnerCall;
+
   boolean isAbandoned;
   int commits;
 
@@ -45,6 +48,9 @@ final class JobRun {
   private final JobLedger ledger;
   private final Runnable freeThread;
   private Fence fence;
+
+  /** The call that does the work. */
+  private GuardedCall working;
 
   JobRun(
       JobReplica replica,
@@ -57,6 +63,7 @@ final class JobRun {
     this.world = replica.world;
     this.plan = plan;
     this.call = call;
+    this.working = call;
     this.lease = started == null ? null : started.lease();
     this.claim = started == null ? null : started.claim();
     this.askedAt = askedAt;
@@ -78,6 +85,10 @@ final class JobRun {
     world.onRun.accept(this);
     ledger.begin(this);
     noteIsolation();
+    if (endsInInnerCall && call.holdsName() && hasLease()) {
+      working = SimulatedCall.inner(replica, call);
+      call.end();
+    }
     replica.process.later(0, this::raiseFence);
   }
 
@@ -120,14 +131,14 @@ final class JobRun {
   }
 
   private void step() {
-    if (asksMayWork && !call.mayWork()) {
+    if (asksMayWork && !working.mayWork()) {
       end(Outcome.ABANDONED, null);
     } else if (callsInnerMethod && !plan.isRunOnce() && !innerCallRuns()) {
       // The lease may be back when the exception has left the job.
       replica.process.later(
           JobWorld.TTL,
           () -> {
-            call.mayWork();
+            working.mayWork();
             end(Outcome.ABANDONED, new IllegalStateException(new NotLeaderException("inner")));
           });
     } else if (fence != null) {
@@ -138,7 +149,7 @@ final class JobRun {
   }
 
   private boolean innerCallRuns() {
-    try (CallScope scope = CallScope.enter(call)) {
+    try (CallScope scope = CallScope.enter(working)) {
       GuardedCall inner = GuardedCall.begin(replica.election, "inner");
       inner.end();
       return inner.leads();
@@ -183,8 +194,8 @@ final class JobRun {
     world.trace(() -> replica + " ends " + plan.ledger() + " " + due + " " + truth);
     world.fences.endTransaction(this);
     ledger.end(this, truth);
-    call.fail(failure);
-    call.end();
+    working.fail(failure);
+    working.end();
     freeThread.run();
   }
 

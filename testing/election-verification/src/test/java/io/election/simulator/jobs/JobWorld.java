@@ -89,7 +89,7 @@ final class JobWorld {
     if (holder == null && !asking.isEmpty()) {
       JobReplica candidate = asking.get(random.nextInt(asking.size()));
       if (candidate.isConnected()
-          && !candidate.isStopping
+          && !candidate.isClosing
           && (candidate.hasRecords || now >= reservedUntil)) {
         token++;
         reservedUntil = 0;

@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
  */
 public final class JobsTrial {
 
-  private static final long FAULTS_END = 400_000;
+  static final long FAULTS_END = 400_000;
   private static final long END = FAULTS_END + 220_000;
 
   /** A leader without a fault has claimed, or reported, a firing after this time. */
@@ -89,6 +89,7 @@ public final class JobsTrial {
         && demand != Demand.NONE
         && (demand != Demand.SOME || random.nextBoolean())) {
       replica.onDemand().election.campaign.showsRenewals = random.nextBoolean();
+      replica.servesFor = hasCalls() ? 2_000 : 0;
     }
     if (scenario == JobScenario.STARVED
         || scenario == JobScenario.EVERYTHING
@@ -147,6 +148,7 @@ public final class JobsTrial {
                                       || record.run().id().endsWith("earlier"))));
         });
     world.runUntil(END);
+    world.calls.requireNothingLeft();
     if (scenario == JobScenario.DEPLOYMENTS) {
       world.require(
           world.ledger("job").reports.stream()
@@ -179,7 +181,8 @@ public final class JobsTrial {
   private void callDirectly() {
     JobReplica replica = world.replicas.get(random.nextInt(world.replicas.size()));
     if (replica.isOnDemand() && world.now < FAULTS_END && random.nextInt(3) == 0) {
-      world.calls.call(replica, random.nextLong(random.nextInt(5) == 0 ? longestRun : 200));
+      long length = random.nextLong(random.nextInt(5) == 0 ? longestRun : 200);
+      world.calls.call(replica, CallPlan.any(random, length, scenario == JobScenario.OPERATORS));
     }
   }
 
@@ -190,6 +193,7 @@ public final class JobsTrial {
       run.callsInnerMethod = random.nextInt(8) == 0;
       run.isFenced = random.nextBoolean();
       run.fails = random.nextInt(20) == 0;
+      run.endsInInnerCall = hasCalls() && !run.fails && random.nextInt(4) == 0;
     }
     if (scenario == JobScenario.OPERATORS && world.now < FAULTS_END && random.nextInt(15) == 0) {
       run.length = END;
@@ -253,8 +257,7 @@ public final class JobsTrial {
     // On demand, a firing also waits for the calls, and for another holder of the name.
     boolean waits =
         leader.isOnDemand()
-            && (!world.calls.running.isEmpty()
-                || (world.holder != null && !leader.election.holds()));
+            && (world.calls.isAtWork() || (world.holder != null && !leader.election.holds()));
     if (waits
         || !leader.isConnected()
         || record == null

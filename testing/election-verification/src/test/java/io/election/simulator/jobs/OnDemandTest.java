@@ -2,7 +2,6 @@ package io.election.simulator.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.simulator.jobs.CallLedger.DirectCall;
 import io.election.tasks.CallDenial;
 import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobEvent;
@@ -19,8 +18,8 @@ class OnDemandTest extends JobStage {
     return new JobReplica(world, true, 0, 1_000_000).onDemand().declare(plans);
   }
 
-  private DirectCall answered(JobReplica replica, long length) {
-    DirectCall call = world.calls.call(replica, length);
+  private SimulatedCall answered(JobReplica replica, long length) {
+    SimulatedCall call = world.calls.call(replica, length);
     await(() -> call.call != null);
     return call;
   }

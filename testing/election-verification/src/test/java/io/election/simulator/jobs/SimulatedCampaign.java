@@ -1,9 +1,11 @@
 package io.election.simulator.jobs;
 
+import io.election.api.Leader;
 import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign;
 import io.election.tasks.NameLock;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Lets the product's {@link NameLock} ask the ideal election for the name. */
@@ -14,6 +16,11 @@ final class SimulatedCampaign implements NameCampaign {
   /** A table shows each renewal, and etcd does not. */
   boolean showsRenewals = true;
 
+  /** Stand for the thread that makes a call, and for its transaction. */
+  Object caller = this;
+
+  CompletionStage<Void> transaction;
+
   private final JobWorld world;
   private final JobReplica replica;
   private final Runnable wake;
@@ -23,7 +30,16 @@ final class SimulatedCampaign implements NameCampaign {
   SimulatedCampaign(JobWorld world, JobReplica replica) {
     this.world = world;
     this.replica = replica;
-    this.lock = new NameLock("shop", this, Container.NONE);
+    this.lock =
+        new NameLock(
+            "shop",
+            this,
+            new Container() {
+              @Override
+              public Optional<CompletionStage<Void>> transactionEnd() {
+                return Optional.ofNullable(transaction);
+              }
+            });
     this.wake = replica.process.loop("client", lock::turn);
   }
 
@@ -52,7 +68,7 @@ final class SimulatedCampaign implements NameCampaign {
 
   @Override
   public boolean isOver() {
-    return replica.isStopping;
+    return replica.isClosing;
   }
 
   @Override
@@ -70,11 +86,27 @@ final class SimulatedCampaign implements NameCampaign {
             .filter(holder -> replica.isConnected())
             .map(holder -> new SeenHolder(holder, version, nanos(), nanos()))
             .orElse(null);
+    wake();
   }
 
   @Override
   public Optional<SeenHolder> holder() {
     return Optional.ofNullable(seen);
+  }
+
+  @Override
+  public boolean isOwn(Leader holder) {
+    return holder.id().equals(replica.toString());
+  }
+
+  @Override
+  public boolean wasGivenUp(long token) {
+    return replica.election.givenUpToken == token;
+  }
+
+  @Override
+  public Object caller() {
+    return caller;
   }
 
   @Override

@@ -15,8 +15,10 @@ import io.election.tasks.NameLock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -31,6 +33,12 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
 
   /** The latest token that was given up after a complete drain. */
   long drainedToken;
+
+  /** The token of the latest hand-over. */
+  long givenUpToken;
+
+  /** The tokens that the lock has given up, since it had no work under them any more. */
+  final Set<Long> withdrawnTokens = new HashSet<>();
 
   final SimulatedCampaign campaign;
 
@@ -102,6 +110,7 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
       long token = world.token;
       drainingToken = token;
       withdrawnToken = token;
+      withdrawnTokens.add(token);
       replica.process.later(world.store.latency(), () -> release(token));
     }
   }
@@ -118,6 +127,7 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   void handOver() {
     if (isLeader()) {
       drainingToken = world.token;
+      givenUpToken = world.token;
       changed();
       awaitDrain(world.token, calls.ended(), world.now + DRAIN_TIMEOUT);
     }

@@ -15,8 +15,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
@@ -95,6 +97,22 @@ final class LeaderOnlyUses {
       }
     }
     return problems;
+  }
+
+  /** Returns each {@code waitAtMost}, by its method or class. */
+  static Map<String, String> waits(IndexView index) {
+    Map<String, String> waits = new TreeMap<>();
+    for (AnnotationInstance use : index.getAnnotations(LEADER_ONLY)) {
+      AnnotationValue wait = use.value("waitAtMost");
+      if (wait != null) {
+        waits.put(
+            use.target() instanceof MethodInfo method
+                ? method.declaringClass().name() + "." + method.name() + "()"
+                : use.target().toString(),
+            wait.asString());
+      }
+    }
+    return waits;
   }
 
   private static boolean isSkipped(AnnotationInstance binding) {

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.lease.LeaseBackendFactory;
 import io.election.api.lease.LeaseBackendProvider;
+import io.election.quarkus.runtime.CallWaits;
 import io.election.quarkus.runtime.ClientLifecycle;
 import io.election.quarkus.runtime.ElectionRecorder;
 import io.election.quarkus.runtime.ElectionUses;
@@ -64,6 +65,11 @@ class NamedElectionsProcessor {
             problem ->
                 errors.produce(new ValidationErrorBuildItem(new IllegalStateException(problem))));
     uses.places().keySet().forEach(name -> beans.produce(election(name, uses.isLasting(name))));
+    beans.produce(
+        SyntheticBeanBuildItem.configure(CallWaits.class)
+            .scope(Singleton.class)
+            .runtimeValue(recorder.callWaits(LeaderOnlyUses.waits(index.getIndex())))
+            .done());
     beans.produce(
         SyntheticBeanBuildItem.configure(JobElections.class)
             .scope(Singleton.class)

@@ -44,6 +44,11 @@ public class ElectionRecorder {
     return new RuntimeValue<>(new OwnSkipPredicates(byMethod));
   }
 
+  /** See {@link CallWaits}. */
+  public RuntimeValue<CallWaits> callWaits(Map<String, String> byPlace) {
+    return new RuntimeValue<>(new CallWaits(byPlace));
+  }
+
   /** See {@link JobElections}. */
   public RuntimeValue<JobElections> jobElections(Set<String> names) {
     return new RuntimeValue<>(new JobElections(names));

@@ -4,14 +4,17 @@ import io.election.api.named.ElectionName;
 import io.election.quarkus.NameExpression;
 import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
+import io.election.quarkus.internal.ElectionBeans;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.interceptor.Interceptor;
+import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
-/** Fails the start if a name cannot be expanded, before the application stands for any election. */
+/** Fails the start if a name or a wait cannot be used, before the application campaigns. */
 public class NameExpressionCheck {
 
   private static final Logger LOG = new QueuedJbossLogger();
@@ -19,8 +22,24 @@ public class NameExpressionCheck {
   void check(
       @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
       ElectionUses uses,
+      CallWaits waits,
+      ElectionBeans beans,
       Config config) {
     uses.places().forEach((written, place) -> check(written, place, config));
+    waits
+        .byPlace()
+        .forEach(
+            (place, written) ->
+                StartRefused.translate(() -> Optional.ofNullable(beans.waitOf(place, written))));
+  }
+
+  void checkCampaign(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
+      ElectionUses uses,
+      ElectionBeans beans) {
+    if (uses.places().isEmpty() && !uses.ofOwnElection().isEmpty()) {
+      beans.checkCampaign(List.of(""));
+    }
   }
 
   private static void check(String written, String place, Config config) {

@@ -1,0 +1,230 @@
+package io.election.tasks;
+
+import io.election.api.Election;
+import io.election.api.Registration;
+import io.election.api.log.QueuedLogger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of a name on demand, from its request to the release (rules O1, O6, O7). {@link #run}
+ * shows all steps:
+ *
+ * <ol>
+ *   <li>The {@linkplain #request request} joins the {@link Hold} of the call around it, queues
+ *       behind a sibling, or asks the {@link NameLock} for a new hold.
+ *   <li>The caller {@linkplain #await waits} for the answer, or {@linkplain #later goes on later}.
+ *       The answer is a {@link GuardedCall}, which leads or has a {@link CallDenial}.
+ *   <li>The caller does the work inside that call, and {@linkplain #end ends} it. The last call of
+ *       a hold releases the name.
+ * </ol>
+ */
+public final class DirectCall {
+  private final NameLock lock;
+  private final CallRequest request;
+  private final boolean followsSibling;
+
+  private DirectCall(NameLock lock, CallRequest request, boolean followsSibling) {
+    this.lock = lock;
+    this.request = request;
+    this.followsSibling = followsSibling;
+  }
+
+  /** See {@link io.election.api.Elections#runExclusively}. The election must have a lock. */
+  public static boolean run(
+      Election election, String description, @Nullable Duration wait, Runnable task) {
+    NameLock lock = Objects.requireNonNull(NameLock.of(election));
+    GuardedCall call = request(lock, election, description, wait, null).await();
+    try {
+      if (call.leads()) {
+        try (Registration entered = call.enter()) {
+          task.run();
+        }
+        return true;
+      }
+      CallDenial denial =
+          call.denial()
+              .orElseGet(() -> CallDenial.of(description, "the call around it has lost its lease"));
+      if (denial.isBusy()) {
+        return false;
+      }
+      throw denial.failure();
+    } finally {
+      end(call);
+    }
+  }
+
+  /**
+   * Asks for the name without blocking. {@link #await} or {@link #later} must follow.
+   *
+   * @param wait how long the call waits for a busy name; null for the wait of rule O6
+   * @param context calls that share this object are siblings, like those of one transaction
+   */
+  public static DirectCall request(
+      NameLock lock,
+      Election election,
+      String description,
+      @Nullable Duration wait,
+      @Nullable Object context) {
+    CallRequest request = new CallRequest(lock, election, description, wait);
+    GuardedCall inner = GuardedCall.beginInner(election, description);
+    boolean followsSibling = false;
+    try {
+      if (inner == null) {
+        followsSibling = lock.add(request, context);
+        Objects.requireNonNull(request.hold).keepForTransaction();
+      } else {
+        request.answer.complete(inner);
+        keepForTransaction(lock, inner);
+      }
+    } catch (RuntimeException | Error failure) {
+      request.withdraw().ifPresent(GuardedCall::end);
+      throw failure;
+    }
+    return new DirectCall(lock, request, followsSibling);
+  }
+
+  /** On a thread of its own, an inner call may be inside a transaction that outlasts the holder. */
+  private static void keepForTransaction(NameLock lock, GuardedCall inner) {
+    Hold hold = inner.hold();
+    if (hold != null
+        && inner.leads()
+        && GuardedCall.ofThisThread().stream().noneMatch(call -> hold.equals(call.hold()))) {
+      lock.container
+          .transactionEnd()
+          .ifPresent(
+              end -> {
+                GuardedCall kept =
+                    hold.inner(
+                        inner, inner.election(), "the transaction around " + inner.description);
+                end.whenComplete((committed, failure) -> Objects.requireNonNull(kept).end());
+              });
+    }
+  }
+
+  /** Returns whether an unfinished sibling is ahead of it, for which no thread should block. */
+  public boolean followsSibling() {
+    return followsSibling;
+  }
+
+  /** Returns the answer, which may complete on the client's thread. */
+  public CompletableFuture<GuardedCall> answer() {
+    return request.answer;
+  }
+
+  /**
+   * Waits for the answer.
+   *
+   * @throws IllegalStateException if an event loop would have to wait
+   */
+  public GuardedCall await() {
+    if (!request.isAnsweredAtOnce() && !mayWait(lock)) {
+      request.withdraw().ifPresent(GuardedCall::end);
+      throw new IllegalStateException(
+          request.description
+              + " has to wait for its name, which an event loop must not do; call it on a worker thread, or let it return a future or a reactive type");
+    }
+    try {
+      for (boolean isFirst = true; !isAnswered(); isFirst = false) {
+        if (request.isOverdue()) {
+          return giveUp("this process or its client was blocked");
+        } else if (isFirst && followsSibling) {
+          QueuedLogger.create()
+              .log(
+                  Level.WARNING,
+                  request.description
+                      + " still waits for an earlier call of its transaction; that call must not wait for the commit");
+        }
+      }
+      return request.answer.join();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return giveUp("its thread was interrupted");
+    } catch (OutOfMemoryError failure) {
+      request.withdraw().ifPresent(GuardedCall::end);
+      throw failure;
+    }
+  }
+
+  private boolean isAnswered() throws InterruptedException {
+    return endsWithin(request.answer, lock.patienceNanos());
+  }
+
+  private GuardedCall giveUp(String cause) {
+    return request
+        .withdraw()
+        .orElseGet(() -> request.denied(CallDenial.of(request.description, cause)));
+  }
+
+  /**
+   * Returns the answer without blocking. Unless the result is complete at once, it completes in the
+   * caller's context. A caller that gives up cancels it.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The result takes each outcome.
+  public CompletableFuture<GuardedCall> later() {
+    if (request.isAnsweredAtOnce()) {
+      return request.answer;
+    }
+    Executor context = lock.container.callersContext();
+    CompletableFuture<GuardedCall> result = new CompletableFuture<>();
+    request
+        .answer
+        .thenAcceptAsync(result::complete, context)
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                result.completeExceptionally(failure);
+              }
+            });
+    result.whenComplete(
+        (call, failure) -> {
+          if (failure != null) {
+            request.withdraw().ifPresent(GuardedCall::end);
+          }
+        });
+    return result;
+  }
+
+  /** Ends a call. If that frees a name, it waits briefly until the server knows. */
+  public static void end(GuardedCall call) {
+    call.end();
+    Hold hold = call.hold();
+    if (hold != null && hold.isReleasing() && mayWait(hold.lock)) {
+      try {
+        // The client repeats the release, and reports a server that fails.
+        endsWithin(hold.released, hold.lock.renewalNanos());
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private static boolean endsWithin(CompletableFuture<?> future, long nanos)
+      throws InterruptedException {
+    try {
+      future.get(nanos, TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException unanswered) {
+      return false;
+    }
+  }
+
+  /** Returns whether the calling thread may block. */
+  public static boolean mayWait(NameLock lock) {
+    return !isReactorThread() && !lock.container.isEventLoop();
+  }
+
+  /** Returns whether Reactor forbids the calling thread to block. */
+  public static boolean isReactorThread() {
+    return Stream.of(Thread.currentThread().getClass().getInterfaces())
+        .anyMatch(type -> type.getName().equals("reactor.core.scheduler.NonBlocking"));
+  }
+}

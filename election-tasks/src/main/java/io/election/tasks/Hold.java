@@ -1,0 +1,376 @@
+package io.election.tasks;
+
+import io.election.api.Election;
+import io.election.api.Leadership;
+import io.election.api.log.QueuedLogger;
+import io.election.tasks.schedule.RunLock;
+import io.election.tasks.schedule.RunLock.Need;
+import io.election.tasks.schedule.RunLock.Place;
+import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a name on demand for a run or a direct call, until its last inner call has ended (rule O7).
+ * The hold of a direct call also serves its siblings, one after the other, and lasts until their
+ * transaction has ended. The job machine asks for the name of a run, so its hold only has calls.
+ *
+ * <p>The monitor of its {@link NameLock} guards it. Safe for use by any thread.
+ */
+final class Hold {
+  private enum State {
+    /** Its first call waits for the name. */
+    ASKING,
+    /** It has the name. */
+    HELD,
+    /** An outage has ended its lease, and it asks for the name to keep others out (rule O2). */
+    ASKING_AGAIN,
+    /** Its code may hang, so it excludes only the work of this replica (rule O2). */
+    LOST,
+    /** The name was taken from it on purpose, so it excludes nothing (rule O8). */
+    FREED,
+    /** It has no call any more. */
+    ENDED
+  }
+
+  final NameLock lock;
+
+  /** Completes when it has ended. */
+  final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  /** Completes when the server knows that, or the name serves other work. */
+  final CompletableFuture<Void> released = new CompletableFuture<>();
+
+  private final RunLock monitor;
+
+  /** Null for a run. */
+  private final RunLock.@Nullable Entrant member;
+
+  private final @Nullable Object context;
+  private final Queue<CallRequest> waiting = new ArrayDeque<>();
+  private final List<CallRequest> answered = new ArrayList<>();
+
+  /** The present call and its inner calls, as far as they have not ended. */
+  private final Set<GuardedCall> calls = new HashSet<>();
+
+  private volatile State state;
+  private @Nullable GuardedCall present;
+  private @Nullable GuardedCall toStop;
+
+  /** The thread whose transaction it waits for. */
+  private @Nullable Object transaction;
+
+  /** The grant whose token its calls have, and the grant that it holds now. */
+  private @Nullable Leadership first;
+
+  private @Nullable Leadership latest;
+  private @Nullable Election election;
+  private @Nullable CompletableFuture<Void> drainHold;
+  private long lookedNanos;
+
+  /** Makes the hold of a direct call, which must {@linkplain #add add} its request next. */
+  Hold(NameLock lock, @Nullable Object context) {
+    this.lock = lock;
+    this.monitor = lock.runs();
+    this.context = context;
+    this.member = monitor.join(lock.campaign::wake);
+    this.state = State.ASKING;
+  }
+
+  /** Makes the hold of a run that begins. */
+  Hold(NameLock lock, GuardedCall run) {
+    this.lock = lock;
+    this.monitor = lock.runs();
+    this.context = null;
+    this.member = null;
+    this.state = State.HELD;
+    begin(run);
+  }
+
+  // The calls
+
+  /** Returns whether the calls of this thread or this context are siblings of its own. */
+  @SuppressWarnings("ReferenceEquality") // Two contexts with equal entries are not shared.
+  boolean isSharedWith(Object thread, @Nullable Object other) {
+    return state != State.ENDED
+        && state != State.FREED
+        && (thread.equals(transaction) || (other != null && other == context));
+  }
+
+  /** Queues a request, and returns whether a sibling is ahead of it. */
+  boolean add(CallRequest request) {
+    calls.removeIf(GuardedCall::hasEnded);
+    boolean followsSibling = !calls.isEmpty() || !waiting.isEmpty();
+    request.hold = this;
+    request.waits = followsSibling;
+    waiting.add(request);
+    if (lock.campaign.isOver() && state == State.ASKING) {
+      answer(request, request.denied(lock.left(request.description)));
+    } else if (state == State.ASKING) {
+      request.waits = true;
+      show(Place.NOWHERE, Need.NAME);
+    }
+    return followsSibling;
+  }
+
+  /** The next holder would otherwise not see the writes of the calling thread's transaction. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The action does not fail.
+  void keepForTransaction() {
+    synchronized (monitor) {
+      if (transaction != null || state == State.ENDED) {
+        return;
+      }
+    }
+    lock.container
+        .transactionEnd()
+        .ifPresent(
+            end -> {
+              setTransaction(lock.campaign.caller());
+              end.whenComplete((committed, failure) -> setTransaction(null));
+            });
+  }
+
+  private void setTransaction(@Nullable Object thread) {
+    synchronized (monitor) {
+      transaction = thread;
+    }
+    settle();
+  }
+
+  /** Begins a call inside another one. Returns null if that and all its inner calls have ended. */
+  @Nullable GuardedCall inner(GuardedCall around, Election same, String description) {
+    synchronized (monitor) {
+      if (!serves(around)) {
+        return null;
+      }
+      GuardedCall inner = around.inner(same, description);
+      attach(inner);
+      return inner;
+    }
+  }
+
+  /** Returns whether the outermost call around this one, or any call inside that, goes on. */
+  boolean serves(GuardedCall call) {
+    synchronized (monitor) {
+      return call.outermost().equals(present) && calls.stream().anyMatch(each -> !each.hasEnded());
+    }
+  }
+
+  /** Returns whether the name is held for this call, or for its transaction. */
+  boolean covers(GuardedCall call) {
+    synchronized (monitor) {
+      return serves(call) || (transaction != null && state != State.ENDED);
+    }
+  }
+
+  private void begin(GuardedCall call) {
+    present = call;
+    attach(call);
+  }
+
+  private void attach(GuardedCall call) {
+    call.belongTo(this);
+    calls.add(call);
+    call.onEnd(() -> ended(call));
+  }
+
+  private void ended(GuardedCall call) {
+    synchronized (monitor) {
+      calls.remove(call);
+      if (!calls.isEmpty()) {
+        return;
+      }
+    }
+    settle();
+  }
+
+  /** Begins the next sibling or ends the hold, if that is due. */
+  void settle() {
+    synchronized (monitor) {
+      goOn();
+    }
+    deliver();
+  }
+
+  private void goOn() {
+    calls.removeIf(GuardedCall::hasEnded);
+    waiting.removeIf(request -> request.answer.isDone());
+    while (state != State.ASKING && !waiting.isEmpty()) {
+      CallRequest next = waiting.element();
+      if (!GuardedCall.lasts(Objects.requireNonNull(first))) {
+        String cause = "an earlier call of its transaction or context has lost " + lock.name;
+        answer(next, next.denied(CallDenial.of(next.description, cause)));
+      } else if (calls.isEmpty()) {
+        GuardedCall call = next.begun(first);
+        begin(call);
+        answer(next, call);
+      } else {
+        break;
+      }
+    }
+    boolean awaitsCommit = transaction != null && state != State.ASKING;
+    if (state == State.FREED || (calls.isEmpty() && waiting.isEmpty() && !awaitsCommit)) {
+      state = calls.isEmpty() ? State.ENDED : State.FREED;
+      if (member != null) {
+        member.leave();
+      }
+    }
+  }
+
+  private void answer(CallRequest request, GuardedCall call) {
+    request.decided = call;
+    answered.add(request);
+    waiting.remove(request);
+  }
+
+  /** Not under the monitor, since it runs the code of callers. */
+  void deliver() {
+    List<CallRequest> due;
+    GuardedCall stopped;
+    CompletableFuture<Void> awaited;
+    synchronized (monitor) {
+      due = List.copyOf(answered);
+      stopped = toStop;
+      toStop = null;
+      awaited = drainHold;
+    }
+    for (CallRequest request : due) {
+      GuardedCall call = Objects.requireNonNull(request.decided);
+      boolean isUnwanted = !request.answer.complete(call) && request.answer.isCancelled();
+      synchronized (monitor) {
+        answered.remove(request);
+      }
+      if (isUnwanted) {
+        call.end();
+      }
+    }
+    if (stopped != null) {
+      QueuedLogger.create()
+          .log(
+              Level.INFO,
+              "this replica has given " + lock.name + " up, so it stops " + stopped.description);
+      stopped.stop();
+    }
+    if (awaited != null && (state == State.ENDED || state == State.FREED)) {
+      awaited.complete(null);
+    }
+    if (state == State.ENDED) {
+      ended.complete(null);
+    }
+  }
+
+  // The name. The lock calls these under its monitor, and only for a direct call.
+
+  /** Decides what is due. {@link #deliver} must follow. */
+  void advance(long now) {
+    waiting.removeIf(request -> request.answer.isDone());
+    if (state == State.ASKING) {
+      ask(now);
+    } else if (state == State.HELD && !GuardedCall.lasts(Objects.requireNonNull(latest))) {
+      lose(latest.term(), now);
+    } else if (state == State.ASKING_AGAIN) {
+      askAgain();
+    }
+    lookedNanos = now;
+    goOn();
+  }
+
+  private void ask(long now) {
+    CallRequest next = waiting.peek();
+    if (next != null && !take(next.election, now)) {
+      for (CallRequest request : List.copyOf(waiting)) {
+        request.refusal(now).ifPresent(denial -> answer(request, request.denied(denial)));
+      }
+    }
+  }
+
+  /** O1: takes the lock under a grant in which no job of the name runs. */
+  private boolean take(Election deciding, long now) {
+    Leadership leadership = deciding.leadership().orElse(null);
+    if (leadership == null
+        || !lock.admitsUnder(leadership.term())
+        || !Objects.requireNonNull(member).take(now)) {
+      return false;
+    }
+    CompletableFuture<Void> awaited =
+        Objects.requireNonNull(LeaderCalls.of(deciding)).begin("the lock " + lock.name);
+    // A drain that has begun meanwhile would not wait for this hold.
+    if (!deciding.isLeader() || !GuardedCall.lasts(leadership)) {
+      awaited.complete(null);
+      show(Place.NOWHERE, Need.NAME);
+      return false;
+    }
+    drainHold = awaited;
+    election = deciding;
+    first = leadership;
+    latest = leadership;
+    state = State.HELD;
+    return true;
+  }
+
+  private void lose(long token, long now) {
+    boolean wasFrozen = now - lookedNanos >= lock.campaign.leaseNanos();
+    if (lock.campaign.wasGivenUp(token)) {
+      state = State.FREED;
+      toStop = present != null && serves(present) ? present : null;
+    } else if (lock.campaign.trouble().isPresent() && !wasFrozen) {
+      state = State.ASKING_AGAIN;
+    } else {
+      leaveName();
+    }
+  }
+
+  private void askAgain() {
+    Leadership again = Objects.requireNonNull(election).leadership().orElse(null);
+    long lost = Objects.requireNonNull(latest).term();
+    if (again != null) {
+      latest = again;
+      state = State.HELD;
+    } else if (lock.campaign
+        .holder()
+        .filter(seen -> seen.leader().term() != lost && !lock.campaign.isOwn(seen.leader()))
+        .isPresent()) {
+      leaveName();
+    }
+  }
+
+  private void leaveName() {
+    state = State.LOST;
+    show(Place.HERE, Need.NONE);
+  }
+
+  private void show(Place place, Need need) {
+    Objects.requireNonNull(member).update(place, need, RunLock.NO_RECORD);
+  }
+
+  /** Returns the times from which it has to know who holds the name. */
+  LongStream lookNanos(long now) {
+    return state == State.ASKING
+        ? waiting.stream().mapToLong(CallRequest::lookNanos)
+        : state == State.ASKING_AGAIN
+            ? LongStream.of(now - NameLock.LOOK_NANOS)
+            : LongStream.empty();
+  }
+
+  boolean isAsking() {
+    return state == State.ASKING;
+  }
+
+  /** Returns whether the lock has nothing more to do for it, apart from the release. */
+  boolean isOver() {
+    return (state == State.ENDED || state == State.FREED) && answered.isEmpty() && toStop == null;
+  }
+
+  /** Returns whether it is the hold of a direct call, and has ended. */
+  boolean isReleasing() {
+    return member != null && state == State.ENDED;
+  }
+}
