@@ -21,6 +21,9 @@ final class CallWorkers {
 
   private static final int MOST_STUCK_PER_CALL = 15;
 
+  /** A spare thread stays for so long, or calls that overlap would start a thread each. */
+  private static final long LINGER_NANOS = 100_000_000;
+
   private final Connections.Source source;
   private final int mostCalls;
   private final JdbcTimeouts deadlines;
@@ -37,6 +40,9 @@ final class CallWorkers {
   private volatile @Nullable SQLException refusal;
 
   private volatile boolean isClosed;
+
+  /** When all threads were last needed. Guarded by this. */
+  private long allBusyNanos;
 
   /** A call that was submitted. */
   final class Task<T> extends FutureTask<T> {
@@ -109,10 +115,14 @@ final class CallWorkers {
    * had last, so threads that took turns would keep several in use, each validated anew.
    */
   private void resize(int size) {
+    long now = System.nanoTime();
+    if (size >= workers.getMaximumPoolSize()) {
+      allBusyNanos = now;
+    }
     if (size > workers.getMaximumPoolSize()) {
       workers.setMaximumPoolSize(size);
       workers.setCorePoolSize(size);
-    } else if (size < workers.getMaximumPoolSize()) {
+    } else if (now - allBusyNanos >= LINGER_NANOS) {
       workers.setCorePoolSize(size);
       workers.setMaximumPoolSize(size);
     }

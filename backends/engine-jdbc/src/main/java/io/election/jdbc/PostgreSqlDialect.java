@@ -42,14 +42,14 @@ final class PostgreSqlDialect extends Dialect {
 
   /**
    * Finds the table if it lacks a unique index on the name alone. A view has no index of its own.
+   * The server plans this for each write, so it has no join.
    */
   private static final String KEYLESS =
-      "SELECT c.relname"
-          + TABLES
-          + "n.nspname = ?::name AND c.relname = ?::name AND c.relkind IN ('r', 'p')"
-          + " AND NOT EXISTS (SELECT FROM pg_catalog.pg_index i JOIN pg_catalog.pg_attribute a"
-          + " ON a.attrelid = i.indrelid AND a.attnum = i.indkey[0] WHERE i.indrelid = c.oid"
-          + " AND i.indisunique AND i.indisvalid AND i.indnkeyatts = 1 AND a.attname = 'name')";
+      "SELECT c.relname FROM pg_catalog.pg_class c WHERE c.oid = pg_catalog.to_regclass(?::text)"
+          + " AND c.relkind IN ('r', 'p') AND (SELECT attnum FROM pg_catalog.pg_attribute"
+          + " WHERE attrelid = c.oid AND attname = 'name') <> ALL (ARRAY(SELECT indkey[0]"
+          + " FROM pg_catalog.pg_index WHERE indrelid = c.oid AND indisunique AND indisvalid"
+          + " AND indnkeyatts = 1))";
 
   /** Pgpool-II would send a query to a standby, which may lag. */
   private static final String ON_PRIMARY = "/*NO LOAD BALANCE*/ ";
@@ -146,7 +146,7 @@ final class PostgreSqlDialect extends Dialect {
 
   @Override
   boolean hasKey(DatabaseCall call, Table table) throws SQLException {
-    return texts(call, KEYLESS, table.schema(), table.name()).isEmpty();
+    return texts(call, KEYLESS, table.sql()).isEmpty();
   }
 
   @Override
@@ -158,26 +158,28 @@ final class PostgreSqlDialect extends Dialect {
   Set<String> updateIf(
       DatabaseCall call, Table table, List<Stored> rows, String condition, String assignments)
       throws SQLException {
+    // As a mere filter, the condition adds no ways to join that the server would have to plan.
+    String sameRow = "t.name = w.name AND (" + condition + ") IS TRUE";
     String sql =
         "WITH unlocked AS (SELECT w.* FROM "
             + ROWS
             + " JOIN "
             + table.sql()
-            + " t ON t.name = w.name AND "
-            + condition
+            + " t ON "
+            + sameRow
             + " FOR NO KEY UPDATE OF t SKIP LOCKED)"
             + " UPDATE "
             + table.sql()
             + " t SET "
             + assignments.replace("@", "")
-            + " FROM unlocked w WHERE t.name = w.name AND "
-            + condition
+            + " FROM unlocked w WHERE "
+            + sameRow
             + " AND "
             + DURABLY
             + " AND NOT EXISTS ("
             + KEYLESS
             + ") RETURNING t.name";
-    return write(call, sql, rows, table.schema(), table.name());
+    return write(call, sql, rows, table.sql());
   }
 
   @Override
@@ -194,8 +196,7 @@ final class PostgreSqlDialect extends Dialect {
     String conditions =
         " AND name = (" + unlocked + " LIMIT 1) AND NOT EXISTS (" + KEYLESS + ") AND " + DURABLY;
     String sql = "UPDATE " + table.sql() + row.setIfVersion() + conditions + " RETURNING name";
-    return !written(call, sql, row.valuesAnd(version, row.name(), table.schema(), table.name()))
-        .isEmpty();
+    return !written(call, sql, row.valuesAnd(version, row.name(), table.sql())).isEmpty();
   }
 
   @Override
