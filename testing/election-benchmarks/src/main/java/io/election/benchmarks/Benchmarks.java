@@ -17,6 +17,7 @@ public final class Benchmarks {
         database     statements and row versions on PostgreSQL, and outages of all replicas
         jobs         a cron job under faults, beside ShedLock, db-scheduler and Quartz
         job-costs    statements for idle jobs, and writes for a run
+        calls        direct calls on free and busy names, beside ShedLock
       BENCHMARK --help lists its options with their defaults.
       """;
 
@@ -40,6 +41,7 @@ public final class Benchmarks {
         case "database" -> new DatabaseBenchmark(options).run();
         case "jobs" -> new JobsBenchmark(options).run();
         case "job-costs" -> new JobCostsBenchmark(options).run();
+        case "calls" -> new CallsBenchmark(options).run();
         default -> throw new BenchmarkOptions.Unusable(USAGE.strip());
       }
     } catch (BenchmarkOptions.Unusable unusable) {

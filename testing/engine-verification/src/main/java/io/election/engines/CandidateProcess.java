@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 
 /**
  * A process that wants to lead, and prints its token and the time whenever it finds that it does.
@@ -67,16 +66,20 @@ public final class CandidateProcess {
     String urls = EtcdServers.addresses(ports);
     return switch (engine) {
       case "etcd" -> EtcdElections.on(urls);
-      case "jdbc" -> JdbcElections.on(pool(urls.replace("http://", "")));
+      case "jdbc" ->
+          JdbcElections.on(
+              pool(
+                  "jdbc:postgresql://"
+                      + urls.replace("http://", "")
+                      + "/postgres?user=election&targetServerType=primary"));
       case "kubernetes" ->
           KubernetesElections.connect(Kubernetes.access(ports.get(0), Kubernetes.POD));
       default -> throw new IllegalArgumentException(engine);
     };
   }
 
-  /** As Quarkus makes one. */
-  private static DataSource pool(String hosts) throws SQLException {
-    String url = "jdbc:postgresql://" + hosts + "/postgres?user=election&targetServerType=primary";
+  /** Opens a pool for PostgreSQL, as Quarkus makes one. */
+  public static AgroalDataSource pool(String url) throws SQLException {
     return AgroalDataSource.from(
         new AgroalDataSourceConfigurationSupplier()
             .connectionPoolConfiguration(
