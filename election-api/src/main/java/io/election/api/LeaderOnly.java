@@ -18,7 +18,7 @@ import java.lang.annotation.Target;
  *   <li>A scheduled method is a job: each firing runs on one replica. See {@link JobOptions}.
  *   <li>A message listener consumes only on the leader.
  *   <li>With {@code election.campaign=on-demand}, a {@linkplain #value name} is a lock. A call runs
- *       on the replica that makes it, and the calls and runs of one name do not overlap.
+ *       on the replica that makes it, and the calls and runs of one name do not overlap. See {@link WaitAtMost}.
  * </ul>
  *
  * <p>A follower skips a call. So a method that is not scheduled must return {@code void}, or a
@@ -51,15 +51,6 @@ public @interface LeaderOnly {
   /** What a call does where this node does not lead. */
   @Nonbinding
   OnFollower onFollower() default OnFollower.SKIP;
-
-  /**
-   * How long a direct call waits for a busy name on demand, like {@code 0s} or {@code 30s}, and at
-   * most a day. The call is then skipped or throws, even if the holder is dead. It may be an
-   * expression, like the name. If it is empty, {@code election.call-wait} applies. It has no effect
-   * on a job's firings, or under a lasting leader.
-   */
-  @Nonbinding
-  String waitAtMost() default "";
 
   /** What a call does where this node does not lead. */
   enum OnFollower {

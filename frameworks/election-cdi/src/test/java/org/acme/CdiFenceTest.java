@@ -243,11 +243,6 @@ class CdiFenceTest {
     private static final long serialVersionUID = 1;
 
     @Override
-    public String waitAtMost() {
-      return "";
-    }
-
-    @Override
     public String value() {
       return "";
     }

@@ -1,5 +1,6 @@
 package io.election.cdi;
 
+import io.election.api.WaitAtMost;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -236,7 +237,7 @@ final class CdiApplication {
               CdiRules.SHARED,
               LeaderOnlyMethod.waitOf(
                   use.description(),
-                  use.annotation().waitAtMost(),
+                  use.annotated().getAnnotation(WaitAtMost.class),
                   key -> Optional.ofNullable(keys.value(key))));
       if (use.annotated().isAnnotationPresent(Fenced.class)) {
         method.wrap(

@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.WaitAtMost;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
@@ -195,7 +196,7 @@ final class GuardedMethods {
     String written = annotation.value();
     Duration wait =
         LeaderOnlyMethod.waitOf(
-            LeaderOnlyRules.describe(bean, method), annotation.waitAtMost(), this::key);
+            LeaderOnlyRules.describe(bean, method), AnnotatedElementUtils.findMergedAnnotation(method, WaitAtMost.class), this::key);
     try {
       String name = NameTemplate.expand(written, this::key);
       return new Use(

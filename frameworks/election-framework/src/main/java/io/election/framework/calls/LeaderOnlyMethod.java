@@ -1,5 +1,6 @@
 package io.election.framework.calls;
 
+import io.election.api.WaitAtMost;
 import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.api.Leader;
@@ -83,7 +84,7 @@ public final class LeaderOnlyMethod {
   }
 
   /**
-   * Reads the {@link LeaderOnly#waitAtMost} of a method.
+   * Reads the {@link WaitAtMost} of a method.
    *
    * @param keys the application's configuration, for expressions
    * @return null if it has none
@@ -96,8 +97,14 @@ public final class LeaderOnlyMethod {
       return text.isEmpty() ? null : DurationFormat.parse(text);
     } catch (IllegalArgumentException wrong) {
       throw new StartRefusedException(
-          wrong, "waitAtMost = '%s' on %s cannot be used: %s", written, method, wrong.getMessage());
+          wrong, "@WaitAtMost(\"%s\") on %s cannot be used: %s", written, method, wrong.getMessage());
     }
+  }
+
+  /** The same for an annotation, which may be missing. */
+  public static @Nullable Duration waitOf(
+      String method, @Nullable WaitAtMost annotation, Function<String, Optional<String>> keys) {
+    return annotation == null ? null : waitOf(method, annotation.value(), keys);
   }
 
   /**

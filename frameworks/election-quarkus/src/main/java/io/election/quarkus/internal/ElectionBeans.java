@@ -1,5 +1,6 @@
 package io.election.quarkus.internal;
 
+import io.election.api.WaitAtMost;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Fenced;
@@ -100,6 +101,7 @@ public class ElectionBeans {
   /** Guards a method that has passed the rules. */
   public LeaderOnlyMethod guard(Method method, LeaderOnly annotation, LeaderOnlyRules rules) {
     String written = annotation.value();
+    WaitAtMost wait = method.getAnnotation(WaitAtMost.class);
     LeaderOnlyMethod guard =
         application.guard(
             method,
@@ -109,7 +111,7 @@ public class ElectionBeans {
             rules,
             waitOf(
                 LeaderOnlyRules.describe(method.getDeclaringClass(), method),
-                annotation.waitAtMost()));
+                wait == null ? "" : wait.value()));
     if (method.isAnnotationPresent(Fenced.class)) {
       guard.wrap(fences().around(method, name(written), rules, JtaHook::of));
     }

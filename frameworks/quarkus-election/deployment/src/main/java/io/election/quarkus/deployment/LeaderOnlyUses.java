@@ -1,5 +1,6 @@
 package io.election.quarkus.deployment;
 
+import io.election.api.WaitAtMost;
 import static io.election.framework.calls.LeaderOnlyRules.refusal;
 
 import io.election.api.JobOptions;
@@ -99,18 +100,13 @@ final class LeaderOnlyUses {
     return problems;
   }
 
-  /** Returns each {@code waitAtMost}, by its method or class. */
+  /** Returns the text of each {@link WaitAtMost}, by its method. */
   static Map<String, String> waits(IndexView index) {
     Map<String, String> waits = new TreeMap<>();
-    for (AnnotationInstance use : index.getAnnotations(LEADER_ONLY)) {
-      AnnotationValue wait = use.value("waitAtMost");
-      if (wait != null) {
-        waits.put(
-            use.target() instanceof MethodInfo method
-                ? method.declaringClass().name() + "." + method.name() + "()"
-                : use.target().toString(),
-            wait.asString());
-      }
+    for (AnnotationInstance wait : index.getAnnotations(WaitAtMost.class)) {
+      MethodInfo method = wait.target().asMethod();
+      waits.put(
+          method.declaringClass().name() + "." + method.name() + "()", wait.value().asString());
     }
     return waits;
   }

@@ -5,6 +5,6 @@ import java.util.Map;
 /**
  * The waits that the annotations of an application state, as its build has found them.
  *
- * @param byPlace each {@code waitAtMost} as it is written, by its method or class
+ * @param byPlace the text of each {@code @WaitAtMost}, by its method
  */
 public record CallWaits(Map<String, String> byPlace) {}
