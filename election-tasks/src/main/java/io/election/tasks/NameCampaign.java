@@ -33,7 +33,7 @@ public interface NameCampaign {
   /** Returns the holder that the server has shown last. */
   Optional<SeenHolder> holder();
 
-  /** Returns whether a holder has the name of this client. */
+  /** Returns whether a holder may be this client. */
   boolean isOwn(Leader holder);
 
   /** Returns whether a grant has ended by a drain or by the server's word, and not by expiry. */

@@ -179,6 +179,12 @@ public final class ClientElections implements LeaseControl {
     return Math.max(TimeUnit.NANOSECONDS.convert(drainTimeout), keeper.leaseNanos());
   }
 
+  /** O10: the lease of the last lock ends within the drain timeout, if that is long enough. */
+  private long lockNanos() {
+    long drainNanos = TimeUnit.NANOSECONDS.convert(drainTimeout);
+    return Math.max(drainNanos - keeper.leaseNanos(), Math.min(drainNanos, keeper.leaseNanos()));
+  }
+
   /** K4: a drain waits for work and for the keeper, so they must not wait for it. */
   private boolean mayWait() {
     return !ApplicationWork.isCalledByWork() && !keeper.isOwnThread();
@@ -209,8 +215,7 @@ public final class ClientElections implements LeaseControl {
   private void finish(Supplier<CompletableFuture<?>> release, Runnable end) {
     long patienceNanos = PATIENCE_WHEN_CLOSING.toNanos();
     try (threads) {
-      // The lease of the last lock has to end within the drain timeout too.
-      endsWithin(locksEnd, TimeUnit.NANOSECONDS.convert(drainTimeout) - keeper.leaseNanos());
+      endsWithin(locksEnd, lockNanos());
       CompletableFuture<Void> drained = keeper.drain();
       // The keeper decides the deadline. If a listener for trouble blocks it, the leases run out.
       if (endsWithin(drained, longestDrainNanos()) || endsWithin(drained, patienceNanos)) {

@@ -94,6 +94,9 @@ final class DemandedNames {
     private volatile boolean isWoken;
     private int users;
 
+    /** The token of a holder that has refused this client. It may have the same name. */
+    private volatile long refusedUnder;
+
     /** The latest refusal or look since then; null without a watch. Of the keeper's thread. */
     private @Nullable Long watchedNanos;
 
@@ -146,7 +149,7 @@ final class DemandedNames {
 
     @Override
     public boolean isOwn(Leader holder) {
-      return election.isOwn(holder);
+      return election.isOwn(holder) && holder.term() != refusedUnder;
     }
 
     @Override
@@ -191,6 +194,7 @@ final class DemandedNames {
       watchedNanos = askedNanos;
       Optional<Leader> holder = keeper.seenHolder(election.name());
       if (holder.isPresent()) {
+        refusedUnder = holder.get().term();
         saw(holder, askedNanos);
       } else {
         lookUp();
