@@ -205,6 +205,30 @@ class AccessIT {
       assertProblem(send(2, "GET", path, null), 401, "protect-reads");
       assertProblem(send(2, "GET", path, basic("ben", ADAS)), 401, "is wrong");
     }
+    // These two are guarded by their paths, which Quarkus and its router have read differently.
+    for (String page : List.of("metrics", "openapi")) {
+      for (String spelling :
+          List.of(
+              "/q/PAGE;a",
+              "/q/PAGE/;a",
+              "/q;a/PAGE",
+              "/;a/q/PAGE",
+              "/q/PAGE%3Ba",
+              "/q%2FPAGE",
+              "/q%5CPAGE",
+              "/%71/PAGE",
+              "//q//PAGE",
+              "/q/health/../PAGE",
+              "/q/health/%2e%2e/PAGE",
+              "/q/health/..;/PAGE",
+              "/q/PAGE/..;",
+              "/q/PAGE/..;/health",
+              "/q/PAGE/..%2Fhealth",
+              "/q/PAGE/%252e%252e/health")) {
+        String path = spelling.replace("PAGE", page);
+        assertThat(send(2, "GET", path, null).statusCode()).as(path).isIn(400, 401, 404);
+      }
+    }
     for (String path : List.of("/election", "/election/history", "/q/metrics", "/q/openapi")) {
       assertThat(send(2, "GET", path, ben).statusCode()).as(path).isEqualTo(200);
     }
