@@ -8,6 +8,7 @@ import io.election.fixtures.certificates.CertificateAuthority.Identity;
 import io.election.fixtures.servers.Ports;
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -244,6 +245,31 @@ class MutualTlsIT {
     assertThat(after.nodeId()).isEqualTo(leader.nodeId());
     assertThat(after.term()).isEqualTo(leader.term());
     assertThat(running.get(leader.nodeId()).output()).contains("certificates were renewed");
+  }
+
+  @Test
+  void dropsNoConnectionWhileItRenewsItsCertificate() throws Exception {
+    authority.write(directory.resolve("ca.crt"));
+    renew(1, Duration.ofDays(1));
+    start(1);
+    running.get(1).awaitOutput("Listening on");
+
+    for (int renewal = 0; renewal < 3; renewal++) {
+      X509Certificate renewed = renew(1, Duration.ofDays(1)).certificate();
+      Patiently.await("the node shows its new certificate")
+          .pollInterval(Duration.ofMillis(1))
+          .until(
+              () -> {
+                // Bare connections follow each other closely enough to meet the renewal.
+                for (int connection = 0; connection < 200; connection++) {
+                  new Socket(ADDRESS, observer.port(1)).close();
+                  Thread.sleep(1);
+                }
+                return shownBy(1).equals(renewed);
+              });
+    }
+
+    assertThat(running.get(1).output()).doesNotContain("NullPointerException");
   }
 
   private Map<Integer, X509Certificate> shown() throws IOException {

@@ -38,7 +38,7 @@ public final class BoundedTransport extends JDKTransport implements VertxService
         new ChannelInitializer<>() {
           @Override
           protected void initChannel(Channel acceptor) {
-            acceptor.pipeline().addLast(new AcceptThrottle(), gate);
+            acceptor.pipeline().addLast(new AcceptPause(), new AcceptThrottle(), gate);
           }
         });
   }
