@@ -65,6 +65,8 @@ class ReleasedSurfaceTest {
   void commandsKeepTheirOptionsAndExitCodes() throws IOException {
     List<String> lines = new ArrayList<>();
     CommandLine election = new CommandLine(ElectionCommandLine.class);
+    ((List<?>) Internals.field(election.getCommand(), "COMMANDS"))
+        .forEach(command -> election.addSubcommand(new CommandLine(command)));
     election.getSubcommands().get("members").addSubcommand(new ForceNewClusterCommand(null));
     describe(election.getCommandSpec(), lines);
     describeComputedDefaults(election, lines);

@@ -23,7 +23,7 @@ import io.election.cli.status.StatusCommand;
 import io.election.cli.watch.WatchCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -47,26 +47,27 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "Exit codes: 0 done, 1 error, 2 usage, 3 this node does not lead,",
       "  4 no leader, 5 no node answered."
     },
-    versionProvider = ElectionCommandLine.BuiltVersion.class,
-    subcommands = {
-      ClusterCommand.class,
-      StatusCommand.class,
-      WatchCommand.class,
-      HandOverCommand.Transfer.class,
-      HandOverCommand.Resign.class,
-      CandidacyCommand.Pause.class,
-      CandidacyCommand.Resume.class,
-      MembersCommand.class,
-      ElectionsCommand.class,
-      JobsCommand.class,
-      RunCommand.class,
-      DoctorCommand.class,
-      SimulateCommand.class,
-      ClassDataCommand.class,
-      CompletionCommand.class,
-      HelpCommand.class
-    })
+    versionProvider = ElectionCommandLine.BuiltVersion.class)
 public final class ElectionCommandLine implements Runnable {
+
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          ClusterCommand.class,
+          StatusCommand.class,
+          WatchCommand.class,
+          HandOverCommand.Transfer.class,
+          HandOverCommand.Resign.class,
+          CandidacyCommand.Pause.class,
+          CandidacyCommand.Resume.class,
+          MembersCommand.class,
+          ElectionsCommand.class,
+          JobsCommand.class,
+          RunCommand.class,
+          DoctorCommand.class,
+          SimulateCommand.class,
+          ClassDataCommand.class,
+          CompletionCommand.class,
+          HelpCommand.class);
 
   @Spec private CommandSpec spec;
 
@@ -105,16 +106,22 @@ public final class ElectionCommandLine implements Runnable {
    * @return the exit code, see {@link ExitCode}
    */
   public static int run(StoppedNode configured, String... arguments) {
-    return commandLine(configured).execute(arguments);
+    return commandLine(configured, arguments).execute(arguments);
   }
 
-  static CommandLine commandLine(StoppedNode configured) {
+  static CommandLine commandLine(StoppedNode configured, String... arguments) {
     CommandLine commandLine = new CommandLine(new ElectionCommandLine());
-    Objects.requireNonNull(commandLine.getSubcommands().get("members"))
-        .addSubcommand(new ForceNewClusterCommand(configured));
+    for (Class<?> command : neededFor(arguments)) {
+      CommandLine subcommand = new CommandLine(command);
+      if (command == MembersCommand.class) {
+        subcommand.addSubcommand(new ForceNewClusterCommand(configured));
+      } else if (command == RunCommand.class) {
+        // What stands behind the program that is to be run belongs to it, an option or not.
+        subcommand.setStopAtPositional(true);
+      }
+      commandLine.addSubcommand(subcommand);
+    }
     addHelp(commandLine);
-    // What stands behind the program that is to be run belongs to it, an option or not.
-    Objects.requireNonNull(commandLine.getSubcommands().get("run")).setStopAtPositional(true);
     return commandLine
         .registerConverter(Path.class, new PathOption())
         .setExecutionStrategy(ElectionCommandLine::execute)
@@ -122,6 +129,19 @@ public final class ElectionCommandLine implements Runnable {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(ElectionCommandLine::explainUsage)
         .setExecutionExceptionHandler(ElectionCommandLine::explainFailure);
+  }
+
+  /** Picocli reads each command by reflection, which takes longer than most commands run. */
+  private static List<Class<?>> neededFor(String... arguments) {
+    for (Class<?> command : COMMANDS) {
+      boolean describesAll = command == HelpCommand.class || command == CompletionCommand.class;
+      if (!describesAll
+          && arguments.length > 0
+          && command.getAnnotation(Command.class).name().equals(arguments[0])) {
+        return List.of(command);
+      }
+    }
+    return COMMANDS;
   }
 
   private static int execute(CommandLine.ParseResult parsed) {

@@ -18,6 +18,12 @@ class ElectionCommandLineTest {
     assertThat(ran.out().strip()).matches("election \\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
   }
 
+  @Test
+  void onlyTheTypedCommandIsBuilt() {
+    assertThat(ElectionCommandLine.commandLine(new KeptRecord(), "status", "--json").getSubcommands())
+        .containsOnlyKeys("status");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"help", "--help", "-h"})
   void helpNamesTheCommandsAndHowToStartANode(String help) {

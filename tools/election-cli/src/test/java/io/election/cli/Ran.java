@@ -37,7 +37,7 @@ public record Ran(int exitCode, String out, String err) {
   private static Ran run(StoppedNode node, Writer out, String... arguments) {
     StringWriter err = new StringWriter();
     CommandLine commandLine =
-        ElectionCommandLine.commandLine(node)
+        ElectionCommandLine.commandLine(node, arguments)
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err));
     int exitCode = commandLine.execute(arguments);

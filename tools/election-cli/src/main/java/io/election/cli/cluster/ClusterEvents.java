@@ -18,6 +18,7 @@ final class ClusterEvents {
   private final SlowStarts slowStarts = new SlowStarts();
   private final MajorityChanges majority = new MajorityChanges();
   private final LeaderChanges leader = new LeaderChanges();
+  private final FailingElections elections = new FailingElections();
   private final FollowerChanges followers = new FollowerChanges();
 
   /** What is new since the last look; causes come before what follows from them. */
@@ -27,6 +28,7 @@ final class ClusterEvents {
     events.addAll(slowStarts.observe(now));
     events.addAll(majority.observe(now));
     events.addAll(leader.observe(now));
+    events.addAll(elections.observe(now));
     events.addAll(followers.observe(now));
     return events;
   }

@@ -69,6 +69,11 @@ record ClusterSnapshot(long nanos, List<NodeView> nodes) {
     return isMajority(State.RUNNING, State.STARTING);
   }
 
+  /** On a busy machine, nodes fall silent and answer again. */
+  boolean majorityHasStarted() {
+    return isMajority(State.RUNNING, State.SILENT);
+  }
+
   boolean majorityRuns() {
     return isMajority(State.RUNNING);
   }

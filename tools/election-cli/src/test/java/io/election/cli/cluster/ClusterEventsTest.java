@@ -50,6 +50,36 @@ class ClusterEventsTest {
   }
 
   @Test
+  void electionsThatKeepFailingAreExplainedEverMoreRarely() {
+    Looks looks = new Looks(3).followsNobody(1, 0).followsNobody(2, 0).followsNobody(3, 0);
+    told(looks);
+    looks.followsNobody(1, 4).answersAfter(2, Duration.ofMillis(900));
+
+    assertThat(told(looks.after(Duration.ofSeconds(9)))).isEmpty();
+    assertThat(told(looks.after(Duration.ofSeconds(1))))
+        .containsExactly(
+            "no leader for 10 s, in term 4: elections fail if answers are late, and node 2 took 900 ms for its last one; on a busy machine, start fewer --nodes, or set ELECTION_TIMEOUT_MIN=3s and ELECTION_TIMEOUT_MAX=6s");
+
+    told(looks.becomes(1, State.SILENT).becomes(2, State.SILENT));
+    looks.isImpeded(3, 20, "40 of 50 calls timed out");
+    assertThat(told(looks.after(Duration.ofSeconds(9)))).isEmpty();
+    assertThat(told(looks.after(Duration.ofSeconds(1))))
+        .singleElement()
+        .asString()
+        .startsWith("no leader for 20 s, in term 20: node 3 reports: 40 of 50 calls timed out; on");
+  }
+
+  @Test
+  void timingsAreNotBlamedWhileAMajorityIsMissing() {
+    Looks looks = Looks.atRest(3);
+    told(looks);
+    told(looks.becomes(1, State.KILLED).becomes(2, State.FROZEN).followsNobody(3, 1));
+
+    assertThat(told(looks.after(Duration.ofMinutes(1)))).isEmpty();
+    assertThat(told(looks.followsNobody(2, 1))).noneMatch(line -> line.contains("no leader for"));
+  }
+
+  @Test
   void whatDoesNotChangeIsNotToldAgain() {
     Looks looks = Looks.atRest(3);
     told(looks);

@@ -61,6 +61,21 @@ final class Looks {
     return says(id, status(id, Role.FOLLOWER, term, null, false, reachable));
   }
 
+  Looks isImpeded(int id, long term, String detail) {
+    return says(
+        id,
+        new NodeStatus(
+            id, Role.FOLLOWER, term, null, null, null, false, 0, false, List.of(), null, null,
+            new NodeStatus.Impediment(detail)));
+  }
+
+  /** It repeats what it said, and took so long for that. */
+  Looks answersAfter(int id, Duration time) {
+    Answer answer = new Answer(node(id).status().orElseThrow(), nanos - time.toNanos(), nanos);
+    set(view(id, node(id).pid(), State.RUNNING, null, answer));
+    return this;
+  }
+
   Looks becomes(int id, State state) {
     Answer answer = state == State.SILENT || state == State.FROZEN ? node(id).answer() : null;
     set(view(id, node(id).pid(), state, null, answer));
