@@ -21,7 +21,7 @@
             <image>election:${project.version}</image>
           </to>
           <container>
-            <entrypoint>/opt/java/bin/java,-XX:+UseSerialGC,-XX:SharedArchiveFile=/opt/election/node.jsa,-jar,/opt/election/node.jar</entrypoint>
+            <entrypoint>/opt/java/bin/java,-XX:Flags=/opt/election/node.flags,-XX:SharedArchiveFile=/opt/election/node.jsa,-jar,/opt/election/node.jar</entrypoint>
             <user>10001:10001</user>
             <ports>7101</ports>
             <workingDirectory>/var/lib/election</workingDirectory>

@@ -22,6 +22,7 @@ import io.smallrye.config.common.MapBackedConfigSource;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -77,16 +78,32 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
     if (builder.isAddDefaultSources() || builder.isAddPropertiesSources()) {
       builder.withSources(refusing(this::mainFile));
       builder.withSources(
-          PropertiesConfigSourceLoader.inClassPath("application.properties", 250, loader));
-      builder.withSources(
-          PropertiesConfigSourceLoader.inClassPath(
-              "META-INF/microprofile-config.properties", 100, loader));
+inClassPath("application.properties", 250, loader));
+      builder.withSources(inClassPath("META-INF/microprofile-config.properties", 100, loader));
     }
     builder.setAddDefaultSources(false).setAddSystemSources(false).setAddPropertiesSources(false);
     String replaced = PropertiesLocationConfigSourceFactory.class.getName();
     builder.getSources().removeIf(source -> replaced.equals(source.getName()));
     builder.withSources((ConfigSourceFactory) context -> refusing(() -> locations(context)));
     builder.withInterceptors(new RoleLists(), MovedDataDirectory.interceptor());
+  }
+
+  /**
+   * SmallRye indexes the whole jar anew for each file and profile that it looks for, which takes a
+   * tenth of a start. It is needed only where the class path has more than {@code node.jar}, whose
+   * profiles have no files.
+   */
+  private static List<ConfigSource> inClassPath(String name, int ordinal, ClassLoader loader) {
+    URL jar = ConfigurationFiles.class.getProtectionDomain().getCodeSource().getLocation();
+    List<URL> found = loader.resources(name).toList();
+    if (found.size() != 1 || !found.get(0).toString().equals("jar:" + jar + "!/" + name)) {
+      return PropertiesConfigSourceLoader.inClassPath(name, ordinal, loader);
+    }
+    try {
+      return List.of(new PropertiesConfigSource(found.get(0), ordinal));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 
   /** The files that were read for this configuration, in the order of their precedence. */

@@ -10,6 +10,7 @@ public final class Benchmarks {
       usage: testing/election-benchmarks/run BENCHMARK [--OPTION VALUE]...
         beside-etcd  fail-over, hand-over, start and idle cost of several contenders, in turns
         steadiness   unwanted elections of several contenders, at the same time
+        small-share  start, fail-over and steadiness of three nodes that share a busy core
         load         requests, half-open connections and watchers on the leader
         names        many named elections, beside etcd's leases
         engines      fail-over of clients on each engine
@@ -33,6 +34,7 @@ public final class Benchmarks {
       switch (arguments.length == 0 ? "" : arguments[0]) {
         case "beside-etcd" -> new BesideEtcdBenchmark(options).run();
         case "steadiness" -> new SteadinessBenchmark(options).run();
+        case "small-share" -> new SmallShareBenchmark(options).run();
         case "load" -> new LoadBenchmark(options).run();
         case "names" -> new NamedElectionsBenchmark(options).run();
         case "engines" -> new EnginesBenchmark(options).run();

@@ -59,10 +59,25 @@ record ClusterKind(
     settings.add("election.transport=" + name);
     List<String> flags = new ArrayList<>(Programs.SMALL_HEAP);
     flags.addAll(List.of("-XX:SharedArchiveFile=" + Programs.CLASS_ARCHIVE, "-Xshare:on"));
+    return node("node.jar on `" + name + "`", Programs.node(flags, settings));
+  }
+
+  static ClusterKind node(String name, ProcessCluster.Launcher launcher) {
     return ours(
-        "node.jar on `" + name + "`",
-        Programs.node(flags, settings),
+        name,
+        launcher,
         (cluster, from, to) -> cluster.ask(from, "/election/transfer", "{\"to\":" + to + "}"));
+  }
+
+  /** The same cluster, with all of its processes on one core. */
+  ClusterKind pinnedTo(int core) {
+    return new ClusterKind(
+        name,
+        (cluster, node) -> Programs.pinned(core, launcher.command(cluster, node)),
+        leads,
+        handsOver,
+        follows,
+        transfer);
   }
 
   private static ClusterKind ours(

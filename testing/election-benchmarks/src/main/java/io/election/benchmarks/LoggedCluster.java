@@ -3,6 +3,7 @@ package io.election.benchmarks;
 import io.election.fixtures.servers.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -38,13 +39,44 @@ final class LoggedCluster implements AutoCloseable {
     this.random = random;
   }
 
+  /** Writes the logs into this directory, in place of earlier ones. */
+  void keepLogsIn(Path directory) throws IOException {
+    cluster.logTo(Files.createDirectories(directory));
+    for (int node : ProcessCluster.NODES) {
+      Files.deleteIfExists(cluster.log(node));
+    }
+  }
+
   /** Starts the nodes, and returns the milliseconds until one led. */
   double boot() throws Exception {
+    return awaitStart(launch());
+  }
+
+  /** Starts the nodes without waiting, and returns when that was. */
+  Instant launch() {
     Instant begin = Instant.now();
     cluster.startAll();
-    double millis = awaitLeader(begin);
+    return begin;
+  }
+
+  /** Waits for a leader with two followers, and returns the milliseconds until the first led. */
+  double awaitStart(Instant launched) throws Exception {
+    awaitLeader(launched);
     settle();
-    return millis;
+    Instant first = led(leader);
+    for (int node : ProcessCluster.NODES) {
+      first = logged(node, contender.leads()).stream().filter(first::isAfter).findFirst().orElse(first);
+    }
+    return (double) Duration.between(launched, first).toMillis();
+  }
+
+  /** The processor time of the running nodes since their start. */
+  double processorSeconds() throws IOException {
+    long allTicks = 0;
+    for (int node : ProcessCluster.NODES) {
+      allTicks += Readings.ticksWithEndedChildren(cluster.pid(node));
+    }
+    return allTicks / 100.0;
   }
 
   /** Sends a signal to the leader, and returns the milliseconds until another led. */

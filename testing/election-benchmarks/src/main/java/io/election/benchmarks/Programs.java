@@ -19,6 +19,9 @@ final class Programs {
   static final Path JAR = ROOT.resolve("distribution/node.jar");
   static final Path CLASS_ARCHIVE = JAR.resolveSibling("node.jsa");
 
+  /** The JVM flags of the launcher, the systemd unit and the image. Any other flag wins. */
+  private static final String NODE_FLAGS = "-XX:Flags=" + JAR.resolveSibling("node.flags");
+
   /** The JVM flags of {@code election cluster}. */
   static final List<String> SMALL_HEAP =
       List.of(
@@ -43,7 +46,13 @@ final class Programs {
   /** A node from node.jar. The settings are of the form {@code key=value}. */
   static ProcessCluster.Launcher node(List<String> flags, List<String> settings) {
     require(JAR, "run `mvn -DskipTests package`");
-    return member(flags, List.of("-jar", JAR.toString()), settings);
+    return member(flags, List.of(NODE_FLAGS, "-jar", JAR.toString()), settings);
+  }
+
+  /** A node with default settings, from a command that takes the arguments of node.jar. */
+  static ProcessCluster.Launcher nodeOf(String... program) {
+    return (cluster, node) ->
+        Stream.concat(Stream.of(program), cluster.memberArguments(node).stream()).toList();
   }
 
   /** A member without a framework, which has only our own jars on its class path. */
@@ -67,6 +76,11 @@ final class Programs {
       settings.forEach(setting -> command.add("-D" + setting));
       return command;
     };
+  }
+
+  static List<String> pinned(int core, List<String> command) {
+    return Stream.concat(Stream.of("taskset", "-c", String.valueOf(core)), command.stream())
+        .toList();
   }
 
   static ProcessCluster.Launcher etcd(int heartbeatMillis, int timeoutMillis, String... options) {

@@ -20,9 +20,18 @@ final class Readings {
   }
 
   static long ticks(long pid) throws IOException {
+    return sumOfStat(pid, 11, 12);
+  }
+
+  /** This includes what a launcher ran before it became the JVM. */
+  static long ticksWithEndedChildren(long pid) throws IOException {
+    return sumOfStat(pid, 11, 12, 13, 14);
+  }
+
+  private static long sumOfStat(long pid, int... indexes) throws IOException {
     String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-    return Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
+    return IntStream.of(indexes).mapToLong(index -> Long.parseLong(fields[index])).sum();
   }
 
   /** The busy time of all processors since the machine was started. */
