@@ -77,8 +77,7 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
     }
     if (builder.isAddDefaultSources() || builder.isAddPropertiesSources()) {
       builder.withSources(refusing(this::mainFile));
-      builder.withSources(
-inClassPath("application.properties", 250, loader));
+      builder.withSources(inClassPath("application.properties", 250, loader));
       builder.withSources(inClassPath("META-INF/microprofile-config.properties", 100, loader));
     }
     builder.setAddDefaultSources(false).setAddSystemSources(false).setAddPropertiesSources(false);

@@ -11,7 +11,8 @@ import jakarta.inject.Singleton;
 @Singleton
 class RenewalPause {
 
-  void begin(@Observes @Priority(ObserverMethod.DEFAULT_PRIORITY - 1) CertificateUpdatedEvent event) {
+  void begin(
+      @Observes @Priority(ObserverMethod.DEFAULT_PRIORITY - 1) CertificateUpdatedEvent event) {
     AcceptPause.begin();
   }
 

@@ -60,7 +60,7 @@ public final class NodeJar {
   public static List<String> command(List<String> jvm, String... arguments) {
     boolean isNode = Stream.of(arguments).allMatch(argument -> argument.startsWith("-D"));
     String archive = isNode ? ClassDataArchive.option() : ClassDataArchive.optionOfCommands();
-    // The warm-up would cost each of hundreds of nodes two seconds.
+    // The probation could delay each first leader by ten seconds.
     Stream<String> own =
         isNode ? Stream.of(archive, "-Delection.warm-up=false") : Stream.of(archive);
     return withoutArchive(Stream.concat(own, jvm.stream()).toList(), arguments);

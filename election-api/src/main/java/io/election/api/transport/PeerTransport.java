@@ -86,9 +86,11 @@ public interface PeerTransport extends AutoCloseable {
 
   /**
    * Passes a request to a handler in this process, and its response back, through the code that
-   * encodes and decodes real messages. A warm-up calls this to have that code compiled. It changes
-   * nothing at a peer, logs nothing, and may be called by any thread.
+   * encodes and decodes real messages. It changes nothing at a peer.
+   *
+   * @deprecated The node no longer practises hand-overs, and never calls this.
    */
+  @Deprecated
   default CompletionStage<PeerResponse> rehearse(
       PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
     return recipient.apply(request);

@@ -282,11 +282,6 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     }
   }
 
-  /** Makes the loop read its clock again. */
-  void wake() {
-    thread.wake();
-  }
-
   @Override
   public CompletionStage<Boolean> hearLastWords(TransferToken token) {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();

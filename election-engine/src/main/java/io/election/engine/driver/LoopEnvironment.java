@@ -4,7 +4,7 @@ import io.election.api.log.QueuedLogger;
 import java.util.function.LongSupplier;
 
 /**
- * The parts of an {@link ElectionLoop} that a test or the warm-up replaces.
+ * The parts of an {@link ElectionLoop} that a test replaces.
  *
  * @param name ends the names of its threads
  * @param clock monotonic, in nanoseconds

@@ -24,7 +24,6 @@ import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.SharedSecret;
 import io.election.engine.Timings;
 import io.election.engine.driver.ElectionLoop;
-import io.election.engine.driver.EngineWarmUp;
 import io.election.engine.driver.LoopControl;
 import io.election.engine.driver.NodeDescription;
 import io.election.engine.loop.Container;
@@ -63,7 +62,6 @@ public final class MemberRuntime implements AutoCloseable {
   private final PeerTransport transport;
   private final Instruments metrics;
   private final ElectionLoop loop;
-  private final @Nullable EngineWarmUp warmUp;
   private final PeerWatch monitor;
   private final FoundingWatch founding;
   private final RepeatedLook looks = new RepeatedLook("election-peers", this::lookAtPeers);
@@ -165,10 +163,6 @@ public final class MemberRuntime implements AutoCloseable {
               random,
               application);
       identities.follow(loop::configuration);
-      warmUp =
-          configuration.warmsUp()
-              ? new EngineWarmUp(configuration.nodeId(), transport, loop.election())
-              : null;
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
       founding = new FoundingWatch(monitor, configuration);
       listensFirst = record.restored().listensAlone(configuration.nodeId());
@@ -247,14 +241,11 @@ public final class MemberRuntime implements AutoCloseable {
     // The members on record may differ from those in the settings.
     transport.membersChanged(loop.monitor().status().configuration().members());
     transport.prepare();
-    if (warmUp != null) {
+    if (configuration.warmsUp()) {
       loop.expectColdStart();
     }
     loop.start();
     looks.start();
-    if (warmUp != null) {
-      warmUp.start();
-    }
   }
 
   private void lookAtPeers() {
@@ -396,9 +387,6 @@ public final class MemberRuntime implements AutoCloseable {
   @Override
   public void close() {
     stopWatchingHealth();
-    if (warmUp != null) {
-      warmUp.close();
-    }
     looks.close();
     try {
       loop.close();

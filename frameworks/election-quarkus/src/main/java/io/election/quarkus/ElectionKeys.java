@@ -145,9 +145,8 @@ public interface ElectionKeys {
   ConfigValue campaign();
 
   /**
-   * {@code true}: shortly after its start, the node practises hand-overs inside its process, so
-   * that real ones run compiled code, and a first leader waits up to 10 s for prompt answers.
-   * Quarkus tests and dev mode do neither.
+   * {@code true}: a first leader waits up to 10 s for prompt answers before it takes its lease. It
+   * does not in Quarkus tests and dev mode.
    */
   @WithDefault("true")
   ConfigValue warmUp();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * 1000 ms. Each cell has the median, the worst trial, and the ratio of the median to that of etcd.
  *
  * <p>{@code --cold N} trials have new processes. The {@code --trials N} after them have nodes that
- * have finished their warm-up.
+ * have run for a while.
  *
  * <p>{@code --timings short} only kills leaders, with shorter timings. {@code --age SECONDS} only
  * kills leaders that have run for so long. {@code --auto MINUTES} lets our members tune their
@@ -29,7 +29,7 @@ final class BesideEtcdBenchmark {
   private static final String TRANSFER = "transfer, nobody leads for (ms)";
   private static final String COLD = "cold: ";
 
-  /** A restarted node has finished its warm-up this long after it follows. */
+  /** A restarted node has compiled its heartbeats this long after it follows. */
   private static final int SECONDS_TO_WARM_UP = 15;
 
   private final int trials;

@@ -65,7 +65,8 @@ final class LoggedCluster implements AutoCloseable {
     settle();
     Instant first = led(leader);
     for (int node : ProcessCluster.NODES) {
-      first = logged(node, contender.leads()).stream().filter(first::isAfter).findFirst().orElse(first);
+      first =
+          logged(node, contender.leads()).stream().filter(first::isAfter).findFirst().orElse(first);
     }
     return (double) Duration.between(launched, first).toMillis();
   }

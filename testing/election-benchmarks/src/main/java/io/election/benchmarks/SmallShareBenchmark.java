@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
  * freezes and kills of the leader.
  *
  * <p>{@code --baseline} names the directory of another version, whose contenders begin with {@code
- * old-}. With {@code --cores N}, that many contenders run at a time, each on a core of its own.
- * The logs stay in {@code target/small-share}.
+ * old-}. With {@code --cores N}, that many contenders run at a time, each on a core of its own. The
+ * logs stay in {@code target/small-share}.
  */
 final class SmallShareBenchmark {
 
@@ -57,7 +57,9 @@ final class SmallShareBenchmark {
     }
     contenders =
         names.stream()
-            .map(name -> contender(name, name.startsWith("old-") ? Path.of(baseline) : Programs.ROOT))
+            .map(
+                name ->
+                    contender(name, name.startsWith("old-") ? Path.of(baseline) : Programs.ROOT))
             .toList();
   }
 
@@ -85,7 +87,8 @@ final class SmallShareBenchmark {
     List<Thread> turns = new ArrayList<>();
     for (int core = 0; core < cores; core++) {
       for (int loop = 0; loop < busyLoops; loop++) {
-        new ProcessBuilder(Programs.pinned(core, List.of("sh", "-c", "while :; do :; done"))).start();
+        new ProcessBuilder(Programs.pinned(core, List.of("sh", "-c", "while :; do :; done")))
+            .start();
       }
       int own = core;
       turns.add(new Thread(() -> takeTurns(waiting, own), "core-" + core));

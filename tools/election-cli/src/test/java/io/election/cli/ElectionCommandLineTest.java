@@ -20,7 +20,8 @@ class ElectionCommandLineTest {
 
   @Test
   void onlyTheTypedCommandIsBuilt() {
-    assertThat(ElectionCommandLine.commandLine(new KeptRecord(), "status", "--json").getSubcommands())
+    assertThat(
+            ElectionCommandLine.commandLine(new KeptRecord(), "status", "--json").getSubcommands())
         .containsOnlyKeys("status");
   }
 

@@ -9,7 +9,6 @@ import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.TableRequest;
-import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.TransportSettings;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +54,6 @@ public final class StreamTransport implements PeerTransport {
   private final Map<Route, PeerLink> links = new ConcurrentHashMap<>();
 
   private volatile List<Member> members;
-  private volatile @Nullable CodecRehearsal rehearsal;
   private volatile boolean isPrepared;
   private volatile boolean isClosed;
 
@@ -221,30 +218,6 @@ public final class StreamTransport implements PeerTransport {
             link.refresh();
           }
         });
-  }
-
-  @Override
-  public CompletionStage<PeerResponse> rehearse(
-      PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
-    CodecRehearsal codec = rehearsal;
-    if (codec == null) {
-      codec = new CodecRehearsal(settings.security().sharedSecret().isPresent());
-      rehearsal = codec;
-    }
-    if (request instanceof TimeoutNowRequest) {
-      pingConnectedMembers();
-    }
-    return recipient.apply(codec.pass(request)).thenApply(codec::pass);
-  }
-
-  /** A follower sends nothing else, so its first vote request would run in the interpreter. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The link itself acts on a ping that times out.
-  private void pingConnectedMembers() {
-    for (Member member : members) {
-      if (isConnectedTo(member)) {
-        call(member, false, OpenCall.ping(), settings.rpcTimeout());
-      }
-    }
   }
 
   List<InboundConnection> inboundConnections() {

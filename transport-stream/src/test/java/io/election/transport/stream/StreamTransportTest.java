@@ -243,17 +243,6 @@ class StreamTransportTest {
   }
 
   @Test
-  void aRehearsalReachesOnlyItsOwnHandler() {
-    one.start();
-    PeerRequest request = TestMember.heartbeat(1, 7);
-
-    assertThat(one.transport().rehearse(request, two::handle))
-        .isCompletedWithValue(new HeartbeatResponse(TestMember.sender(2), 5, true, 1, 1));
-    assertThat(two.requests).singleElement().isEqualTo(request).isNotSameAs(request);
-    assertThat(one.requests).isEmpty();
-  }
-
-  @Test
   void aPeerWhoseNameHasAnOldAddressIsCalledWhereItCallsFrom() {
     one.resolver = host -> InetAddress.getAllByName("127.0.0.2");
     one.timeout = Duration.ofSeconds(1);

@@ -49,7 +49,7 @@ final class Example implements AutoCloseable {
                 directory.resolve("data") + "")
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-    // The warm-up would cost each start of a replica two seconds of a processor.
+    // The probation could delay each first leader by ten seconds.
     command.environment().put("ELECTION_WARM_UP", "false");
     this.process = command.start();
   }

@@ -65,7 +65,18 @@ final class Looks {
     return says(
         id,
         new NodeStatus(
-            id, Role.FOLLOWER, term, null, null, null, false, 0, false, List.of(), null, null,
+            id,
+            Role.FOLLOWER,
+            term,
+            null,
+            null,
+            null,
+            false,
+            0,
+            false,
+            List.of(),
+            null,
+            null,
             new NodeStatus.Impediment(detail)));
   }
 

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -130,12 +129,6 @@ final class FallbackTransport implements PeerTransport {
     exceptions.retainAll(members.stream().map(FallbackTransport::place).toList());
     transport(prefersStream).membersChanged(members);
     keepExceptionsConnected();
-  }
-
-  @Override
-  public CompletionStage<PeerResponse> rehearse(
-      PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
-    return transport(prefersStream).rehearse(request, recipient);
   }
 
   @Override

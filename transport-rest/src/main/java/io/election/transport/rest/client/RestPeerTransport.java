@@ -5,7 +5,6 @@ import io.election.api.transport.Bequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
-import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.TransportSettings;
 import io.election.transport.rest.lastwords.BequestKeeper;
 import io.vertx.core.Promise;
@@ -22,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,18 +135,6 @@ final class RestPeerTransport implements PeerTransport {
 
   private boolean isWanted(Place place) {
     return isPrepared && members.stream().map(Place::of).anyMatch(place::equals);
-  }
-
-  /** Most of a call is the HTTP client's code, so each rehearsed hand-over also calls a peer. */
-  @Override
-  public CompletionStage<PeerResponse> rehearse(
-      PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
-    List<Member> callable = members;
-    if (request instanceof TimeoutNowRequest word && !callable.isEmpty()) {
-      peer(callable.get(Math.floorMod(word.term(), callable.size())))
-          .thenCompose(Peer::callForNothing);
-    }
-    return recipient.apply(CodecRoundTrip.of(request)).thenApply(CodecRoundTrip::of);
   }
 
   @Override
