@@ -382,7 +382,7 @@
                 <!-- In layers: what changes seldom is not pushed again. -->
                 <quarkus.package.jar.type>fast-jar</quarkus.package.jar.type>
                 <!-- The same with any base image that has a java. -->
-                <quarkus.jib.jvm-entrypoint>java,-XX:+UseSerialGC,-jar,quarkus-run.jar</quarkus.jib.jvm-entrypoint>
+                <quarkus.jib.jvm-entrypoint>java,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-jar,quarkus-run.jar</quarkus.jib.jvm-entrypoint>
                 <quarkus.jib.working-directory>/opt/election</quarkus.jib.working-directory>
                 <quarkus.jib.ports>7101</quarkus.jib.ports>
                 <quarkus.jib.use-current-timestamp>false</quarkus.jib.use-current-timestamp>
