@@ -102,8 +102,8 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
    * Begins to describe a client.
    *
    * @param urls of the cluster's nodes, with commas between them: as many as may be needed to find
-   *     one that answers, or of a balancer in front of them. A login goes to their hosts only, so
-   *     name all if there is one
+   *     one that answers, or of a balancer in front of them. A login goes only to their hosts, and
+   *     to the members that these URLs list
    * @throws IllegalArgumentException if one is not the URL of a node
    */
   public static Builder connect(String urls) {

@@ -14,7 +14,6 @@ import java.util.Optional;
 final class LeaderLine implements SessionKeeper.Line {
 
   private final SearchDriver driver;
-  private final NodeAccess access;
   private final Duration patience;
   private final KeepAliveStream stream = new KeepAliveStream();
 
@@ -25,14 +24,15 @@ final class LeaderLine implements SessionKeeper.Line {
    */
   LeaderLine(List<URI> urls, NodeAccess access, Duration patience) {
     this.driver = new SearchDriver(urls, patience, access);
-    this.access = access;
     this.patience = patience;
   }
 
   @Override
   public NamedResponse ask(NamedRequest request) throws NodeException, ForbiddenNameException {
     SessionCall call = new SessionCall(request, driver, stream);
-    return call.run(attempt -> call.send(attempt, access)).orFollowersAnswer().get();
+    return call.run(attempt -> call.send(attempt, driver.accessOf(attempt)))
+        .orFollowersAnswer()
+        .get();
   }
 
   /** Relies on the session's search: many names may be looked up at once. */
@@ -46,7 +46,7 @@ final class LeaderLine implements SessionKeeper.Line {
   public Optional<Leader> leaderOf(String name) {
     URI url = driver.likelyLeader();
     try {
-      return new NodeClient(url, access, patience, driver.mayBeBalancer(url))
+      return new NodeClient(url, driver.accessOfLeaderAt(url), patience, driver.mayBeBalancer(url))
           .election(name)
           .leader();
     } catch (NodeException unknown) {

@@ -271,12 +271,17 @@ public final class NodeAccess {
         : null;
   }
 
+  /** Whether there is a login that this node does not get. */
+  boolean withholdsLoginAt(URI url) {
+    return authorization != null && authorizationAt(url) == null;
+  }
+
   /** What a person can do about a 401 of this node, to follow what it said. */
   String loginAdvice(URI url) {
     if (authorization == null) {
       return loginAdvice;
     }
-    return authorizationAt(url) == null
+    return withholdsLoginAt(url)
         ? "; a login goes to the hosts that were named only, and " + url.getHost() + " was not"
         : "";
   }

@@ -124,8 +124,15 @@ public final class NodeClient {
     }
   }
 
-  /** A reply, and the engine that it names. */
-  record Status(Answered reply, String engine) {}
+  /** A reply, with the engine that it names, and the term and version of its list of members. */
+  record Status(Answered reply, String engine, long listTerm, long listVersion) {
+
+    boolean isOlderThan(Status other) {
+      return listTerm == other.listTerm
+          ? listVersion < other.listVersion
+          : listTerm < other.listTerm;
+    }
+  }
 
   private boolean isStatusOfFollower(Answer answer) {
     return !NodeJson.object(answer.body()).get("role").text().equals(Role.LEADER.name());
@@ -150,7 +157,9 @@ public final class NodeClient {
     try {
       return new Status(
           new Answered(url, NodeStatus.read(json), JacksonTrees.of(json), answer.uptimeNanos()),
-          json.get("engine").text());
+          json.get("engine").text(),
+          NodeJson.numberOrZero(json.get("configuration"), "term"),
+          NodeJson.numberOrZero(json.get("configuration"), "version"));
     } catch (IllegalArgumentException noStatus) {
       throw noAnswer(NO_NODE);
     }
@@ -433,9 +442,9 @@ public final class NodeClient {
     return new WorkStream(EventReader.open(url, path, access), this::acknowledgeStop);
   }
 
-  private void acknowledgeStop(String workId) {
+  private void acknowledgeStop(String workId, String query) {
     try {
-      exchange("DELETE", "/election/work/" + encoded(workId), null, timeout);
+      exchange("DELETE", "/election/work/" + encoded(workId) + query, null, timeout);
     } catch (NodeException unheard) {
       // The node waits until the lease has run out.
     }

@@ -36,7 +36,12 @@ final class SearchDriver {
   private final Map<URI, Integer> calls = new HashMap<>();
   private @Nullable String clusterId;
   private final Duration patience;
-  private final @Nullable NodeAccess listAccess;
+
+  /** As whom lists of members are read; anonymous if they are not. */
+  private final NodeAccess access;
+
+  private final boolean readsLists;
+  private final ListedMembers listed;
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           0,
@@ -83,7 +88,9 @@ final class SearchDriver {
    * @param listAccess as whom the list of members is read now and then; null if it is not
    */
   SearchDriver(List<URI> given, Duration patience, @Nullable NodeAccess listAccess) {
-    this.listAccess = listAccess;
+    this.access = listAccess == null ? NodeAccess.ANONYMOUS : listAccess;
+    this.readsLists = listAccess != null;
+    this.listed = new ListedMembers(access);
     this.finder = new LeaderFinder(given, patience);
     this.patience = patience;
   }
@@ -145,16 +152,35 @@ final class SearchDriver {
       URI url = attempt.url();
       Failed<T> silence = failed(url, "no answer within " + patience.toMillis() + " ms");
       outcomes.putIfAbsent(url, silence);
-      String expectedId = finder.mayBeStranger(url) ? clusterId : null;
-      if (!start(url, () -> end(attempt, send(attempt, expectedId)))) {
+      boolean isChecked = readsLists && finder.mayBeStranger(url);
+      URI lister = isChecked && access.withholdsLoginAt(url) ? givenFollower() : null;
+      if (!start(url, () -> end(attempt, send(attempt, isChecked, lister)))) {
         end(attempt, silence);
       }
     }
 
-    private Outcome<T> send(Attempt attempt, @Nullable String expectedId) {
+    /** Returns a given URL that has just answered, preferably one that knows a leader. */
+    private @Nullable URI givenFollower() {
+      URI found = null;
+      for (URI url : finder.given()) {
+        if (outcomes.get(url) instanceof NotLeading<T> follower
+            && (found == null || follower.leader() != null)) {
+          found = url;
+        }
+      }
+      return found;
+    }
+
+    /**
+     * @param lister is asked for the members first, since they may have changed a moment ago
+     */
+    private Outcome<T> send(Attempt attempt, boolean isChecked, @Nullable URI lister) {
       try {
-        if (expectedId != null) {
-          requireCluster(attempt.url(), expectedId);
+        if (lister != null) {
+          readGivenList(lister);
+        }
+        if (isChecked) {
+          requireCluster(attempt.url());
         }
         return call.send(attempt);
       } catch (NodeException failure) {
@@ -198,7 +224,7 @@ final class SearchDriver {
       }
       String version = outcome instanceof Done<T> done ? done.membersVersion() : "";
       URI source = finder.takeListSource(version);
-      if (source != null && listAccess != null) {
+      if (source != null && readsLists) {
         start(source, () -> readMembers(source, version));
       }
     }
@@ -206,29 +232,106 @@ final class SearchDriver {
 
   /**
    * K9: another cluster may have taken a learned address over, and would grant the same names. A
-   * node that wants a login for its status also wants one for a session, which is then tried.
+   * listed member gets the login for this check only if it demands one. A node that refuses to show
+   * its status also refuses a session, which is then tried.
    */
-  private void requireCluster(URI url, String expectedId) throws NodeException {
-    if (listAccess == null) {
+  private void requireCluster(URI url) throws NodeException {
+    String expectedId;
+    synchronized (finder) {
+      expectedId = clusterId;
+    }
+    if (expectedId == null) {
       return;
     }
-    NodeReply reply = new NodeClient(url, listAccess, patience).ask();
+    NodeReply reply = new NodeClient(url, access, patience).ask();
+    NodeAccess trusted = listed.accessAt(url);
+    if (isLoginRefused(reply) && access.withholdsLoginAt(url) && !trusted.withholdsLoginAt(url)) {
+      reply = new NodeClient(url, trusted, patience).ask();
+    }
     if (reply instanceof NodeReply.Answered node && !expectedId.equals(node.status().clusterId())) {
       throw new NodeException(url, Problem.NO_ANSWER, "the node belongs to another cluster");
     }
-    if (reply instanceof NodeReply.Unanswered silence
-        && silence.failure().problem() != Problem.LOGIN_REFUSED) {
+    if (reply instanceof NodeReply.Unanswered silence && !isLoginRefused(reply)) {
       throw silence.failure();
     }
   }
 
+  private static boolean isLoginRefused(NodeReply reply) {
+    return reply instanceof NodeReply.Unanswered silence
+        && silence.failure().problem() == Problem.LOGIN_REFUSED;
+  }
+
   private void readMembers(URI url, String version) {
-    if (listAccess != null
-        && new NodeClient(url, listAccess, patience).ask() instanceof NodeReply.Answered answered) {
-      synchronized (finder) {
-        learn(url, answered.status());
-        finder.learnedVersion(version);
+    NodeClient.Status answer = statusAt(url, accessOfLeaderAt(url));
+    if (answer == null) {
+      return;
+    }
+    learn(url, answer.reply().status());
+    if (given().contains(url)) {
+      listed.take(answer);
+    } else if (!catchUpWith(answer)) {
+      return;
+    }
+    synchronized (finder) {
+      finder.learnedVersion(version);
+    }
+  }
+
+  /**
+   * K9: the list of a learned node gives no trust, so a given URL has to confirm it.
+   *
+   * @return false if that has to be tried again
+   */
+  private boolean catchUpWith(NodeClient.Status ofLearned) {
+    List<URI> members = membersIn(ofLearned.reply().url(), ofLearned.reply().status());
+    if (members.stream().noneMatch(access::withholdsLoginAt) && !listed.extendsLogin()) {
+      return true;
+    }
+    for (URI url : given()) {
+      NodeClient.Status answer = readGivenList(url);
+      if (answer != null
+          && (!answer.isOlderThan(ofLearned) || answer.reply().status().leaderId() != null)) {
+        return !answer.isOlderThan(ofLearned);
       }
+    }
+    listed.warnOfUnlisted(members);
+    return false;
+  }
+
+  /** Returns null if no node of this cluster answers there. */
+  private NodeClient.@Nullable Status readGivenList(URI url) {
+    NodeClient.Status answer = statusAt(url, access);
+    if (answer == null) {
+      return null;
+    }
+    String id = answer.reply().status().clusterId();
+    synchronized (finder) {
+      if (id == null || (clusterId != null && !clusterId.equals(id))) {
+        return null;
+      }
+      clusterId = id;
+    }
+    listed.take(answer);
+    return answer;
+  }
+
+  private NodeClient.@Nullable Status statusAt(URI url, NodeAccess as) {
+    try {
+      return new NodeClient(url, as, patience).askForStatus();
+    } catch (NodeException unanswered) {
+      return null;
+    }
+  }
+
+  /** Returns the access for an attempt, whose address has been checked. */
+  NodeAccess accessOf(Attempt attempt) {
+    return listed.accessAt(attempt.url());
+  }
+
+  /** Returns the access for any other request. A listed member has to be the known leader. */
+  NodeAccess accessOfLeaderAt(URI url) {
+    synchronized (finder) {
+      return finder.mayBeStranger(url) ? access : listed.accessAt(url);
     }
   }
 
@@ -253,20 +356,24 @@ final class SearchDriver {
 
   /** K9: takes the members from the status of the node at this address. */
   void learn(URI url, NodeStatus status) {
-    List<URI> members =
-        status.members().stream()
-            .map(NodeStatus.Member::address)
-            .filter(Objects::nonNull)
-            .flatMap(address -> Survey.urlOfMember(address, url).stream())
-            // On this machine, the loopback address of another one may belong to another cluster.
-            .filter(member -> isLoopback(url) || !isLoopback(member))
-            .toList();
+    List<URI> members = membersIn(url, status);
     synchronized (finder) {
       if (clusterId == null || finder.given().contains(url)) {
         clusterId = status.clusterId();
       }
       finder.learn(members);
     }
+  }
+
+  /** Returns the URLs of the members that the node at this address lists. */
+  static List<URI> membersIn(URI url, NodeStatus status) {
+    return status.members().stream()
+        .map(NodeStatus.Member::address)
+        .filter(Objects::nonNull)
+        .flatMap(address -> Survey.urlOfMember(address, url).stream())
+        // On this machine, the loopback address of another one may belong to another cluster.
+        .filter(member -> isLoopback(url) || !isLoopback(member))
+        .toList();
   }
 
   private static boolean isLoopback(URI url) {

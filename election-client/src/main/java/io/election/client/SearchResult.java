@@ -64,7 +64,7 @@ record SearchResult<T>(@Nullable T answer, List<URI> given, Map<URI, Outcome<T>>
             .orElse(given.get(0));
     String cause =
         failure.problem() == Problem.LOGIN_REFUSED
-            ? "does not accept this client; a login goes to the hosts that were named only"
+            ? "does not accept this client (it has other logins, or its host was not named and got none)"
             : "cannot be asked from here ("
                 + failure.reason().replace(failure.url().getRawAuthority(), "its address")
                 + ")";

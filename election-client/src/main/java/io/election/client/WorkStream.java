@@ -4,7 +4,7 @@ import io.election.api.json.JsonValue;
 import io.election.client.NodeException.Problem;
 import io.election.client.internal.http.NodeJson;
 import java.time.Duration;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class WorkStream implements AutoCloseable {
 
   private final EventReader events;
-  private final Consumer<String> acknowledgement;
+  private final BiConsumer<String, String> acknowledgement;
 
   /** Empty before the start, and beside a node that takes no acknowledgement. */
   private volatile String workId = "";
 
-  WorkStream(EventReader events, Consumer<String> acknowledgement) {
+  WorkStream(EventReader events, BiConsumer<String, String> acknowledgement) {
     this.acknowledgement = acknowledgement;
     this.events = events;
   }
@@ -73,9 +73,23 @@ public final class WorkStream implements AutoCloseable {
    * also works after the stream broke. If the node cannot be told, it waits for the lease instead.
    */
   public void acknowledgeStop() {
+    acknowledge("");
+  }
+
+  /**
+   * The same for work that has failed by itself. After three quick failures in a row, the node
+   * hands over (rule R5); a node of version 0.4.0 takes it for a stop.
+   *
+   * @param after how long the work ran
+   */
+  public void acknowledgeFailure(Duration after) {
+    acknowledge("?failedAfterMs=" + after.toMillis());
+  }
+
+  private void acknowledge(String query) {
     String id = workId;
     if (!id.isEmpty()) {
-      acknowledgement.accept(id);
+      acknowledgement.accept(id, query);
     }
   }
 
