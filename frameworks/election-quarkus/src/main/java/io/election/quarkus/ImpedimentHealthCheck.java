@@ -1,6 +1,7 @@
 package io.election.quarkus;
 
 import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
 import io.election.framework.ElectionHealth;
 import io.election.member.runtime.MemberRuntime;
@@ -30,6 +31,7 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
   private final ElectionBeans beans;
   private final boolean hasNode;
   private final boolean isOnOtherEngine;
+  private final Start start = new Start();
 
   /**
    * @param monitor is not there in an application without a node
@@ -51,7 +53,27 @@ class ImpedimentHealthCheck implements AsyncHealthCheck {
     if (isOnOtherEngine) {
       return monitor.get().status().impediment();
     }
-    return hasNode ? MemberRuntime.impediment(monitor.get().status()) : null;
+    return hasNode ? start.impediment(monitor.get().status()) : null;
+  }
+
+  /**
+   * Keeps a started node unready until it has heard its cluster once. Its status reports a missing
+   * majority only after some seconds, in which a rolling restart would stop the next node.
+   */
+  static final class Start {
+
+    private volatile boolean hasHeardCluster;
+
+    @Nullable Impediment impediment(ElectionStatus status) {
+      if (MemberRuntime.hearsCluster(status)) {
+        hasHeardCluster = true;
+      }
+      Impediment found = MemberRuntime.impediment(status);
+      return found != null || hasHeardCluster
+          ? found
+          : new Impediment(
+              Impediment.Kind.NO_MAJORITY, "no majority of the members was heard since the start");
+    }
   }
 
   /**

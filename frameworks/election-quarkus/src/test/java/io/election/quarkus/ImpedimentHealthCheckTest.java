@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Configuration;
 import io.election.api.ElectionStatus;
+import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Impediment;
 import io.election.api.Member;
 import io.election.api.Role;
@@ -66,7 +67,24 @@ class ImpedimentHealthCheckTest {
     assertThat(MemberRuntime.impediment(status(first.electedIn(1, 7, first.members())))).isNull();
   }
 
-  private static ElectionStatus status(Configuration configuration) {
+  /** A script would otherwise restart the next node, although this one has a wrong secret. */
+  @Test
+  void aRestartedNodeIsReadyOnlyOnceItHasHeardAMajority() {
+    List<Member> members =
+        List.of(new Member(1, "a", 7101), new Member(2, "b", 7101), new Member(3, "c", 7101));
+    Configuration founded = Configuration.first(members).electedIn(1, 7, members);
+    MemberStatus self = new MemberStatus(1, "a:7101", true, true, Duration.ZERO);
+    MemberStatus heard = new MemberStatus(2, "b:7101", false, true, Duration.ZERO);
+    ImpedimentHealthCheck.Start start = new ImpedimentHealthCheck.Start();
+
+    assertThat(start.impediment(status(founded, self)))
+        .extracting(Impediment::kind)
+        .isEqualTo(Impediment.Kind.NO_MAJORITY);
+    assertThat(start.impediment(status(founded, self, heard))).isNull();
+    assertThat(start.impediment(status(founded, self))).as("during a later election").isNull();
+  }
+
+  private static ElectionStatus status(Configuration configuration, MemberStatus... members) {
     return new ElectionStatus(
         "test",
         1,
@@ -81,7 +99,7 @@ class ImpedimentHealthCheckTest {
         "file",
         null,
         configuration,
-        List.of(),
+        List.of(members),
         Duration.ZERO);
   }
 }
