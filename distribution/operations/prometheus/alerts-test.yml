@@ -51,6 +51,26 @@ tests:
               description: Until they join or are removed, one lost data directory could cause two leaders.
               runbook: docs/howto/monitor.md#electionvoterneverjoined
 
+  - name: A warning lasts, and one of another cluster ends with a rolling change
+    interval: 1m
+    input_series:
+      - series: 'election_warnings{job="election", instance="a", node="1"}'
+        values: "1x17"
+      - series: 'election_warnings{job="election-rolling", instance="c", node="1"}'
+        values: "1x12 0x4"
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ElectionWarning
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: ElectionWarning
+        exp_alerts:
+          - exp_labels: {job: election, severity: warning}
+            exp_annotations:
+              summary: A node of election has a warning
+              description: Something works now, but may fail at the next change of leader or at a known time.
+              runbook: docs/howto/monitor.md#electionwarning
+
   - name: A fail-over between two scrapes is no alarm
     interval: 5s
     input_series:

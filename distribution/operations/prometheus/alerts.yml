@@ -202,6 +202,17 @@ groups:
           description: "Until they join or are removed, one lost data directory could cause two leaders."
           runbook: docs/howto/monitor.md#electionvoterneverjoined
 
+      - alert: ElectionWarning
+        # Members differ for a while during a rolling change.
+        expr: max by (job) (election_warnings) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A node of {{ $labels.job }} has a warning"
+          description: "Something works now, but may fail at the next change of leader or at a known time."
+          runbook: docs/howto/monitor.md#electionwarning
+
       - alert: ElectionMessagesRefused
         expr: sum by (job, node, reason) (increase(election_messages_refused_total{reason!="unavailable"}[5m])) > 0
         for: 1m

@@ -227,6 +227,7 @@ paths:
       summary: A program beside this node says that its work has stopped, so a hand-over need not wait for the lease.
       parameters:
         - {name: workId, in: path, required: true, description: From the start event., schema: {type: string}}
+        - {name: failedAfterMs, in: query, description: "How long the work ran, if it has failed by itself. After three failures in a row, each within 30 s, the node hands over.", schema: {type: integer, minimum: 0}}
       responses:
         "204": {description: "The node no longer waits for this work. An unknown id changes nothing."}
         "401": {$ref: "#/components/responses/WhoAsks"}
@@ -800,6 +801,29 @@ paths:
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMediaType"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /raft/v1/logins:
+    post:
+      tags: [peers]
+      operationId: compareLogins
+      summary: Another member asks whether this node admits the same clients and operators.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/LoginDigest"}
+            example: {senderId: 2, digest: "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"}
+      responses:
+        "200":
+          description: Whether this node has the same digest.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/LoginComparison"}
+              example: {same: true}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/NotProven"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMediaType"}
   /raft/v1/stream:
     get:
       tags: [peers]
@@ -1109,6 +1133,10 @@ components:
         draining:
           type: boolean
           description: True while the leader waits for its work to end before it hands over. Left out otherwise.
+        uncompared:
+          type: array
+          description: The ids of members that were just added, until the leader has compared their logins with its own. Left out if there are none.
+          items: {type: integer}
         warnings:
           type: array
           description: Settings and states that are a risk, each with its remedy. Left out if there are none.
@@ -1478,6 +1506,17 @@ components:
         leaderId: {type: integer, minimum: 1}
         term: {type: integer, format: int64, minimum: 0, maximum: 9223372036854775806}
         number: {type: string, minLength: 1, maxLength: 64}
+    LoginDigest:
+      type: object
+      required: [senderId, digest]
+      properties:
+        senderId: {type: integer, minimum: 1}
+        digest: {type: string, description: "An HMAC of the sender's users, roles and access keys."}
+    LoginComparison:
+      type: object
+      required: [same]
+      properties:
+        same: {type: boolean}
     LastWordsAccepted:
       type: object
       required: [accepted]

@@ -2,6 +2,7 @@ package io.election.node;
 
 import io.election.api.file.Reloading;
 import io.election.api.file.TextFile;
+import io.election.http.access.LoginDigest;
 import io.election.quarkus.PropertiesFile;
 import io.election.quarkus.StartRefused;
 import io.quarkus.security.credential.CertificateCredential;
@@ -34,7 +35,7 @@ class CertificateRoles implements SecurityIdentityAugmentor {
 
   private final Optional<Reloading<CertificateRoleAttribute>> roles;
 
-  CertificateRoles(Config config) {
+  CertificateRoles(Config config, LoginDigest logins) {
     String attribute =
         config
             .getOptionalValue("quarkus.http.auth.certificate-role-attribute", String.class)
@@ -48,13 +49,19 @@ class CertificateRoles implements SecurityIdentityAugmentor {
               .filter(Files::exists)
               .map(
                   path ->
-                      Reloading.of(path, file -> read(file, attribute, isChange.getAndSet(true))));
+                      Reloading.of(
+                          path,
+                          file -> {
+                            Map<String, Set<String>> read = read(file, isChange.getAndSet(true));
+                            logins.certificateRoles(read);
+                            return new CertificateRoleAttribute(attribute, read);
+                          }));
     } catch (IllegalArgumentException unusable) {
       throw new StartRefused(unusable, "%s: %s", KEY, unusable.getMessage());
     }
   }
 
-  private static CertificateRoleAttribute read(TextFile file, String attribute, boolean isChange) {
+  private static Map<String, Set<String>> read(TextFile file, boolean isChange) {
     if (isChange && file.asPlainUtf8().isBlank()) {
       throw file.refusal("is empty (to take all roles away, leave a comment in it)");
     }
@@ -66,7 +73,7 @@ class CertificateRoles implements SecurityIdentityAugmentor {
         throw file.refusal("cannot be used: " + unusable.getMessage());
       }
     }
-    return new CertificateRoleAttribute(attribute, roles);
+    return roles;
   }
 
   @Override

@@ -103,8 +103,13 @@ class OpenApiOfAFollowerTest {
                 });
     String path = "/raft/v1/last-words";
     String lastWords = "{\"leaderId\":2,\"term\":5,\"number\":\"a8\"}";
+    String logins = "{\"senderId\":2,\"digest\":\"a8\"}";
     Stream<DocumentedExchange> last =
         Stream.of(
+            json("/raft/v1/logins", 200, logins),
+            json("/raft/v1/logins", 400, "{}"),
+            json("/raft/v1/logins", 413, logins + " ".repeat(65_536)),
+            text("/raft/v1/logins"),
             json(path, 400, "{}"),
             json(path, 409, lastWords),
             json(path, 413, lastWords + " ".repeat(1024)),

@@ -60,7 +60,7 @@ class OpenApiOfAGuardedNodeTest {
             Stream.of("", "/history", "/events", "/members", "s", "s/events")
                 .map(path -> of("GET", "/election" + path, 401)),
             Stream.of(of("GET", "/q/metrics", 401)),
-            Stream.of("request-vote", "append-entries", "named-table", "timeout-now")
+            Stream.of("request-vote", "append-entries", "named-table", "timeout-now", "logins")
                 .map(call -> json("/raft/v1/" + call, 401, "{}")))
         .flatMap(some -> some)
         .toList();

@@ -75,6 +75,7 @@ class OpenApiOfALeaderTest {
           "POST /raft/v1/append-entries 503",
           "POST /raft/v1/named-table 503",
           "POST /raft/v1/timeout-now 503",
+          "POST /raft/v1/logins 403",
           "POST /raft/v1/last-words 200");
 
   /** Answers without an end; read by a test below. */

@@ -40,6 +40,7 @@ class PrometheusRulesIT {
           "election_tasks_missing",
           "election_impediment",
           "election_members_unjoined",
+          "election_warnings",
           "election_messages_refused_total",
           "election_named_sessions",
           "election_named_names",

@@ -4,6 +4,7 @@ import io.election.api.HandOverResult.NotHandedOver;
 import io.election.api.HandOverResult.NotLeading;
 import io.election.api.HandOverResult.UnknownMember;
 import io.election.api.LossReason;
+import io.election.api.Member;
 import io.election.api.transport.TableRequest;
 import io.election.api.transport.TableResponse;
 import io.election.api.transport.TimeoutNowRequest;
@@ -75,11 +76,25 @@ final class HandOverRule {
           handOver == null ? "node %d leads already" : "node %d is handing over",
           wanted);
     }
-    return leader
-        .successors()
-        .refusal(wanted, node.now())
+    return refusalByKind(wanted)
+        .or(() -> leader.successors().refusal(wanted, node.now()))
         .map(reason -> handOver == null ? goesOn(reason) : reason)
         .orElse(null);
+  }
+
+  private Optional<String> refusalByKind(int wanted) {
+    Member member = node.membership().member(wanted);
+    if (member == null || member.kind() == Member.Kind.VOTER) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            member.becomes() == Member.Kind.VOTER
+                ? "node %d is a %s until it has caught up"
+                : "node %d is a %s, and cannot lead until it is promoted",
+            wanted,
+            member.kind().name().toLowerCase(Locale.ROOT)));
   }
 
   private String goesOn(String reason) {

@@ -78,7 +78,7 @@ record Membership(
           Impediment.Kind.OTHER_DIRECTORY,
           String.format(
               Locale.ROOT,
-              "node %d is known by another data directory; the leader admits this one after the other has been silent for a while",
+              "node %d is known by another data directory; if the other voters can elect a leader, it admits this one after the old one has been silent for a while",
               id));
     }
     return own.becomes() == null

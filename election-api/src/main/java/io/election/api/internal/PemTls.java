@@ -6,8 +6,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -15,6 +17,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a TLS context of what {@link Pem} has read, for members and clients. */
@@ -55,6 +58,17 @@ public final class PemTls {
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     factory.init(store);
     return factory.getTrustManagers()[0];
+  }
+
+  /** Returns a chain, followed by the longest valid authority that has issued its last link. */
+  public static List<X509Certificate> withIssuer(
+      List<X509Certificate> chain, List<X509Certificate> authorities) {
+    X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
+    Optional<X509Certificate> authority =
+        authorities.stream()
+            .filter(each -> each.getSubjectX500Principal().equals(issuer))
+            .max(Comparator.comparing(X509Certificate::getNotAfter));
+    return Stream.concat(chain.stream(), authority.stream()).distinct().toList();
   }
 
   /** Returns the certificate that the other side has shown; a null session is one without TLS. */

@@ -61,6 +61,12 @@ public final class StatusDocument {
     if (!monitor.isInUse()) {
       json.put("inUse", false);
     }
+    // Read first, so that a comparison which ends meanwhile is among the warnings.
+    List<Integer> uncompared =
+        monitor instanceof ComparingMonitor comparing ? comparing.uncompared() : List.of();
+    if (!uncompared.isEmpty()) {
+      json.put("uncompared", uncompared);
+    }
     List<String> warnings = monitor.warnings();
     return warnings.isEmpty() ? json.toJson() : json.put("warnings", warnings).toJson();
   }

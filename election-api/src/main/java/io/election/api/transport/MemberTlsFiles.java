@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -33,15 +34,26 @@ public record MemberTlsFiles(Path certificate, Path privateKey, Path authorities
 
   /** The same for any certificate that {@link KnownMembers#acceptOwn} accepts. */
   public Reloading<SSLContext> open(int nodeId, KnownMembers members) {
+    return open(nodeId, members, certificates -> {});
+  }
+
+  /**
+   * The same, and reports which certificates are in use.
+   *
+   * @param inUse gets this member's certificate and its issuers, at first and after each change
+   */
+  public Reloading<SSLContext> open(
+      int nodeId, KnownMembers members, Consumer<List<X509Certificate>> inUse) {
     return Reloading.of(
         List.of(certificate, privateKey, authorities),
-        files ->
-            context(
-                nodeId,
-                members,
-                files.apply(certificate),
-                files.apply(privateKey),
-                files.apply(authorities)));
+        files -> {
+          TextFile own = files.apply(certificate);
+          TextFile key = files.apply(privateKey);
+          TextFile trusted = files.apply(authorities);
+          SSLContext context = context(nodeId, members, own, key, trusted);
+          inUse.accept(PemTls.withIssuer(Pem.certificates(own), Pem.certificates(trusted)));
+          return context;
+        });
   }
 
   private static SSLContext context(

@@ -3,8 +3,10 @@ package io.election.api.transport;
 import io.election.api.Member;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -73,6 +75,24 @@ public interface PeerTransport extends AutoCloseable {
       Member leader, String principal, NamedRequest request, Duration timeout) {
     return CompletableFuture.failedStage(
         new UnsupportedOperationException("this transport does not carry named elections"));
+  }
+
+  /**
+   * Asks a member whether it admits the same clients and operators as this node. Returns at once.
+   * The stage fails as that of {@link #send} does, but may take a few seconds.
+   *
+   * @return empty if this transport or that member cannot tell
+   */
+  default CompletionStage<Optional<Boolean>> hasSameLogins(Member peer) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
+
+  /**
+   * Returns this node's certificate and its issuers, if the transport has its own and not those of
+   * {@link LocalNode#tls}. The node warns before one expires. Never blocks.
+   */
+  default List<X509Certificate> certificates() {
+    return List.of();
   }
 
   /**

@@ -124,7 +124,7 @@ final class NamedDriver implements NamedRequestHandler {
   List<NamedEffect> step(long nowNanos, @Nullable Mandate mandate, NamedInput input) {
     term = mandate == null ? 0 : mandate.term();
     List<NamedEffect> effects = elections.step(nowNanos, mandate, input);
-    tally.stepped(elections);
+    tally.stepped(elections, nowNanos);
     return effects;
   }
 

@@ -14,12 +14,16 @@ import java.util.function.LongSupplier;
  */
 public final class NamedTally {
 
+  private static final long BETWEEN_COUNTS_NANOS = 1_000_000_000;
+
   private final LongSupplier clock;
   private final LongAdder grants = new LongAdder();
   private final LongAdder keepAlives = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
   private volatile Extent extent = Extent.NONE;
   private volatile double memoryUsage;
+  private volatile int holdersOfEarlierSecrets;
+  private long nextCountNanos = Long.MIN_VALUE;
 
   private record Extent(int sessions, int names, long inheritsUntilNanos) {
 
@@ -40,7 +44,11 @@ public final class NamedTally {
   }
 
   /** They took a step. */
-  void stepped(NamedElections elections) {
+  void stepped(NamedElections elections, long nowNanos) {
+    if (nowNanos >= nextCountNanos || elections.sessions() == 0) {
+      nextCountNanos = nowNanos + BETWEEN_COUNTS_NANOS;
+      holdersOfEarlierSecrets = elections.holdersOfEarlierSecrets();
+    }
     memoryUsage = elections.memoryUsage();
     if (!extent.isOf(elections)) {
       extent = new Extent(elections.sessions(), elections.names(), elections.inheritsUntilNanos());
@@ -80,6 +88,11 @@ public final class NamedTally {
   /** The used share of the memory for names and sessions; 0 while this node does not lead. */
   public double memoryUsage() {
     return memoryUsage;
+  }
+
+  /** How many holders have tickets of an earlier shared secret; 0 while this node does not lead. */
+  public int holdersOfEarlierSecrets() {
+    return holdersOfEarlierSecrets;
   }
 
   /** How often this node gave a name to a client. */

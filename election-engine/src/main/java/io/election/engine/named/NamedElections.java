@@ -188,6 +188,13 @@ public final class NamedElections {
     return office == null ? 0 : office.reign.elections.size();
   }
 
+  /** How many holders have tickets of an earlier shared secret. It looks at every session. */
+  public int holdersOfEarlierSecrets() {
+    return office == null
+        ? 0
+        : office.reign.tickets.countOfEarlierSecrets(office.reign.sessions.values());
+  }
+
   /** The used share of the memory for names and sessions; 0 where this node does not decide. */
   public double memoryUsage() {
     return office == null ? 0 : office.reign.footprint.usage();

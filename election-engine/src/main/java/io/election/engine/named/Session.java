@@ -64,6 +64,9 @@ final class Session implements Comparable<Session> {
   /** N27: how many of the names that its attach reported are not reasserted yet. */
   int pendingNames;
 
+  /** N12: the secret that signed its oldest ticket; null if it has none, or members have none. */
+  byte @Nullable [] ticketSecret;
+
   long applied;
   long renewedAtNanos;
   boolean hasEnded;

@@ -5,6 +5,7 @@ import static io.election.api.internal.Digests.hmac;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
@@ -42,16 +43,39 @@ final class Tickets {
   }
 
   String write(Session holder, String name, long token) {
-    return sign(macs().get(0), holder, name, token);
+    String ticket = sign(macs().get(0), holder, name, token);
+    note(holder, 0, holder.leads.size() <= 1);
+    return ticket;
   }
 
   boolean isGood(String ticket, Session asker, String name, long token) {
-    for (Mac mac : macs()) {
-      if (sign(mac, asker, name, token).equals(ticket)) {
+    List<Mac> all = macs();
+    for (int index = 0; index < all.size(); index++) {
+      if (sign(all.get(index), asker, name, token).equals(ticket)) {
+        note(asker, index, asker.leads.isEmpty());
         return true;
       }
     }
     return false;
+  }
+
+  /** A further ticket of the present secret does not replace the note of an earlier one. */
+  private void note(Session holder, int index, boolean isItsOnlyTicket) {
+    if (!keyedFor.isEmpty() && (isItsOnlyTicket || index > 0 || holder.ticketSecret == null)) {
+      holder.ticketSecret = keyedFor.get(index);
+    }
+  }
+
+  /** E4: counts the holders whose tickets a leader with only the present secret would refuse. */
+  int countOfEarlierSecrets(Collection<Session> sessions) {
+    List<byte[]> now = secrets.get();
+    return now.size() < 2
+        ? 0
+        : (int)
+            sessions.stream()
+                .filter(session -> session.ticketSecret != null && !session.leads.isEmpty())
+                .filter(session -> !Arrays.equals(session.ticketSecret, now.get(0)))
+                .count();
   }
 
   private static String sign(Mac mac, Session session, String name, long token) {

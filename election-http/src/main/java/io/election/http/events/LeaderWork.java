@@ -1,8 +1,13 @@
 package io.election.http.events;
 
 import io.election.api.Election;
+import io.election.api.ElectionControl;
 import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus;
+import io.election.api.HandOverResult;
+import io.election.api.Member;
 import io.election.api.Registration;
+import io.election.api.log.QueuedLogger;
 import io.election.api.transport.PromiseRequest;
 import io.election.api.work.RemoteWork;
 import io.election.http.json.Problem;
@@ -11,12 +16,17 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.core.Response;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets programs beside this node work while it leads, each by a connection of its own: what a
@@ -32,15 +42,28 @@ class LeaderWork {
 
   private static final double USUAL_CLOCK_DRIFT = 0.05;
 
+  private static final System.Logger LOG = QueuedLogger.create();
+
   private final Vertx vertx;
   private final Election election;
   private final ElectionMonitor monitor;
+
+  /** Is asked for only if there are other members; another engine has none. */
+  private final Instance<ElectionControl> control;
+
+  private final FailingWork failures = new FailingWork();
   private final OpenStreams open = new OpenStreams(MOST, MOST_OF_ONE_CLIENT);
   private final Map<String, RemoteTask> running = new ConcurrentHashMap<>();
   private final LongFunction<RemoteWork> workOfTerm;
   private final long keepAliveTimer;
 
-  LeaderWork(Vertx vertx, Election election, ElectionMonitor monitor, Config config) {
+  LeaderWork(
+      Vertx vertx,
+      Election election,
+      ElectionMonitor monitor,
+      Instance<ElectionControl> control,
+      Config config) {
+    this.control = control;
     this.vertx = vertx;
     this.election = election;
     this.monitor = monitor;
@@ -75,11 +98,48 @@ class LeaderWork {
         });
   }
 
-  /** A program says that it has stopped. An id that is not known, or no longer, changes nothing. */
-  void acknowledge(String workId) {
+  /**
+   * A program says that it has stopped. An id that is not known, or no longer, changes nothing.
+   *
+   * @param failedAfter how long it ran if it has failed by itself, else null
+   */
+  void acknowledge(String workId, @Nullable Duration failedAfter) {
     RemoteTask task = running.get(workId);
-    if (task != null) {
-      task.acknowledge();
+    if (task == null || !task.acknowledge()) {
+      return;
+    }
+    ElectionStatus status = monitor.status();
+    if (failedAfter == null) {
+      failures.ended();
+    } else if (status.isLeader()
+        && failures.failed(failedAfter, task.leaseNanos(), status.uptime().toNanos())) {
+      LOG.log(
+          Level.WARNING,
+          "the program beside node "
+              + status.nodeId()
+              + " has failed soon after its start three times in a row, so the node hands over if another can lead");
+      // In turn by id: the best follower could pass leadership back and forth with this node.
+      handOver(
+          status.configuration().members().stream()
+              .filter(member -> member.kind() == Member.Kind.VOTER)
+              .map(Member::id)
+              .filter(id -> id != status.nodeId())
+              .sorted(Comparator.comparing(id -> id < status.nodeId()))
+              .toList());
+    }
+  }
+
+  private void handOver(List<Integer> successors) {
+    if (!successors.isEmpty()) {
+      control
+          .get()
+          .transfer(successors.get(0))
+          .thenAccept(
+              result -> {
+                if (result instanceof HandOverResult.NotHandedOver) {
+                  handOver(successors.subList(1, successors.size()));
+                }
+              });
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class RemoteTask implements LeaderTask {
   private final LongFunction<RemoteWork> workOfTerm;
   private final Map<String, RemoteTask> running;
   private final Semaphore news = new Semaphore(0);
+  private final AtomicBoolean isAcknowledged = new AtomicBoolean();
   private volatile @Nullable RemoteWork started;
   private volatile boolean replaced;
 
@@ -59,13 +61,25 @@ final class RemoteTask implements LeaderTask {
     this.running = running;
   }
 
-  /** The program says that it has stopped. Called by any thread. */
-  void acknowledge() {
+  /**
+   * The program says that it has stopped. Called by any thread.
+   *
+   * @return false if it has said so before
+   */
+  boolean acknowledge() {
     RemoteWork work = started;
-    if (work != null) {
-      work.acknowledge();
-      news.release();
+    if (work == null || isAcknowledged.getAndSet(true)) {
+      return false;
     }
+    work.acknowledge();
+    news.release();
+    return true;
+  }
+
+  /** Returns the longer of the lease that the program wants and the one that it was shown. */
+  long leaseNanos() {
+    RemoteWork work = started;
+    return Math.max(wantedLease.toNanos(), work == null ? 0 : work.leaseNanos());
   }
 
   /** The connection is closed. One task, and so one thread, waits for all such programs. */

@@ -11,9 +11,12 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.time.Duration;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoints that answer for as long as somebody listens. They write their answers themselves:
@@ -54,8 +57,11 @@ public class StreamResource {
   @DELETE
   @Path(WORK + "/{workId}")
   @Takes(value = Demand.WORK, withoutNode = true)
-  public Response workHasStopped(@PathParam("workId") String workId) {
-    work.acknowledge(workId);
+  public Response workHasStopped(
+      @PathParam("workId") String workId, @QueryParam("failedAfterMs") @Nullable String millis) {
+    // The stop counts even if the time is unreadable, or a hand-over would wait for the lease.
+    boolean hasFailed = millis != null && millis.matches("[0-9]{1,18}");
+    work.acknowledge(workId, hasFailed ? Duration.ofMillis(Long.parseLong(millis)) : null);
     return Response.noContent().build();
   }
 

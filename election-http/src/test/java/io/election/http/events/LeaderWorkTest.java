@@ -3,6 +3,8 @@ package io.election.http.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionStatus;
+import io.election.api.HandOverResult;
+import io.election.http.RecordingControl;
 import io.election.http.SettableElection;
 import io.election.http.SettableMonitor;
 import io.election.http.StreamReader;
@@ -39,6 +41,7 @@ class LeaderWorkTest {
   @Inject SettableElection election;
   @Inject SettableMonitor monitor;
   @Inject LeaderWork leaderWork;
+  @Inject RecordingControl control;
 
   @BeforeEach
   void leads() {
@@ -169,6 +172,34 @@ class LeaderWorkTest {
     try (StreamReader program = started()) {
       election.nextTask();
     }
+  }
+
+  /** Rule R5. Node 2 cannot take over, so node 3 is asked. */
+  @Test
+  void theThirdQuickFailureInARowAsksEachOtherVoterToLead() throws Exception {
+    control.answerWith(new HandOverResult.NotHandedOver("it does not answer"));
+    for (String report : List.of("5", "5", "", "5", "5")) {
+      runAndReport(report);
+    }
+    assertThat(control.wishes()).isEmpty();
+
+    runAndReport("5");
+
+    assertThat(control.wishes()).containsExactly("transfer to 2", "transfer to 3");
+  }
+
+  /** A report that is repeated counts once. */
+  private void runAndReport(String failedAfterMs) throws Exception {
+    SettableElection.Task task;
+    try (StreamReader program = started()) {
+      task = election.nextTask();
+      task.start(7);
+      String path = "/election/work/" + startOf(program) + "?failedAfterMs=" + failedAfterMs;
+      RestAssured.delete(path).then().statusCode(204);
+      RestAssured.delete(path).then().statusCode(204);
+    }
+    task.ended.get();
+    task.withdrawn.get();
   }
 
   private void acknowledge() {

@@ -111,6 +111,11 @@ final class StateMeters {
         "Voters that have never joined; above 0, one lost data directory could cause two leaders",
         Tags.empty(),
         () -> monitor.status().configuration().neverJoined().size());
+    meters.gauge(
+        "election.warnings",
+        "Warnings in this node's status, of things that work now and may fail later",
+        Tags.empty(),
+        () -> monitor.warnings().size());
     meters.count(
         "election.listener.failures",
         "How often a listener or a task of the leader threw, or hung",

@@ -33,7 +33,9 @@ public record CallOutcome(Kind kind, @Nullable String trouble, @Nullable String 
     ERROR
   }
 
-  static CallOutcome of(Member peer, @Nullable PeerResponse response, @Nullable Throwable failure) {
+  /** Describes the end of a call, which has either a response or a failure. */
+  public static CallOutcome of(
+      Member peer, @Nullable PeerResponse response, @Nullable Throwable failure) {
     if (failure == null) {
       return response instanceof Refusal refusal
           ? new CallOutcome(Kind.REFUSED, "it refuses this node: " + line(refusal.detail()), null)
@@ -75,7 +77,13 @@ public record CallOutcome(Kind kind, @Nullable String trouble, @Nullable String 
   }
 
   private static String message(Throwable cause) {
-    return line(Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName()));
+    String text = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+    // Netty follows the first text with the bytes in hex; the others are the JDK's.
+    return Stream.of(
+                "not an SSL/TLS record", "Unrecognized record version", "unrecognized SSL message")
+            .anyMatch(text::contains)
+        ? "it answers without TLS; all members need TLS, or none"
+        : line(text);
   }
 
   /** Some messages quote what the peer sent. */

@@ -7,8 +7,10 @@ import io.election.api.transport.Bequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,16 @@ public record ObservedTransport(PeerTransport transport, Observer observer)
   public CompletionStage<PeerResponse> rehearse(
       PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
     return transport.rehearse(request, recipient);
+  }
+
+  @Override
+  public CompletionStage<Optional<Boolean>> hasSameLogins(Member peer) {
+    return transport.hasSameLogins(peer);
+  }
+
+  @Override
+  public List<X509Certificate> certificates() {
+    return transport.certificates();
   }
 
   @Override

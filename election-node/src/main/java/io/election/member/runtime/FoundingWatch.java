@@ -1,11 +1,8 @@
 package io.election.member.runtime;
 
 import io.election.api.Configuration;
-import io.election.api.ElectionEvent;
-import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Member;
-import io.election.api.work.ShownLease;
 import io.election.engine.Founding;
 import io.election.engine.Quorum;
 import java.time.Duration;
@@ -15,20 +12,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Warns while a lost data directory could cause a second leader (rules B4, B5). */
-final class FoundingWatch implements ElectionMonitor {
+final class FoundingWatch {
 
   /** Members that are started together join within this time, which needs no warning. */
   private static final Duration TIME_TO_JOIN = Duration.ofSeconds(10);
 
-  private final ElectionMonitor node;
   private final NodeConfiguration configuration;
-  private List<String> logged = List.of();
 
   /** The node's uptime when it first missed a member; null while it misses none. */
   private volatile @Nullable Duration missingSince;
 
-  FoundingWatch(ElectionMonitor node, NodeConfiguration configuration) {
-    this.node = node;
+  FoundingWatch(NodeConfiguration configuration) {
     this.configuration = configuration;
   }
 
@@ -41,26 +35,15 @@ final class FoundingWatch implements ElectionMonitor {
         && Quorum.majorityOf(files.size()) - others < Quorum.majorityOf(voters.size());
   }
 
-  /** Logs each warning when it begins to apply. */
-  synchronized void look(ElectionStatus status) {
+  void look(ElectionStatus status) {
     if (status.configuration().neverJoined().isEmpty()) {
       missingSince = null;
     } else if (missingSince == null) {
       missingSince = status.uptime();
     }
-    List<String> warnings = warnings(status);
-    warnings.stream()
-        .filter(warning -> !logged.contains(warning))
-        .forEach(warning -> NodeLog.warn("%s", warning));
-    logged = warnings;
   }
 
-  @Override
-  public List<String> warnings() {
-    return warnings(node.status());
-  }
-
-  private List<String> warnings(ElectionStatus status) {
+  List<String> warnings(ElectionStatus status) {
     return Stream.concat(
             ofMissingMembers(status).stream(), ofFiles(status.configuration()).stream())
         .toList();
@@ -96,25 +79,5 @@ final class FoundingWatch implements ElectionMonitor {
             configuration.nodeId(),
             Configuration.first(configuration.members()).idsInWords(),
             onRecord.idsInWords()));
-  }
-
-  @Override
-  public ElectionStatus status() {
-    return node.status();
-  }
-
-  @Override
-  public ShownLease shownLease() {
-    return node.shownLease();
-  }
-
-  @Override
-  public boolean isDraining() {
-    return node.isDraining();
-  }
-
-  @Override
-  public List<ElectionEvent> history() {
-    return node.history();
   }
 }

@@ -37,7 +37,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +67,8 @@ public final class MemberRuntime implements AutoCloseable {
   private final ElectionLoop loop;
   private final @Nullable EngineWarmUp warmUp;
   private final PeerWatch monitor;
-  private final FoundingWatch founding;
+  private final Warnings warnings;
+  private volatile List<X509Certificate> certificatesInFiles = List.of();
   private final RepeatedLook looks = new RepeatedLook("election-peers", this::lookAtPeers);
   private final NodeConfiguration configuration;
   private final MemberIdentities identities;
@@ -130,7 +133,12 @@ public final class MemberRuntime implements AutoCloseable {
                 configuration
                     .endpoint()
                     .tls()
-                    .map(files -> files.open(configuration.nodeId(), identities));
+                    .map(
+                        files ->
+                            files.open(
+                                configuration.nodeId(),
+                                identities,
+                                used -> certificatesInFiles = used));
         transport =
             openedTransport =
                 transportFactory.open(configuration.transportSettings(), new Receiver());
@@ -170,12 +178,18 @@ public final class MemberRuntime implements AutoCloseable {
               ? new EngineWarmUp(configuration.nodeId(), transport, loop.election())
               : null;
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
-      founding = new FoundingWatch(monitor, configuration);
+      warnings =
+          new Warnings(
+              monitor,
+              new FoundingWatch(configuration),
+              new PeerComparison(transport, configuration.members()),
+              loop.namedTally(),
+              tls.isPresent() ? () -> certificatesInFiles : transport::certificates);
       listensFirst = record.restored().listensAlone(configuration.nodeId());
       if (!configuration.storage().equals(MemoryStoreFactory.NAME)) {
         loop.keepSupersessionBy(new SupersessionFile(configuration.directory())::write);
       }
-      metrics.show(monitor, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
+      metrics.show(warnings, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
       ready = true;
     } catch (StoreException refused) {
       throw new StartRefusedException(refused, "%s", refused.getMessage());
@@ -235,13 +249,13 @@ public final class MemberRuntime implements AutoCloseable {
 
   public void start() {
     isStarted = true;
-    founding.look(loop.monitor().status());
+    lookForRisks();
     loop.election()
         .subscribe(
             event -> {
               if (event instanceof MembersChanged changed) {
-                founding.look(loop.monitor().status());
                 transport.membersChanged(changed.configuration().members());
+                lookForRisks();
               }
             });
     // The members on record may differ from those in the settings.
@@ -259,7 +273,11 @@ public final class MemberRuntime implements AutoCloseable {
 
   private void lookAtPeers() {
     monitor.look();
-    founding.look(loop.monitor().status());
+    lookForRisks();
+  }
+
+  private void lookForRisks() {
+    warnings.look(loop.monitor().status(), Instant.now());
   }
 
   /**
@@ -299,6 +317,11 @@ public final class MemberRuntime implements AutoCloseable {
         : own;
   }
 
+  /** Returns whether a node knows a leader, or has lately heard a majority of the members. */
+  public static boolean hearsCluster(ElectionStatus status) {
+    return status.leader() != null || PeerWatch.hearsMajority(status);
+  }
+
   public Election election() {
     return loop.election();
   }
@@ -308,7 +331,7 @@ public final class MemberRuntime implements AutoCloseable {
   }
 
   public ElectionMonitor monitor() {
-    return founding;
+    return warnings;
   }
 
   public LoopControl control() {
@@ -438,7 +461,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     @Override
     public ElectionMonitor fullMonitor() {
-      return founding;
+      return warnings;
     }
 
     @Override
@@ -480,7 +503,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     @Override
     public Optional<ElectionMonitor> monitor() {
-      return configuration.endpoint().protectsReads() ? Optional.empty() : Optional.of(founding);
+      return configuration.endpoint().protectsReads() ? Optional.empty() : Optional.of(warnings);
     }
   }
 }

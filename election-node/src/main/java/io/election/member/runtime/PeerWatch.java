@@ -110,7 +110,7 @@ final class PeerWatch implements ElectionMonitor {
     return status.uptime().minus(since).compareTo(patience) >= 0;
   }
 
-  private static boolean hearsMajority(ElectionStatus status) {
+  static boolean hearsMajority(ElectionStatus status) {
     return status.isLeader()
         || status.followsLiveLeader()
         || Quorum.of(status.configuration())

@@ -105,6 +105,23 @@ class SignedPeersTest {
     assertThat(election.requests()).containsExactly(VOTE, heartbeat, timeoutNow);
   }
 
+  @Test
+  void aMemberLearnsWhetherTheLoginsAreTheSame() throws Exception {
+    try (PeerTransport transport = open(2, SECRET)) {
+      assertThat(transport.hasSameLogins(server()).toCompletableFuture().get()).contains(true);
+    }
+    assertThat(election.refusals()).isEmpty();
+  }
+
+  @Test
+  void whoHasAnotherSecretLearnsNothingOfTheLogins() {
+    try (PeerTransport transport = open(2, "the secret of another cluster")) {
+      assertThatThrownBy(() -> transport.hasSameLogins(server()).toCompletableFuture().get())
+          .hasMessageContaining("refuses this node's credentials");
+    }
+    assertRefused(Refusal.Reason.NOT_AUTHENTICATED);
+  }
+
   /** What the election itself refuses is told to the member that asked, signed as well. */
   @Test
   void aRefusalIsAnAnswer() throws Exception {

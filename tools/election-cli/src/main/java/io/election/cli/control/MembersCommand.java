@@ -117,10 +117,30 @@ public final class MembersCommand implements Runnable {
 
     @Override
     void execute() throws NodeException, InterruptedException {
-      anyMember().initCluster();
+      try {
+        anyMember().initCluster();
+      } catch (NodeException refused) {
+        if (refused.reason().contains("founded already")) {
+          failIfItWorks();
+        }
+        throw refused;
+      }
       say("the cluster is founded");
       NodeStatus status = awaitLeader().status();
       say("node %d leads; %s", status.nodeId(), majority(status));
+    }
+
+    /** A repeated command changes nothing. The exit code still tells it from the first. */
+    private void failIfItWorks() throws InterruptedException {
+      int leader;
+      try {
+        leader = leader().status().nodeId();
+      } catch (NodeException | CommandFailure noLeader) {
+        return;
+      }
+      throw new CommandFailure(
+          ExitCode.ERROR,
+          "nothing to do: the cluster is founded already, and node " + leader + " leads");
     }
   }
 
@@ -184,6 +204,7 @@ public final class MembersCommand implements Runnable {
           status -> status.member(id).filter(member -> "VOTER".equals(member.kind())).isPresent(),
           leader -> leader.node().promoteMember(id));
       awaitKind(id, "VOTER");
+      passOnWarnings();
     }
   }
 

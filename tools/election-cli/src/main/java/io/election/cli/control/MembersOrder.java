@@ -6,6 +6,7 @@ import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.cli.output.TerminalText;
+import io.election.cli.status.Diagnosis;
 import io.election.cli.status.Voters;
 import io.election.client.ClusterClient;
 import io.election.client.NodeAccess;
@@ -70,6 +71,8 @@ abstract class MembersOrder implements Callable<Integer> {
   /** One for the whole command: it remembers the members when the given ones are removed. */
   private @Nullable ClusterClient cluster;
 
+  private @Nullable NodeClient latestLeader;
+
   private final Set<Integer> warnedOf = new HashSet<>();
 
   abstract void execute() throws NodeException, InterruptedException;
@@ -110,6 +113,7 @@ abstract class MembersOrder implements Callable<Integer> {
     }
     Survey survey = cluster.findLeader();
     NodeClient node = cluster.at(CommandFailure.requireLeader(survey));
+    latestLeader = node;
     return new Leading(node, survey.leader().isPresent() ? survey.leader().get() : node.status());
   }
 
@@ -276,6 +280,23 @@ abstract class MembersOrder implements Callable<Integer> {
     }
     if (waits && !kind.equals("LEARNER")) {
       awaitKind(member.id(), kind);
+    }
+    passOnWarnings();
+  }
+
+  /** E4: prints the leader's warnings, once it has compared itself with the added members. */
+  void passOnWarnings() throws InterruptedException {
+    long begun = System.nanoTime();
+    while (latestLeader != null && latestLeader.ask() instanceof Answered leader) {
+      boolean isCompared = leader.json().path("uncompared").isEmpty();
+      if (isCompared || isOver(USUAL_START, begun)) {
+        Diagnosis.warnings(leader).forEach(warning -> hint("warning: %s", warning));
+        if (!isCompared) {
+          hint("warning: the logins of the new member are not compared yet; run election doctor");
+        }
+        return;
+      }
+      Thread.sleep(PAUSE.toMillis());
     }
   }
 

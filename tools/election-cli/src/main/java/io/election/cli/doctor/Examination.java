@@ -2,6 +2,7 @@ package io.election.cli.doctor;
 
 import io.election.cli.doctor.ExaminedNode.Reading;
 import io.election.cli.output.CommandFailure;
+import io.election.cli.status.Diagnosis;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.client.NodeReply;
@@ -125,15 +126,13 @@ record Examination(List<ExaminedNode> nodes, Map<URI, String> silent) {
       long askedNanos = System.nanoTime();
       if (client.ask() instanceof Answered answered) {
         long answeredNanos = System.nanoTime();
-        List<String> warnings = new ArrayList<>();
-        answered.json().path("warnings").forEach(warning -> warnings.add(warning.asText()));
         samples.add(
             new Reading(
                 askedNanos,
                 answeredNanos,
                 answered.uptimeNanos(),
                 answered.status(),
-                warnings,
+                Diagnosis.warnings(answered),
                 answered.json().at("/impediment/kind").asText()));
       }
     }

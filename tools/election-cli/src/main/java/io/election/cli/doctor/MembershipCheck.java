@@ -1,6 +1,7 @@
 package io.election.cli.doctor;
 
 import io.election.cli.output.ImpedimentText;
+import io.election.cli.status.Diagnosis;
 import io.election.cli.status.Voters;
 import io.election.client.NodeStatus.Member;
 import io.election.engine.Quorum;
@@ -9,10 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Whether all nodes are of one cluster, know the same members, and reach each other. */
 final class MembershipCheck {
@@ -23,12 +26,10 @@ final class MembershipCheck {
     List<Finding> findings = new ArrayList<>();
     findings.addAll(answers(examination));
     findings.addAll(impediments(examination.nodes()));
-    examination
-        .nodes()
-        .forEach(
-            node ->
-                node.warnings()
-                    .forEach(warning -> findings.add(Finding.warn("settings", warning))));
+    examination.nodes().stream()
+        .flatMap(node -> node.warnings().stream())
+        .distinct()
+        .forEach(warning -> findings.add(Finding.warn("settings", warning)));
     findings.addAll(ids(examination.nodes()));
     findings.add(
         alike(
@@ -38,7 +39,10 @@ final class MembershipCheck {
             "all nodes are of cluster %s",
             "they refuse each other; give all the same election.cluster-id"));
     findings.add(members(examination.nodes()));
-    findings.addAll(reach(examination.nodes()));
+    // Members refuse a lost directory, which is no fault of the network.
+    if (lostMajority(examination.nodes()).isEmpty()) {
+      findings.addAll(reach(examination.nodes()));
+    }
     return findings;
   }
 
@@ -78,15 +82,27 @@ final class MembershipCheck {
   }
 
   private static List<Finding> impediments(List<ExaminedNode> nodes) {
-    return nodes.stream()
-        .filter(node -> node.status().impediment() != null)
-        .map(
-            node ->
-                Finding.fail(
-                    "nodes",
+    Optional<String> verdict = lostMajority(nodes);
+    Stream<String> ofEach =
+        nodes.stream()
+            .filter(node -> node.status().impediment() != null)
+            .filter(node -> !(verdict.isPresent() && Diagnosis.explains(node.impedimentKind())))
+            .map(
+                node ->
                     ImpedimentText.of(
-                        node.id(), node.impedimentKind(), node.status().impediment().detail())))
+                        node.id(), node.impedimentKind(), node.status().impediment().detail()));
+    return Stream.concat(verdict.stream(), ofEach)
+        .map(text -> Finding.fail("nodes", text))
         .toList();
+  }
+
+  private static Optional<String> lostMajority(List<ExaminedNode> nodes) {
+    return Diagnosis.lostMajority(
+        nodes.stream().map(ExaminedNode::status).toList(),
+        nodes.stream()
+            .filter(node -> node.impedimentKind().equals(Diagnosis.LOST_DIRECTORY))
+            .map(ExaminedNode::status)
+            .toList());
   }
 
   private static List<Finding> ids(List<ExaminedNode> nodes) {

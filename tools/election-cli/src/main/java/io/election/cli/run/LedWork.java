@@ -17,6 +17,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -44,6 +45,7 @@ final class LedWork {
   private @Nullable WorkStream awaited;
 
   private @Nullable CommandFailure givenUp;
+  private Optional<Duration> failedAfter = Optional.empty();
 
   /**
    * @param access as whom the node is asked
@@ -132,7 +134,7 @@ final class LedWork {
         if (first instanceof Start start) {
           OptionalInt exitCode = underLease(stream, start, endWatch);
           // Not after an exception: the program may then be alive (rule R1).
-          stream.acknowledgeStop();
+          failedAfter.ifPresentOrElse(stream::acknowledgeFailure, stream::acknowledgeStop);
           if (exitCode.isPresent()) {
             return exitCode.getAsInt();
           }
@@ -193,8 +195,10 @@ final class LedWork {
               "ELECTION_TERM", String.valueOf(start.term()),
               "ELECTION_NODE_ID", String.valueOf(start.nodeId()),
               "ELECTION_LEADER", start.leaderAddress());
-      return OptionalInt.of(
-          job.run(supervision, variables, NodeClient.of(url, access)::resign, leads::get, notices));
+      int exitCode =
+          job.run(supervision, variables, NodeClient.of(url, access)::resign, leads::get, notices);
+      failedAfter = supervision.failedAfter();
+      return OptionalInt.of(exitCode);
     }
   }
 

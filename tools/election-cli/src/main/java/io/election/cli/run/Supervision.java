@@ -6,6 +6,7 @@ import io.election.cli.run.WorkPermit.Order;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -45,6 +46,7 @@ final class Supervision implements AutoCloseable {
   private volatile @Nullable ForwardedSignals signals;
   private long startedNanos;
   private boolean wasStopped;
+  private @Nullable Duration failedAfter;
 
   private Supervision(
       LeaseSource lease,
@@ -156,7 +158,11 @@ final class Supervision implements AutoCloseable {
     WorkTree all = new WorkTree(process, program.mark(), this::lookUp);
     tree = all;
     try {
-      return supervise(process, all, collected);
+      int exitCode = supervise(process, all, collected);
+      if (exitCode != 0 && !wasStopped && !collected.isAskedToEnd()) {
+        failedAfter = Duration.ofNanos(clock.getAsLong() - startedNanos);
+      }
+      return exitCode;
     } finally {
       // After a failure too, the caller gives leadership back only when the work is gone.
       while (!all.isGone()) {
@@ -164,6 +170,13 @@ final class Supervision implements AutoCloseable {
         LockSupport.parkNanos(LONGEST_BLINK.toNanos());
       }
     }
+  }
+
+  /**
+   * Returns how long the program ran if it has failed by itself. A requested stop is no failure.
+   */
+  Optional<Duration> failedAfter() {
+    return Optional.ofNullable(failedAfter);
   }
 
   /**

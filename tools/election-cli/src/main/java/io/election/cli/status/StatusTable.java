@@ -40,14 +40,20 @@ final class StatusTable {
             Column.number("LEADER"),
             Column.number("LEASE"),
             Column.text("REACHES"));
-    List<String> notes = new ArrayList<>();
+    List<NodeStatus> lost =
+        survey.replies().stream()
+            .filter(reply -> impedimentKind(reply).equals(Diagnosis.LOST_DIRECTORY))
+            .map(reply -> ((Answered) reply).status())
+            .toList();
+    Optional<String> verdict = Diagnosis.lostMajority(survey.statuses(), lost);
+    List<String> notes = new ArrayList<>(verdict.stream().toList());
     for (NodeReply reply : survey.replies().stream().sorted(leaderFirst(survey)).toList()) {
       String address = reply.url().getRawAuthority();
       if (reply instanceof Answered answered) {
         add(table, address, answered);
         NodeStatus.Impediment impediment = answered.status().impediment();
-        if (impediment != null) {
-          String kind = answered.json().at("/impediment/kind").asText();
+        String kind = impedimentKind(reply);
+        if (impediment != null && !(verdict.isPresent() && Diagnosis.explains(kind))) {
           notes.add(ImpedimentText.of(answered.status().nodeId(), kind, impediment.detail()));
         }
       } else {
@@ -62,7 +68,18 @@ final class StatusTable {
     List<String> lines = new ArrayList<>(List.of(headline(survey), ""));
     lines.addAll(table.flush());
     notes.forEach(note -> lines.add(palette.paint(Ink.RED, TerminalText.printable(note))));
+    survey.replies().stream()
+        .flatMap(reply -> Diagnosis.warnings(reply).stream())
+        .distinct()
+        .map(warning -> palette.paint(Ink.YELLOW, TerminalText.printable("warning: " + warning)))
+        .forEach(lines::add);
     return lines;
+  }
+
+  private static String impedimentKind(NodeReply reply) {
+    return reply instanceof Answered answered
+        ? answered.json().at("/impediment/kind").asText()
+        : "";
   }
 
   /** A node's id as it says itself, or as the others list its address. */

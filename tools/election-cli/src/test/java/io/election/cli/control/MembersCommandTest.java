@@ -6,6 +6,7 @@ import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.net.URI;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +100,43 @@ class MembersCommandTest {
 
     assertThat(Ran.election(add).err()).doesNotContain("missed this change");
     assertThat(Ran.election(remove).err()).isEmpty();
+  }
+
+  @Test
+  void addWaitsForTheComparisonOfLoginsAndPassesItOn() throws Exception {
+    String status = ScriptedNodes.leading(1, 9);
+    AtomicInteger looksAfterTheChange = new AtomicInteger();
+    ScriptedNode node = nodes.node().answers("/election/members", 200, CHANGED);
+    node.otherwise(
+        request -> {
+          boolean isCompared =
+              !node.orders().isEmpty() && looksAfterTheChange.incrementAndGet() > 2;
+          String field = isCompared ? "\"warnings\":[\"other logins\"]" : "\"uncompared\":[4]";
+          return new ScriptedNode.Answer(
+              200, "", status.replace("\"members\"", field + ",\"members\""));
+        });
+
+    Ran ran = Ran.election("members", "add", "4", moved, "--learner", "--url", node.url());
+
+    assertThat(ran.exitCode()).isZero();
+    assertThat(ran.err()).contains("warning: other logins");
+  }
+
+  @Test
+  void aRepeatedInitSaysThatTheClusterWorks() throws Exception {
+    String refusal =
+        "{\"reason\":\"IMPOSSIBLE\",\"detail\":\"node 1 belongs to a cluster that is founded already\"}";
+    ScriptedNode node =
+        nodes
+            .node()
+            .says(ScriptedNodes.leading(1, 9))
+            .answers("/election/members/init", 409, refusal);
+
+    Ran ran = Ran.election("members", "init", "--url", node.url());
+
+    assertThat(ran.exitCode()).isEqualTo(1);
+    assertThat(ran.err())
+        .contains("nothing to do: the cluster is founded already, and node 1 leads");
   }
 
   @Test

@@ -57,6 +57,39 @@ class StatusCommandTest {
         .contains("node 1 has no stable leader: calls time out");
   }
 
+  @Test
+  void aWarningOfSeveralNodesIsShownOnceAndLeavesTheExitCode() throws Exception {
+    String warnings = "\"warnings\":[\"node 3 has never joined\"],\"members\"";
+    String leader = ScriptedNodes.leading(1, 7).replace("\"members\"", warnings);
+    String follower = ScriptedNodes.following(2, 7, 1, "a:1").replace("\"members\"", warnings);
+
+    Ran ran =
+        Ran.election(
+            "status",
+            "--url",
+            nodes.answering(200, leader),
+            "--url",
+            nodes.answering(200, follower));
+
+    assertThat(ran.exitCode()).isZero();
+    assertThat(ran.out()).containsOnlyOnce("warning: node 3 has never joined");
+  }
+
+  @Test
+  void aLostDirectoryThatNoLeaderCanAdmitGetsOneVerdict() throws Exception {
+    String ofTwo = impeded("OTHER_DIRECTORY", "a leader admits it");
+    String ofThree = ofTwo.replace("\"members\":[", "\"members\":[{\"id\":3},");
+
+    Ran hopeless = Ran.election("status", "--url", nodes.answering(200, ofTwo));
+    Ran waiting = Ran.election("status", "--url", nodes.answering(200, ofThree));
+
+    assertThat(hopeless.exitCode()).isEqualTo(4);
+    assertThat(hopeless.out())
+        .contains("no leader can be elected: node 1", "force-new-cluster")
+        .doesNotContain("a leader admits it");
+    assertThat(waiting.out()).contains("a leader admits it").doesNotContain("force-new-cluster");
+  }
+
   private static String impeded(String kind, String detail) {
     return ScriptedNodes.standing(1, 7)
         .replace(

@@ -12,9 +12,11 @@ import io.election.api.transport.TransportSettings;
 import io.election.transport.stream.StreamTransport;
 import io.election.transport.stream.UpgradeDeclinedException;
 import java.lang.System.Logger.Level;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -123,6 +125,16 @@ final class FallbackTransport implements PeerTransport {
   public CompletionStage<NamedResponse> sendNamed(
       Member leader, String principal, NamedRequest request, Duration timeout) {
     return stream.sendNamed(leader, principal, request, timeout);
+  }
+
+  @Override
+  public CompletionStage<Optional<Boolean>> hasSameLogins(Member peer) {
+    return rest.hasSameLogins(peer);
+  }
+
+  @Override
+  public List<X509Certificate> certificates() {
+    return rest.certificates();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.election.transport.rest.client;
 
 import io.election.api.Member;
 import io.election.api.file.Pem;
+import io.election.api.internal.PemTls;
 import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.TransportSettings;
 import io.election.transport.rest.security.PeerIdentities;
@@ -15,6 +16,7 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -113,6 +115,28 @@ class MemberTls {
     return ownCertificate(usable(name, nodeId), nodeId).orElseThrow();
   }
 
+  /** That certificate, followed by its issuers. */
+  List<X509Certificate> chain(String name, int nodeId) {
+    TlsConfiguration tls = usable(name, nodeId);
+    X509Certificate own = ownLeaf(tls, nodeId).orElseGet(() -> own(tls).get(0));
+    try {
+      KeyStore keys = tls.getKeyStore();
+      Certificate[] chain = keys.getCertificateChain(keys.getCertificateAlias(own));
+      return PemTls.withIssuer(
+          chain == null ? List.of(own) : x509(List.of(chain)),
+          x509(certificates(tls.getTrustStore())));
+    } catch (KeyStoreException unloaded) {
+      throw new IllegalStateException(unloaded);
+    }
+  }
+
+  private static List<X509Certificate> x509(Collection<Certificate> certificates) {
+    return certificates.stream()
+        .filter(X509Certificate.class::isInstance)
+        .map(X509Certificate.class::cast)
+        .toList();
+  }
+
   TlsConfiguration usable(String name, int nodeId) {
     return inUse.computeIfAbsent(name, first -> checked(name, nodeId));
   }
@@ -199,10 +223,13 @@ class MemberTls {
   }
 
   private Optional<MemberCertificate> ownCertificate(TlsConfiguration tls, int nodeId) {
+    return ownLeaf(tls, nodeId).map(MemberCertificate::new);
+  }
+
+  private Optional<X509Certificate> ownLeaf(TlsConfiguration tls, int nodeId) {
     return own(tls).stream()
-        .map(MemberCertificate::new)
-        .sorted(Comparator.comparing(certificate -> !certificate.names(nodeId)))
-        .filter(certificate -> identities.members().acceptOwn(certificate, nodeId))
+        .sorted(Comparator.comparing(leaf -> !new MemberCertificate(leaf).names(nodeId)))
+        .filter(leaf -> identities.members().acceptOwn(new MemberCertificate(leaf), nodeId))
         .findFirst();
   }
 

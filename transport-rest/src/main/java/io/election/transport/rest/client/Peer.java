@@ -14,6 +14,7 @@ import io.election.api.transport.TransportSettings;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
 import io.election.http.access.Endpoints;
+import io.election.http.json.Json;
 import io.election.http.json.Problem;
 import io.election.transport.rest.security.RequestSignature;
 import io.election.transport.rest.wire.PeerMessages;
@@ -36,6 +37,11 @@ final class Peer implements AutoCloseable {
 
   /** Where a call may ask for nothing. */
   private static final String NOTHING = "/request-vote";
+
+  private static final String LOGINS = "/logins";
+
+  /** No election waits for a comparison, and the first one loads classes. */
+  private static final int SECONDS_TO_COMPARE = 5;
 
   /** Never leaves this process: a call for nothing has no body. */
   private static final Sender NOBODY =
@@ -162,8 +168,46 @@ final class Peer implements AutoCloseable {
       byte[] body,
       Function<byte[], ? extends PeerResponse> reader) {
     return guard
-        .call(result -> ask(path(endpoint), body, reader, true, result))
+        .call(
+            result ->
+                ask(
+                    path(endpoint),
+                    body,
+                    (answer, signature) -> read(path(endpoint), answer, signature, reader),
+                    true,
+                    result))
         .whenComplete((response, failure) -> preVotes.callEnded(failure));
+  }
+
+  /** Sends the digest of this node's logins. The result is empty if the peer cannot compare it. */
+  CompletionStage<Optional<Boolean>> hasLogins(String digest) {
+    byte[] body =
+        Json.write(Json.object().put("senderId", settings.nodeId()).put("digest", digest));
+    CompletableFuture<Optional<Boolean>> result = new CompletableFuture<>();
+    ask(path(LOGINS), body, this::readComparison, true, result)
+        .subscribe()
+        .with(result::complete, result::completeExceptionally);
+    return result.orTimeout(SECONDS_TO_COMPARE, TimeUnit.SECONDS);
+  }
+
+  /** An older version, or a member without Quarkus, has no such route. */
+  private Optional<Boolean> readComparison(
+      PeerClient.Answer answer, Optional<RequestSignature> request) throws UnusableAnswerException {
+    int status = answer.status();
+    if (status == 200 && signatures.isAnswered(request, answer.signature(), 200, answer.body())) {
+      return Optional.of(Json.read(answer.body()).flag("same"));
+    }
+    if (Problem.MEDIA_TYPE.equals(answer.type()) && Refusals.read(answer.body()).isPresent()) {
+      throw new UnusableAnswerException(
+          id(), status, ", because it refuses this node's credentials", true, path(LOGINS));
+    }
+    return Optional.empty();
+  }
+
+  /** Makes sense of an answer to a request with this signature. */
+  private interface Reader<T> {
+    T read(PeerClient.Answer answer, Optional<RequestSignature> request)
+        throws UnusableAnswerException;
   }
 
   /** Members run the same application, so it is the same there as here. */
@@ -175,12 +219,8 @@ final class Peer implements AutoCloseable {
    * @param mayLearn whether to ask again if the peer only tells by which clock to sign; it has not
    *     looked at the request then
    */
-  private Uni<PeerResponse> ask(
-      String path,
-      byte[] body,
-      Function<byte[], ? extends PeerResponse> reader,
-      boolean mayLearn,
-      CompletionStage<?> result) {
+  private <T> Uni<T> ask(
+      String path, byte[] body, Reader<T> reader, boolean mayLearn, CompletionStage<?> result) {
     Optional<RequestSignature> signature = signatures.sign(path, body);
     return client
         .post(path, signature.map(RequestSignature::toHeader).orElse(null), body, result)
@@ -190,7 +230,7 @@ final class Peer implements AutoCloseable {
                 return ask(path, body, reader, false, result);
               }
               try {
-                return Uni.createFrom().item(read(path, answer, signature, reader));
+                return Uni.createFrom().item(reader.read(answer, signature));
               } catch (UnusableAnswerException unusable) {
                 return Uni.createFrom().failure(unusable);
               }

@@ -7,15 +7,18 @@ import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.TimeoutNowRequest;
 import io.election.api.transport.TransportSettings;
+import io.election.http.access.LoginDigest;
 import io.election.transport.rest.lastwords.BequestKeeper;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxInternal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +42,7 @@ final class RestPeerTransport implements PeerTransport {
   private final Vertx vertx;
   private final TransportSettings settings;
   private final MemberTls tls;
+  private final LoginDigest logins;
   private final Map<Place, CompletableFuture<Peer>> peers = new ConcurrentHashMap<>();
 
   /** By what they guard. Their measures are kept by that, too, so there is one of each. */
@@ -62,10 +66,11 @@ final class RestPeerTransport implements PeerTransport {
   /**
    * @param vertx has the event loop on which peers are called; it is closed with this
    */
-  RestPeerTransport(Vertx vertx, TransportSettings settings, MemberTls tls) {
+  RestPeerTransport(Vertx vertx, TransportSettings settings, MemberTls tls, LoginDigest logins) {
     this.vertx = vertx;
     this.settings = settings;
     this.tls = tls;
+    this.logins = logins;
     members = settings.peers();
     for (Member member : settings.peers()) {
       peers.put(Place.of(member), CompletableFuture.completedFuture(connect(member)));
@@ -90,6 +95,21 @@ final class RestPeerTransport implements PeerTransport {
   @Override
   public CompletionStage<PeerResponse> send(Member member, PeerRequest request) {
     return peer(member).thenCompose(peer -> peer.send(request));
+  }
+
+  @Override
+  public CompletionStage<Optional<Boolean>> hasSameLogins(Member member) {
+    return peer(member)
+        .thenCompose(peer -> peer.hasLogins(logins.value(settings.security().sharedSecret())));
+  }
+
+  @Override
+  public List<X509Certificate> certificates() {
+    return settings
+        .security()
+        .tlsConfiguration()
+        .map(name -> tls.chain(name, settings.nodeId()))
+        .orElse(List.of());
   }
 
   private CompletableFuture<Peer> peer(Member member) {

@@ -5,6 +5,7 @@ import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
 import io.election.http.access.Endpoints;
+import io.election.http.access.LoginDigest;
 import io.election.http.access.MemberPrincipal;
 import io.election.http.access.TlsFiles;
 import io.election.transport.rest.security.PeerIdentities;
@@ -37,6 +38,7 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
   private final StreamRoute route;
   private final MemberPrincipal principal;
   private final PeerIdentities identities;
+  private final LoginDigest logins;
 
   RestPeerTransportFactory(
       PeerEventLoop eventLoop,
@@ -45,7 +47,9 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
       Event<CertificateUpdatedEvent> updates,
       StreamRoute route,
       MemberPrincipal principal,
-      PeerIdentities identities) {
+      PeerIdentities identities,
+      LoginDigest logins) {
+    this.logins = logins;
     this.identities = identities;
     this.route = route;
     this.principal = principal;
@@ -142,7 +146,7 @@ public class RestPeerTransportFactory implements PeerTransportFactory {
   private RestPeerTransport start(TransportSettings settings) {
     Vertx vertx = eventLoop.start();
     try {
-      return new RestPeerTransport(vertx, settings, tls);
+      return new RestPeerTransport(vertx, settings, tls, logins);
     } catch (IllegalArgumentException refused) {
       vertx.close();
       throw refused;

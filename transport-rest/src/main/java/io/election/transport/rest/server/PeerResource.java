@@ -6,12 +6,16 @@ import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.Refusal;
+import io.election.api.transport.SharedSecret;
 import io.election.api.transport.TableResponse;
 import io.election.api.transport.TimeoutNowResponse;
+import io.election.api.transport.TransportSettings;
 import io.election.api.transport.VoteResponse;
 import io.election.http.access.Demand;
+import io.election.http.access.LoginDigest;
 import io.election.http.access.Takes;
 import io.election.http.json.Json;
+import io.election.http.json.JsonFields;
 import io.election.http.json.Problem;
 import io.election.http.json.UnreadableMessageException;
 import io.election.transport.rest.security.PeerAuthentication;
@@ -22,6 +26,7 @@ import io.election.transport.rest.security.UnprovenSenderException;
 import io.election.transport.rest.wire.PeerMessages;
 import io.election.transport.rest.wire.Refusals;
 import io.election.transport.rest.wire.UnknownProtocolException;
+import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
@@ -35,6 +40,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -61,8 +67,16 @@ public class PeerResource {
 
   private final PeerRequestHandler election;
   private final PeerAuthentication authentication;
+  private final LoginDigest logins;
+  private final Optional<SharedSecret> secret;
 
-  PeerResource(PeerRequestHandler election, PeerAuthentication authentication) {
+  PeerResource(
+      PeerRequestHandler election,
+      PeerAuthentication authentication,
+      LoginDigest logins,
+      TransportSettings settings) {
+    this.logins = logins;
+    this.secret = settings.security().sharedSecret();
     this.election = election;
     this.authentication = authentication;
   }
@@ -129,6 +143,26 @@ public class PeerResource {
                     : NOT_BELIEVED.toResponse());
   }
 
+  /** A member asks whether this node has the same logins (rule E4). */
+  @POST
+  @Path("/logins")
+  @NonBlocking
+  public Response logins(
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
+      @Context HttpServerRequest request,
+      byte[] body) {
+    Json.requireType(contentType);
+    try {
+      ProvenSender sender = authentication.prove(received(request, body));
+      JsonFields fields = Json.read(body);
+      sender.mustBe(fields.id("senderId"));
+      boolean same = logins.matches(fields.text("digest"), secret);
+      return signed(sender, 200, Json.write(Json.object().put("same", same)));
+    } catch (UnprovenSenderException unproven) {
+      return refuse(request, unproven);
+    }
+  }
+
   /** Who sends is proven before anything that is sent is read. */
   private Uni<Response> answer(
       HttpServerRequest request, byte[] body, Function<byte[], ? extends PeerRequest> reader) {
@@ -136,7 +170,7 @@ public class PeerResource {
       ProvenSender sender = authentication.prove(received(request, body));
       return Uni.createFrom()
           .completionStage(answer(request, sender, body, reader))
-          .map(response -> signed(sender, response));
+          .map(response -> signed(sender, status(response), write(response)));
     } catch (UnprovenSenderException unproven) {
       return Uni.createFrom().item(refuse(request, unproven));
     }
@@ -192,9 +226,7 @@ public class PeerResource {
         request.getHeader(RequestSignature.HEADER));
   }
 
-  private Response signed(ProvenSender asker, PeerResponse response) {
-    int status = status(response);
-    byte[] body = write(response);
+  private Response signed(ProvenSender asker, int status, byte[] body) {
     Response.ResponseBuilder answer = answer(status, body);
     authentication
         .signAnswer(asker, status, body)

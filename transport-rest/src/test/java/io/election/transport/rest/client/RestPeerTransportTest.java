@@ -18,6 +18,7 @@ import io.election.api.transport.TimeoutNowResponse;
 import io.election.api.transport.TransportSettings;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
+import io.election.http.access.LoginDigest;
 import io.election.transport.rest.Nodes;
 import io.election.transport.rest.server.RecordingHandler;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.Test;
 /** The transport delivers each kind of message, from when it is opened until it is closed. */
 @QuarkusTest
 class RestPeerTransportTest extends RestPeerFixture {
+
+  @Inject LoginDigest logins;
 
   @TestHTTPResource("/")
   URI thisServer;
@@ -142,7 +145,7 @@ class RestPeerTransportTest extends RestPeerFixture {
   void soItDoesWhenItsEventLoopHasEnded() throws Exception {
     Vertx vertx = new PeerEventLoop().start();
     TransportSettings settings = settings(NEVER, NEVER, PeerSecurity.NONE, server.asMember(2));
-    transport = new RestPeerTransport(vertx, settings, tls);
+    transport = new RestPeerTransport(vertx, settings, tls, logins);
     transport.close();
     ((VertxInternal) vertx).getEventLoopGroup().terminationFuture().sync();
 

@@ -1,0 +1,215 @@
+package io.election.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.client.NodeException;
+import io.election.fixtures.certificates.CertificateAuthority;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.process.SecuredCluster.Way;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The procedures of the guides in combination, under each way of securing a cluster. Clients hold
+ * names throughout, and one member is down during each change. With {@code -Dreleased.jar}, node 1
+ * and one client are of that version. {@code -Dways} selects ways by a regular expression.
+ */
+@Tag("long")
+class RehearsalIT {
+
+  private static final Path RELEASED =
+      Path.of(System.getProperty("released.jar", NodeJar.PATH.toString()));
+
+  private static final List<Integer> LAST = List.of(3, 4, 5);
+  private static final String NEXT_SECRET = "the second secret of this cluster";
+
+  @TempDir private Path directory;
+
+  static List<Way> ways() {
+    return List.of(Way.values()).stream()
+        .filter(way -> way.name().matches(System.getProperty("ways", ".*")))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("ways")
+  void holdersKeepTheirNamesThroughEveryChange(Way way) {
+    try (SecuredCluster cluster = new SecuredCluster(directory, way)) {
+      new Rehearsal(cluster, way).run();
+    }
+  }
+
+  /** One run through all procedures. */
+  private static final class Rehearsal {
+
+    private final SecuredCluster cluster;
+    private final Way way;
+    private final Map<String, LoggedProcess> holders = new TreeMap<>();
+
+    Rehearsal(SecuredCluster cluster, Way way) {
+      this.cluster = cluster;
+      this.way = way;
+    }
+
+    void run() {
+      cluster.found(RELEASED);
+      startHolders("");
+      add();
+      replace();
+      remove();
+      rotate();
+      LAST.forEach(this::restart);
+      LAST.forEach(this::letLead);
+      if (way.hasSecret) {
+        dropOldSecret();
+      }
+      LAST.forEach(this::electWithout);
+      String status = cluster.order(0, "status").output();
+      assertThat(status).doesNotContain("warning");
+    }
+
+    /** A client of 0.4.0 needs the URL of every member that may lead. */
+    private void startHolders(String suffix) {
+      hold("new" + suffix, NodeJar.PATH, SecuredCluster.FIRST);
+      hold("released" + suffix, RELEASED, List.of(1, 2, 3, 4, 5));
+      holders.values().forEach(holder -> holder.await(() -> holder.errors().contains("starts")));
+      checkHolders();
+    }
+
+    private void hold(String name, Path jar, List<Integer> named) {
+      List<String> run = List.of("run", "--election", name, "--ttl", "30s");
+      holders.put(name, cluster.command(jar, "shop", named, run, "--", "sleep", "3600"));
+    }
+
+    private void add() {
+      cluster.letLead(1);
+      cluster.kill(3);
+      startNew(4);
+      cluster.order(0, "members add 4=" + cluster.address(4));
+      letLead(4);
+      startAgain(3);
+    }
+
+    private void replace() {
+      cluster.kill(2);
+      startNew(5);
+      LoggedProcess replace = cluster.order(0, "members replace 2 5=" + cluster.address(5));
+      assertThat(replace.errors()).doesNotContain("logins");
+      letLead(5);
+    }
+
+    private void remove() {
+      cluster.kill(4);
+      cluster.order(0, "members remove 1");
+      cluster.stop(1);
+      startAgain(4);
+      checkHolders();
+    }
+
+    private void rotate() {
+      letLead(4);
+      cluster.kill(5);
+      if (way.hasSecret) {
+        reloading(
+            "secret", () -> cluster.write("secret", SecuredCluster.SECRET + "\n" + NEXT_SECRET));
+        reloading(
+            "secret", () -> cluster.write("secret", NEXT_SECRET + "\n" + SecuredCluster.SECRET));
+      }
+      if (way.hasTls) {
+        CertificateAuthority first = cluster.authority();
+        CertificateAuthority next = new CertificateAuthority("next authority");
+        reloading("certificates were renewed", () -> cluster.trust(List.of(first, next)));
+        reloading("certificates were renewed", () -> cluster.issueCertificates(next));
+        reloading("certificates were renewed", () -> cluster.trust(List.of(next)));
+      }
+      startAgain(5);
+      checkHolders();
+    }
+
+    /** The guide keeps the old secret until the holders from before the swap have restarted. */
+    private void dropOldSecret() {
+      cluster.await("the leader warns", this::warnsOfOldSecret);
+      holders.values().forEach(LoggedProcess::stop);
+      holders.clear();
+      startHolders("-restarted");
+      cluster.await("the warning ends", () -> !warnsOfOldSecret());
+      reloading("secret", () -> cluster.write("secret", NEXT_SECRET));
+    }
+
+    private boolean warnsOfOldSecret() {
+      return cluster.order(0, "status").output().contains("earlier shared secret");
+    }
+
+    /** Finishes a step on all running nodes, which log this word then. */
+    private void reloading(String word, Runnable step) {
+      Map<Integer, Integer> before =
+          cluster.running().stream()
+              .collect(Collectors.toMap(id -> id, id -> cluster.node(id).output().length()));
+      step.run();
+      before.forEach(
+          (id, length) ->
+              cluster.await(
+                  "node " + id + " has reloaded",
+                  () -> cluster.node(id).output().indexOf(word, length) >= 0));
+    }
+
+    private void restart(int id) {
+      cluster.stop(id);
+      startAgain(id);
+      checkHolders();
+    }
+
+    /** After a kill, the next leader knows a name only if its holder can log in and reassert it. */
+    private void electWithout(int id) {
+      letLead(id);
+      cluster.kill(id);
+      checkHolders();
+      startAgain(id);
+    }
+
+    private void startNew(int id) {
+      cluster.start(id);
+      cluster.await("node " + id + " answers", () -> cluster.status(id).isPresent());
+    }
+
+    private void startAgain(int id) {
+      cluster.start(id);
+      cluster.awaitReady(id);
+    }
+
+    private void letLead(int id) {
+      cluster.letLead(id);
+      checkHolders();
+    }
+
+    /** {@code run} ends when it loses its name, so a live process has held it throughout. */
+    private void checkHolders() {
+      holders.forEach(
+          (name, holder) -> {
+            cluster.await(
+                "the leader knows the holder of " + name,
+                () -> {
+                  holder.assertAlive();
+                  return cluster.leader().flatMap(id -> election(id, name)).isPresent();
+                });
+            assertThat(holder.errors()).doesNotContain("does not accept this client", "is stopped");
+          });
+    }
+
+    private Optional<?> election(int id, String name) {
+      try {
+        return Optional.ofNullable(cluster.ask(id).election(name).holder());
+      } catch (NodeException notYet) {
+        return Optional.empty();
+      }
+    }
+  }
+}

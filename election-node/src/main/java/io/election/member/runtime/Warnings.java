@@ -1,0 +1,93 @@
+package io.election.member.runtime;
+
+import io.election.api.ElectionEvent;
+import io.election.api.ElectionMonitor;
+import io.election.api.ElectionStatus;
+import io.election.api.internal.ComparingMonitor;
+import io.election.api.work.ShownLease;
+import io.election.engine.driver.NamedTally;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Adds to a node's monitor what works today but will fail later, and logs each warning when it
+ * begins to apply (rule E4). The status, the metric and the commands read this list.
+ */
+final class Warnings implements ComparingMonitor {
+
+  private static final String EARLIER_SECRET =
+      "clients hold names that they won under an earlier shared secret, and would lose them to a leader that lacks it; keep that secret as the second line of the file until those clients have restarted";
+
+  private final ElectionMonitor node;
+  private final FoundingWatch founding;
+  private final PeerComparison peers;
+  private final NamedTally names;
+  private final Supplier<List<X509Certificate>> certificates;
+  private volatile List<String> ofCertificates = List.of();
+  private List<String> logged = List.of();
+
+  Warnings(
+      ElectionMonitor node,
+      FoundingWatch founding,
+      PeerComparison peers,
+      NamedTally names,
+      Supplier<List<X509Certificate>> certificates) {
+    this.names = names;
+    this.node = node;
+    this.founding = founding;
+    this.peers = peers;
+    this.certificates = certificates;
+  }
+
+  synchronized void look(ElectionStatus status, Instant now) {
+    founding.look(status);
+    peers.look(status);
+    ofCertificates = CertificateExpiry.warnings(status.nodeId(), certificates.get(), now);
+    List<String> warnings = warnings(status);
+    warnings.stream()
+        .filter(warning -> !logged.contains(warning))
+        .forEach(warning -> NodeLog.warn("%s", warning));
+    logged = warnings;
+  }
+
+  @Override
+  public List<String> warnings() {
+    return warnings(node.status());
+  }
+
+  private List<String> warnings(ElectionStatus status) {
+    List<String> ofSecret =
+        names.holdersOfEarlierSecrets() > 0 ? List.of(EARLIER_SECRET) : List.of();
+    return Stream.of(founding.warnings(status), peers.warnings(status), ofCertificates, ofSecret)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @Override
+  public List<Integer> uncompared() {
+    return peers.uncompared(node.status());
+  }
+
+  @Override
+  public ElectionStatus status() {
+    return node.status();
+  }
+
+  @Override
+  public ShownLease shownLease() {
+    return node.shownLease();
+  }
+
+  @Override
+  public boolean isDraining() {
+    return node.isDraining();
+  }
+
+  @Override
+  public List<ElectionEvent> history() {
+    return node.history();
+  }
+}
