@@ -85,8 +85,8 @@ final class MembershipCheck {
     Optional<String> verdict = lostMajority(nodes);
     Stream<String> ofEach =
         nodes.stream()
-            .filter(node -> node.status().impediment() != null)
             .filter(node -> !(verdict.isPresent() && Diagnosis.explains(node.impedimentKind())))
+            .filter(node -> node.status().impediment() != null)
             .map(
                 node ->
                     ImpedimentText.of(
