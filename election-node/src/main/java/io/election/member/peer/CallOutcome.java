@@ -80,7 +80,7 @@ public record CallOutcome(Kind kind, @Nullable String trouble, @Nullable String 
     String text = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
     // Netty follows the first text with the bytes in hex; the others are the JDK's.
     return Stream.of(
-                "not an SSL/TLS record", "Unrecognized record version", "unrecognized SSL message")
+                "not an SSL/TLS record", "Unrecognized record version", "Unrecognized SSL message")
             .anyMatch(text::contains)
         ? "it answers without TLS; all members need TLS, or none"
         : line(text);
