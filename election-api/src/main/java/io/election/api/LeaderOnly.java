@@ -18,7 +18,8 @@ import java.lang.annotation.Target;
  *   <li>A scheduled method is a job: each firing runs on one replica. See {@link JobOptions}.
  *   <li>A message listener consumes only on the leader.
  *   <li>With {@code election.campaign=on-demand}, a {@linkplain #value name} is a lock. A call runs
- *       on the replica that makes it, and the calls and runs of one name do not overlap. See {@link WaitAtMost}.
+ *       on the replica that makes it, and the calls and runs of one name do not overlap. See {@link
+ *       WaitAtMost}.
  * </ul>
  *
  * <p>A follower skips a call. So a method that is not scheduled must return {@code void}, or a

@@ -7,8 +7,10 @@ import io.election.api.transport.Bequest;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,16 @@ public record ObservedTransport(PeerTransport transport, Observer observer)
   public CompletionStage<NamedResponse> sendNamed(
       Member leader, String principal, NamedRequest request, Duration timeout) {
     return transport.sendNamed(leader, principal, request, timeout);
+  }
+
+  @Override
+  public CompletionStage<Optional<Boolean>> hasSameLogins(Member peer) {
+    return transport.hasSameLogins(peer);
+  }
+
+  @Override
+  public List<X509Certificate> certificates() {
+    return transport.certificates();
   }
 
   @Override

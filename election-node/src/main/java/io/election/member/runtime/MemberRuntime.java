@@ -36,7 +36,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +65,8 @@ public final class MemberRuntime implements AutoCloseable {
   private final Instruments metrics;
   private final ElectionLoop loop;
   private final PeerWatch monitor;
-  private final FoundingWatch founding;
+  private final Warnings warnings;
+  private volatile List<X509Certificate> certificatesInFiles = List.of();
   private final RepeatedLook looks = new RepeatedLook("election-peers", this::lookAtPeers);
   private final NodeConfiguration configuration;
   private final MemberIdentities identities;
@@ -128,7 +131,12 @@ public final class MemberRuntime implements AutoCloseable {
                 configuration
                     .endpoint()
                     .tls()
-                    .map(files -> files.open(configuration.nodeId(), identities));
+                    .map(
+                        files ->
+                            files.open(
+                                configuration.nodeId(),
+                                identities,
+                                used -> certificatesInFiles = used));
         transport =
             openedTransport =
                 transportFactory.open(configuration.transportSettings(), new Receiver());
@@ -164,12 +172,18 @@ public final class MemberRuntime implements AutoCloseable {
               application);
       identities.follow(loop::configuration);
       monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
-      founding = new FoundingWatch(monitor, configuration);
+      warnings =
+          new Warnings(
+              monitor,
+              new FoundingWatch(configuration),
+              new PeerComparison(transport, configuration.members()),
+              loop.namedTally(),
+              tls.isPresent() ? () -> certificatesInFiles : transport::certificates);
       listensFirst = record.restored().listensAlone(configuration.nodeId());
       if (!configuration.storage().equals(MemoryStoreFactory.NAME)) {
         loop.keepSupersessionBy(new SupersessionFile(configuration.directory())::write);
       }
-      metrics.show(monitor, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
+      metrics.show(warnings, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
       ready = true;
     } catch (StoreException refused) {
       throw new StartRefusedException(refused, "%s", refused.getMessage());
@@ -229,13 +243,13 @@ public final class MemberRuntime implements AutoCloseable {
 
   public void start() {
     isStarted = true;
-    founding.look(loop.monitor().status());
+    lookForRisks();
     loop.election()
         .subscribe(
             event -> {
               if (event instanceof MembersChanged changed) {
-                founding.look(loop.monitor().status());
                 transport.membersChanged(changed.configuration().members());
+                lookForRisks();
               }
             });
     // The members on record may differ from those in the settings.
@@ -250,7 +264,11 @@ public final class MemberRuntime implements AutoCloseable {
 
   private void lookAtPeers() {
     monitor.look();
-    founding.look(loop.monitor().status());
+    lookForRisks();
+  }
+
+  private void lookForRisks() {
+    warnings.look(loop.monitor().status(), Instant.now());
   }
 
   /**
@@ -290,6 +308,11 @@ public final class MemberRuntime implements AutoCloseable {
         : own;
   }
 
+  /** Returns whether a node knows a leader, or has lately heard a majority of the members. */
+  public static boolean hearsCluster(ElectionStatus status) {
+    return status.leader() != null || PeerWatch.hearsMajority(status);
+  }
+
   public Election election() {
     return loop.election();
   }
@@ -299,7 +322,7 @@ public final class MemberRuntime implements AutoCloseable {
   }
 
   public ElectionMonitor monitor() {
-    return founding;
+    return warnings;
   }
 
   public LoopControl control() {
@@ -426,7 +449,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     @Override
     public ElectionMonitor fullMonitor() {
-      return founding;
+      return warnings;
     }
 
     @Override
@@ -468,7 +491,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     @Override
     public Optional<ElectionMonitor> monitor() {
-      return configuration.endpoint().protectsReads() ? Optional.empty() : Optional.of(founding);
+      return configuration.endpoint().protectsReads() ? Optional.empty() : Optional.of(warnings);
     }
   }
 }

@@ -63,7 +63,8 @@ final class CallLedger {
   void answered(SimulatedCall call) {
     GuardedCall answer = call.call;
     world.require(answer.leads() || answer.denial().isPresent(), "Answered: a call has no reason");
-    boolean followsSibling = call.first.call != null && !call.first.equals(call) && call.first.call.leads();
+    boolean followsSibling =
+        call.first.call != null && !call.first.equals(call) && call.first.call.leads();
     world.require(
         !followsSibling || answer.denial().filter(denial -> denial.isBusy()).isEmpty(),
         "Own: a call is skipped for its sibling");
