@@ -10,6 +10,7 @@ import io.election.api.Elections;
 import io.election.api.json.JsonValue;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
+import jakarta.servlet.DispatcherType;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -62,8 +63,16 @@ class LoginRulesTest {
         @Value("${rule.path:/actuator/election}") String path,
         @Value("${rule.access:isAuthenticated()}") String access,
         @Value("${rule.others:permitAll}") String others,
-        @Value("${rule.csrf:false}") boolean checksCsrf)
+        @Value("${rule.csrf:false}") boolean checksCsrf,
+        @Value("${rule.forwards:false}") boolean admitsForwards)
         throws Exception {
+      if (admitsForwards) {
+        http.authorizeHttpRequests(
+            rules ->
+                rules
+                    .dispatcherTypeMatchers(DispatcherType.FORWARD, DispatcherType.ERROR)
+                    .permitAll());
+      }
       return http.securityMatcher(chain)
           .csrf(checksCsrf ? Customizer.withDefaults() : csrf -> csrf.disable())
           .httpBasic(Customizer.withDefaults())
@@ -91,6 +100,34 @@ class LoginRulesTest {
     assertThat(status(loggedIn(request("/overview?history=x")))).isEqualTo(404);
     assertThat(atStart).singleElement().asString().contains("extend it to /actuator/election/**");
     assertThat(logged(output, KEY)).isEqualTo(atStart);
+  }
+
+  @Test
+  void rulesThatNeedARealRequestAlsoRefuseAnonymousActions(CapturedOutput output) throws Exception {
+    start(
+        ENDPOINT,
+        "rule.forwards=true",
+        "rule.access=hasIpAddress('192.0.2.1') or isAuthenticated()");
+
+    assertThat(status(action())).isEqualTo(403);
+    assertThat(status(action().uri(URI.create(base + "/%61ctions")))).isEqualTo(403);
+    assertThat(status(request("/overview?history=x"))).isEqualTo(403);
+    assertThat(status(loggedIn(action()))).isEqualTo(ADMITTED);
+    assertThat(logged(output, KEY)).last().asString().contains("does not cover");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/app"})
+  @Tag("long")
+  void ruleAfterDispatcherTypesRefusesAnonymousActions(String servlet) throws Exception {
+    start(
+        servlet + ENDPOINT,
+        "rule.forwards=true",
+        "spring.mvc.servlet.path=" + (servlet.isEmpty() ? "/" : servlet));
+
+    assertThat(status(request(""))).isEqualTo(401);
+    assertThat(status(action())).isEqualTo(403);
+    assertThat(status(loggedIn(action()))).isEqualTo(ADMITTED);
   }
 
   @Test
@@ -185,7 +222,8 @@ class LoginRulesTest {
   @ParameterizedTest
   @ValueSource(strings = {"rule.access=hasIpAddress('127.0.0.1')", "rule.chain=" + ENDPOINT})
   @Tag("long")
-  void ruleThatCannotBeEvaluatedGetsOneWarning(String key, CapturedOutput output) throws Exception {
+  void admittedAddressAndPathsWithoutAChainGetOneWarning(String key, CapturedOutput output)
+      throws Exception {
     start(ENDPOINT, key);
 
     assertThat(status(action())).isEqualTo(ADMITTED);

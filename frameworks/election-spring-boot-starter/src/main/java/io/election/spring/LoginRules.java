@@ -5,7 +5,8 @@ import io.election.member.keys.Settings;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
@@ -18,6 +19,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.security.web.access.WebInvocationPrivilegeEvaluator;
+import org.springframework.web.context.request.RequestContextHolder;
 
 /**
  * Detects Spring Security rules that protect the endpoint, but not the paths below it. Such rules
@@ -27,6 +29,7 @@ final class LoginRules
     implements ElectionWebEndpoint.CallerCheck, ApplicationListener<ApplicationReadyEvent> {
 
   private static final String KEY = "election.security.check-login-rules";
+  private static final String FILTER = "springSecurityFilterChain";
 
   /** The answers of Spring Security for the endpoint and one path below it. */
   private enum Verdict {
@@ -40,7 +43,7 @@ final class LoginRules
   private final Authentication anonymous =
       new AnonymousAuthenticationToken(
           "election", "anonymousUser", AuthorityUtils.createAuthorityList("ROLE_ANONYMOUS"));
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final ConfigurableApplicationContext context;
   private final boolean isOn;
 
@@ -48,7 +51,7 @@ final class LoginRules
     this.context = context;
     this.isOn =
         Settings.unchecked(new EnvironmentKeys(context.getEnvironment())).flag(KEY)
-            && (context.containsBean("springSecurityFilterChain")
+            && (context.containsBean(FILTER)
                 || context.containsBean(
                     "org.springframework.security.config.annotation.web.reactive.WebFluxSecurityConfiguration.WebFilterChainFilter"));
   }
@@ -71,7 +74,7 @@ final class LoginRules
   public Optional<String> refusal(String method, String page) {
     // Version 0.3.0 has shown the overview under such rules, but no history with its logins.
     boolean needsLogin = method.equals("POST") || page.equals(HISTORY);
-    if (!isOn || (!needsLogin && hasWarned.get())) {
+    if (!isOn || (!needsLogin && !warnings.isEmpty())) {
       return Optional.empty();
     }
     Authentication known =
@@ -96,17 +99,29 @@ final class LoginRules
 
   private Verdict verdict(String method, String page, Authentication caller) {
     try {
-      var rules = context.getBean(WebInvocationPrivilegeEvaluator.class);
-      if (rules.isAllowed("", path(), method, caller)) {
+      if (isAllowed(method, "", caller)) {
         return Verdict.ENDPOINT_ALLOWED;
       }
-      return rules.isAllowed("", path() + "/" + page, method, caller)
+      return isAllowed(method, "/" + page, caller)
           ? Verdict.ONLY_ENDPOINT_DENIED
           : Verdict.BOTH_DENIED;
     } catch (RuntimeException unknown) {
-      // WebFlux has no evaluator, and a rule such as hasIpAddress needs a real request.
+      // WebFlux has no evaluator, and at the start a rule such as hasIpAddress has no request.
       return Verdict.UNKNOWN;
     }
+  }
+
+  /** Asks with the real request if there is one, and otherwise with a simulated one. */
+  private boolean isAllowed(String method, String below, Authentication caller) {
+    Optional<Boolean> real =
+        RequestContextHolder.getRequestAttributes() == null
+            ? Optional.empty()
+            : RequestRules.allow(context.getBean(FILTER), below.isEmpty(), caller);
+    return real.orElseGet(
+        () ->
+            context
+                .getBean(WebInvocationPrivilegeEvaluator.class)
+                .isAllowed("", path() + below, method, caller));
   }
 
   private boolean hasOwnPort() {
@@ -140,7 +155,7 @@ final class LoginRules
   }
 
   private void warn(String line) {
-    if (!hasWarned.getAndSet(true)) {
+    if (!warnings.contains(gap()) && warnings.add(line)) {
       QueuedLogger.create().log(Level.WARNING, line);
     }
   }
