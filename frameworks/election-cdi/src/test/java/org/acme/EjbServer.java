@@ -20,6 +20,8 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
 import javax.naming.Context;
 import javax.naming.spi.InitialContextFactory;
@@ -30,18 +32,27 @@ public final class EjbServer implements InitialContextFactory {
   static final List<Timer> TIMERS = new CopyOnWriteArrayList<>();
   private static final ThreadLocal<List<Synchronization>> TRANSACTION = new ThreadLocal<>();
 
+  /** Payara's has one thread. */
+  private static final ScheduledExecutorService SCHEDULER =
+      Executors.newSingleThreadScheduledExecutor();
+
   private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
+            (proxy, method, arguments) ->
+                method.getName().equals("equals")
+                    ? proxy == arguments[0]
+                    : answers.apply(method.getName(), arguments)));
   }
 
   @Override
   public Context getInitialContext(Hashtable<?, ?> environment) {
     Map<String, Object> names =
         Map.of(
+            "java:comp/DefaultManagedThreadFactory", Executors.defaultThreadFactory(),
+            "java:comp/DefaultManagedScheduledExecutorService", SCHEDULER,
             "java:comp/TimerService", fake(TimerService.class, (name, arguments) -> TIMERS),
             "java:comp/TransactionSynchronizationRegistry",
                 fake(

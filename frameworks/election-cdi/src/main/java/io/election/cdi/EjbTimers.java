@@ -12,6 +12,7 @@ import java.util.Date;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads EJB timers. Loaded only where the server has them. */
 final class EjbTimers {
@@ -84,19 +85,24 @@ final class EjbTimers {
   }
 
   /**
-   * Returns whether the EJB that is being called still has this timer. A timer does not name its
-   * method, so all automatic timers with the same calendar must exist.
+   * Returns whether the EJB that is being called still has a timer. A timer does not name its
+   * method, so before its first timeout all automatic timers with the same calendar must exist.
+   *
+   * @param known the timer of the latest timeout
    */
-  static boolean isActive(GuardedUse use, EjbCalendar calendar) {
+  static boolean exists(@Nullable Object known, GuardedUse use, EjbCalendar calendar) {
+    Stream<Timer> timers =
+        OptionalApis.lookUp("java:comp/TimerService", TimerService.class).stream()
+            .flatMap(service -> service.getTimers().stream());
+    if (known != null) {
+      return timers.anyMatch(known::equals);
+    }
     long declared =
         use.annotated().getDeclaringType().getMethods().stream()
             .flatMap(EjbTimers::calendars)
             .filter(calendar::equals)
             .count();
-    return OptionalApis.lookUp("java:comp/TimerService", TimerService.class).stream()
-            .flatMap(service -> service.getTimers().stream())
-            .filter(timer -> calendar(timer).equals(Optional.of(calendar)))
-            .count()
+    return timers.filter(timer -> calendar(timer).equals(Optional.of(calendar))).count()
         >= Math.max(1, declared);
   }
 }

@@ -74,27 +74,36 @@ final class MethodGuard {
 
   @Nullable Object call(InvocationContext context) throws Exception {
     if (hasRunAt) {
-      if (!Objects.requireNonNull(other).hasRecord()) {
-        unrecorded.warn(use.description(), "has a runAt schedule without a record");
-      }
-      // A follower returns null, since any other result ends the schedule for good.
-      return run(
-          Objects.requireNonNull(other)
-              .claim(ServerJob.lastDue(runAt, Instant.now()), null, method),
-          context::proceed);
+      return runAt(context, Objects.requireNonNull(other));
     } else if (context.getTimer() != null && OptionalApis.EJB) {
       timeOut(context, context.getTimer());
       return null;
     }
     for (Map.Entry<EjbCalendar, ServerJob> job : automatic.entrySet()) {
       if (job.getValue().isDemandedByThisThread()) {
-        run(
-            job.getValue().claimOnDemand(EjbTimers.isActive(use, job.getKey()), method),
-            () -> proceedToCommit(context));
+        boolean isCancelled = job.getValue().watch.isCancelled(use, job.getKey());
+        run(job.getValue().claimOnDemand(isCancelled, method), () -> proceedToCommit(context));
         return null;
       }
     }
     return callDirectly(context);
+  }
+
+  /** A follower returns null, since any other result ends the schedule for good. */
+  private @Nullable Object runAt(InvocationContext context, ServerJob job) throws Exception {
+    if (!job.hasRecord()) {
+      unrecorded.warn(use.description(), "has a runAt schedule without a record");
+    }
+    job.watch.fires(null);
+    try {
+      return run(
+          job.claim(ServerJob.lastDue(runAt, Instant.now()), null, method), context::proceed);
+    } catch (Exception | Error failure) {
+      if (job.hasRecord()) {
+        job.watch.runAtFails();
+      }
+      throw failure;
+    }
   }
 
   private @Nullable Object callDirectly(InvocationContext context) throws Exception {
@@ -124,6 +133,7 @@ final class MethodGuard {
       callDirectly(context);
       return;
     }
+    job.watch.fires(timer);
     Instant due = calendar.get().lastDue(Instant.now());
     // The EJB specification promises a retry after a rollback, but the firing is claimed already.
     Optional<GuardedCall> call =
@@ -131,7 +141,23 @@ final class MethodGuard {
             ? Optional.of(GuardedCall.ofFiring(election, method.description(), due))
             : job.claim(due, EjbTimers.next(timer).orElse(null), method);
     call.ifPresent(begun -> job.timeoutRuns(due, begun));
-    run(call, () -> proceedToCommit(context));
+    try {
+      run(
+          call,
+          () -> {
+            CompletionStage<Void> transaction = proceedToCommit(context);
+            transaction.whenComplete(
+                (committed, rollback) -> {
+                  if (rollback != null) {
+                    job.timeoutFails();
+                  }
+                });
+            return transaction;
+          });
+    } catch (Exception | Error failure) {
+      job.timeoutFails();
+      throw failure;
+    }
   }
 
   private @Nullable Object run(Optional<GuardedCall> call, Callable<@Nullable Object> body)

@@ -6,13 +6,10 @@ import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +20,7 @@ final class ServerContainer implements Container {
   private final BeanManager beans;
   private final ClassLoader loader;
   private volatile Optional<ThreadFactory> managedThreads = Optional.empty();
-  private volatile Optional<ScheduledExecutorService> scheduler = Optional.empty();
+  private volatile ServerThreads jobs = jobThreads(Integer.MAX_VALUE);
   private volatile Executor context = Runnable::run;
   private volatile @Nullable Thread starting;
 
@@ -37,12 +34,16 @@ final class ServerContainer implements Container {
     starting = Thread.currentThread();
     managedThreads =
         OptionalApis.lookUp("java:comp/DefaultManagedThreadFactory", ThreadFactory.class);
-    scheduler =
-        OptionalApis.lookUp(
-            "java:comp/DefaultManagedScheduledExecutorService", ScheduledExecutorService.class);
+    if (managedThreads.isPresent()) {
+      jobs = jobThreads(ServerThreads.MOST);
+    }
     if (OptionalApis.CONCURRENCY) {
       context = ServerContext.capture();
     }
+  }
+
+  private ServerThreads jobThreads(int most) {
+    return new ServerThreads(work -> newThread("election-job", work), most);
   }
 
   void startEnds() {
@@ -54,17 +55,9 @@ final class ServerContainer implements Container {
     context.execute(() -> runInRequest(work));
   }
 
-  /** Uses the server's scheduler, which runs nothing while WildFly is suspended. */
+  /** Runs a job in code or a catch-up soon. */
   Future<?> submit(Runnable work) {
-    if (scheduler.isEmpty()) {
-      return CompletableFuture.runAsync(
-          () -> run(work), task -> newThread("election-catch-up", task).start());
-    }
-    CompletableFuture<Future<?>> task = new CompletableFuture<>();
-    context.execute(
-        () ->
-            task.complete(scheduler.orElseThrow().schedule(() -> run(work), 0, TimeUnit.SECONDS)));
-    return task.join();
+    return jobs.submit(() -> run(work));
   }
 
   private void runInRequest(Runnable work) {

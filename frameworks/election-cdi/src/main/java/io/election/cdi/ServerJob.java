@@ -31,6 +31,8 @@ final class ServerJob implements JobTimer {
   /** The 29th of February may be eight years ago. */
   private static final Duration LONGEST_LOOK_BACK = Duration.ofDays(16 * 366);
 
+  final TimerWatch watch;
+
   private final String method;
   private final Object owner;
   private final boolean hasRecord;
@@ -68,6 +70,7 @@ final class ServerJob implements JobTimer {
       ServerContainer container,
       @Nullable Callable<?> businessCall) {
     this.method = declaration.method();
+    this.watch = new TimerWatch(method, election);
     this.hasRecord = !declaration.schedule().isLocal();
     this.owner = owner;
     this.container = container;
@@ -117,15 +120,21 @@ final class ServerJob implements JobTimer {
         && job.record().filter(JobRecord::paused).isEmpty();
   }
 
+  void timeoutFails() {
+    if (hasRecord) {
+      watch.timeoutFails(businessCall != null && job.record().isPresent());
+    }
+  }
+
   boolean isDemandedByThisThread() {
     return Thread.currentThread().equals(demanding);
   }
 
-  Optional<GuardedCall> claimOnDemand(boolean isTimerActive, LeaderOnlyMethod guard) {
+  Optional<GuardedCall> claimOnDemand(boolean isCancelled, LeaderOnlyMethod guard) {
     demanding = null;
     hasWarned = false;
     hasArrived = true;
-    if (!isTimerActive) {
+    if (isCancelled) {
       job.fireOnDemand().ifPresent(Firing::skip);
       return Optional.empty();
     }

@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/** Runs jobs in code on the server's scheduled executor, with a request context. */
+/** Runs jobs in code on the server's managed threads, with a request context. */
 record ServerSchedulerHost(ServerContainer container, Function<String, Election> elections)
     implements SchedulerHost {
 
