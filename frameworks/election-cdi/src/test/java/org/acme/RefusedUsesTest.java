@@ -1,5 +1,6 @@
 package org.acme;
 
+import io.election.fixtures.LogLines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -155,6 +156,57 @@ class RefusedUsesTest {
   @Test
   void selfCallOfAGuardedMethodIsAccepted() {
     assertThat(deployments.startWithFakes(List.of(GuardedCaller.class)).isRunning()).isTrue();
+  }
+
+  static class WrongOptions {
+    @Schedule(persistent = false)
+    @LeaderOnly
+    @JobOptions(catchUp = "soon")
+    void work() {}
+  }
+
+  static class TwoSelfCalls extends SelfCall {
+    @LeaderOnly
+    void more() {}
+
+    void tock() {
+      more();
+    }
+  }
+
+  @Test
+  void failedStartListsEachRefusedMethodInALineOfItsOwn() {
+    String message =
+        deployments.refusal(List.of(Callback.class, WrongOptions.class, TwoSelfCalls.class));
+
+    assertThat(message.lines().filter(line -> line.contains("RefusedUsesTest")))
+        .satisfiesExactlyInAnyOrder(
+            line -> assertThat(line).contains("Callback.work()", "observe LeadershipAcquired"),
+            line -> assertThat(line).contains("WrongOptions#work", "write none"),
+            line -> assertThat(line).contains("TwoSelfCalls.work()", "annotate the caller"),
+            line -> assertThat(line).contains("TwoSelfCalls.more()", "annotate the caller"));
+  }
+
+  static class Calendars {
+    @Schedule(dayOfMonth = "25-Last", persistent = false)
+    @Schedule(dayOfMonth = "2,Last", persistent = false)
+    @Schedule(timezone = "GMT+05:30", persistent = false)
+    @Schedule(dayOfMonth = "Last", timezone = "Asia/Kolkata", persistent = false)
+    @LeaderOnly
+    public void work() {}
+  }
+
+  @Test
+  void calendarWithoutComputedTimesIsAcceptedWithAWarning() {
+    try (LogLines log = LogLines.open()) {
+      deployments.startWithFakes(List.of(Calendars.class));
+
+      assertThat(log.told().stream().filter(line -> line.contains("Calendars.work() has")))
+          .satisfiesExactly(
+              line -> assertThat(line).contains("25-Last", "once the job has run"),
+              line -> assertThat(line).contains("2,Last", "once the job has run"),
+              line -> assertThat(line).contains("GMT+05:30", "has no record"));
+    }
   }
 
   static Stream<Arguments> uses() {

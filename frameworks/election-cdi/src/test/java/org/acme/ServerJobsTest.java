@@ -172,6 +172,27 @@ class ServerJobsTest {
   static class Nothing {}
 
   @Test
+  void jobInCodeHasTheLoaderOfItsCallerIfThatBelongsToTheApplication() {
+    LeaderScheduler scheduler = deploy(Nothing.class).select(LeaderScheduler.class).get();
+    ClassLoader application = Thread.currentThread().getContextClassLoader();
+    ClassLoader module = new ClassLoader(application) {};
+
+    assertThat(loaderOfJob(scheduler.job("module"), module)).isSameAs(module);
+    assertThat(loaderOfJob(scheduler.job("pool"), ClassLoader.getPlatformClassLoader()))
+        .isSameAs(application);
+  }
+
+  private static ClassLoader loaderOfJob(LeaderScheduler.Builder job, ClassLoader ofCaller) {
+    CompletableFuture<ClassLoader> seen = new CompletableFuture<>();
+    Runnable task = () -> seen.complete(Thread.currentThread().getContextClassLoader());
+    Thread caller = new Thread(() -> job.fixedRate(Duration.ofSeconds(1)).schedule(task));
+    caller.setContextClassLoader(ofCaller);
+    caller.start();
+    await(seen::isDone);
+    return seen.join();
+  }
+
+  @Test
   void longJobInCodeDoesNotHoldUpAnother() {
     LeaderScheduler scheduler = deploy(Nothing.class).select(LeaderScheduler.class).get();
     CompletableFuture<Void> began = new CompletableFuture<>();

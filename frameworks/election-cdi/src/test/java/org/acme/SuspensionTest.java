@@ -1,5 +1,7 @@
 package org.acme;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.election.fixtures.servers.LocalHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,7 +84,7 @@ class SuspensionTest {
   }
 
   @Test
-  void serverThatStartsSuspendedLeavesAndAnUndeploymentEndsItsWaits() {
+  void serverThatIsReloadedSuspendedLeavesAndAnUndeploymentEndsItsWaits() {
     server.become("starting");
     Election election = deploy();
     await(election::isLeader);
@@ -93,6 +95,26 @@ class SuspensionTest {
 
     deployments.stopAll();
     await(wait::isCancelled);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"starting", "suspended"})
+  void deploymentOnASuspendedServerCampaignsOnlyAfterItResumes(String state) {
+    String command = System.getProperty("sun.java.command", "");
+    System.setProperty("sun.java.command", "jboss-modules.jar --start-mode=suspend");
+    try (LogLines log = LogLines.open()) {
+      server.become(state);
+      Election election = deploy();
+      CompletableFuture<Leadership> wait = election.whenLeader().toCompletableFuture();
+      server.become("suspended");
+      assertThat(log.told()).noneMatch(line -> line.contains("keeps its leases"));
+
+      server.become("normal");
+      assertThat(wait.join().term()).isPositive();
+      assertThat(log.told()).anyMatch(line -> line.contains("keeps its leases"));
+    } finally {
+      System.setProperty("sun.java.command", command);
+    }
   }
 
   @Test

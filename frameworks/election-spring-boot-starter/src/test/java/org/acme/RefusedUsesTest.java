@@ -336,6 +336,27 @@ class RefusedUsesTest {
     }
   }
 
+  static class Two {
+    @LeaderOnly
+    private void first() {}
+
+    @LeaderOnly
+    static void second() {}
+  }
+
+  @Test
+  void failedStartListsEachRefusedMethodInALineOfItsOwn() {
+    String reason =
+        contexts.refusal(List.of(Contexts.Fake.class, Two.class, SelfCall.class, MissingKey.class));
+
+    assertThat(reason.lines())
+        .satisfiesExactlyInAnyOrder(
+            line -> assertThat(line).contains("Two.first()", "private"),
+            line -> assertThat(line).contains("Two.second()", "static"),
+            line -> assertThat(line).contains("SelfCall.work()", "annotate the caller"),
+            line -> assertThat(line).contains("MissingKey.work()", "is not set"));
+  }
+
   @Test
   void callsThatAreGuardedAreAccepted() {
     List<Class<?>> beans =

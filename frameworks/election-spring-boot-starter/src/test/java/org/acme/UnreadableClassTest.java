@@ -32,7 +32,7 @@ class UnreadableClassTest {
         };
     Class<?> bean = encrypting.loadClass(TestSupportTest.Billing.class.getName());
 
-    assertThat(SelfCalls.problem(bean, Map.of(bean.getDeclaredMethod("send"), ""), List.of()))
+    assertThat(SelfCalls.problems(bean, Map.of(bean.getDeclaredMethod("send"), ""), List.of()))
         .isEmpty();
 
     Contexts.await("the warning", () -> output.getAll().contains("Billing cannot be read"));

@@ -1,12 +1,14 @@
 package io.election.member.keys;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import io.election.api.file.TextFile;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node cannot start. The message is one line for the operator: it names the culprit and the way
- * out.
+ * The node cannot start. The message has one line for each cause, which names the culprit and the
+ * remedy.
  */
 public final class StartRefusedException extends RuntimeException {
 
@@ -37,6 +39,15 @@ public final class StartRefusedException extends RuntimeException {
   public StartRefusedException(Throwable details, String format, @Nullable Object... arguments) {
     this(format, arguments);
     addSuppressed(details);
+  }
+
+  /** Joins several refusals. The message has each different reason in a line of its own. */
+  public StartRefusedException(List<StartRefusedException> all) {
+    super(
+        all.stream()
+            .flatMap(each -> each.reason().lines())
+            .distinct()
+            .collect(Collectors.joining("\n", BEGINNING, "")));
   }
 
   /** Returns the message without its beginning. */

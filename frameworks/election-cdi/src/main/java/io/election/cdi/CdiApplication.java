@@ -1,5 +1,7 @@
 package io.election.cdi;
 
+import io.election.framework.fence.ApplicationFences;
+import io.election.framework.calls.Refusals;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -104,8 +106,9 @@ final class CdiApplication {
   }
 
   /** Returns one line for each use that is refused. */
-  List<String> problems() {
-    List<String> problems = new ArrayList<>(found.problems(keys));
+  Refusals refusals() {
+    Refusals problems = new Refusals();
+    found.problems(keys).forEach(problems::add);
     for (Map.Entry<String, String> name : found.names().entrySet()) {
       try {
         expanded(name.getKey());
@@ -128,7 +131,26 @@ final class CdiApplication {
                     "the container has not enabled the interceptor, so it would run on every replica; see whether an extension vetoes "
                         + GuardInterceptor.class.getName()))
         .forEach(problems::add);
+    for (GuardedUse use : uses.values().stream().flatMap(List::stream).toList()) {
+      if (use.isScheduled()) {
+        problems.attempt(() -> declaration(use, "", "", new JobSchedule.Local(false)));
+      }
+      if (use.annotated().isAnnotationPresent(Fenced.class)) {
+        problems.attempt(() -> ApplicationFences.requireBlocking(use.method(), CdiRules.SHARED));
+      }
+    }
     return problems;
+  }
+
+  private JobSpec declaration(
+      GuardedUse use, String election, String qualifier, JobSchedule schedule) {
+    return JobDeclaration.of(
+        use.bean().getName() + "#" + use.method().getName(),
+        election,
+        qualifier,
+        schedule,
+        use.annotated().getAnnotation(JobOptions.class),
+        key -> Optional.ofNullable(keys.value(key)));
   }
 
   private boolean isIntercepted(GuardedUse use) {
@@ -259,14 +281,12 @@ final class CdiApplication {
                             && each.method().getName().equals(name)
                             && !use.matches(each.method()));
     JobSpec job =
-        JobDeclaration.of(
-            use.bean().getName() + "#" + name,
+        declaration(
+            use,
             expanded(use.annotation().value()),
             (isOverloaded ? Arrays.toString(use.method().getParameterTypes()) : "")
                 + (number == 1 ? "" : number),
-            schedule,
-            use.annotated().getAnnotation(JobOptions.class),
-            key -> Optional.ofNullable(keys.value(key)));
+            schedule);
     return new ServerJob(
         jobs(),
         job,
@@ -341,9 +361,11 @@ final class CdiApplication {
         }
         publishEvents(written);
       }
-      uses.values().forEach(ofClass -> ofClass.forEach(this::guard));
+      Refusals refusals = new Refusals();
+      uses.values().forEach(all -> all.forEach(use -> refusals.attempt(() -> guard(use))));
+      refusals.throwAny();
       jobs().start();
-      application.start();
+      suspension.start();
       scheduler().start();
       hasStarted = true;
       return true;

@@ -80,7 +80,7 @@ final class CdiRules {
         .forEach(
             method ->
                 problems.add(JobDeclaration.misplaced(bean.getName() + "#" + method.getName())));
-    selfCall(type, uses).ifPresent(problems::add);
+    problems.addAll(selfCalls(type, uses));
     supertypes(bean)
         .flatMap(each -> annotatedMethods(each, Fenced.class))
         .filter(
@@ -97,9 +97,9 @@ final class CdiRules {
     return problems;
   }
 
-  private static Optional<String> selfCall(AnnotatedType<?> type, List<GuardedUse> uses) {
+  private static List<String> selfCalls(AnnotatedType<?> type, List<GuardedUse> uses) {
     if (uses.isEmpty()) {
-      return Optional.empty();
+      return List.of();
     }
     Map<Method, String> elections = new HashMap<>();
     uses.forEach(use -> elections.put(use.method(), use.annotation().value()));
@@ -108,7 +108,7 @@ final class CdiRules {
             .filter(GuardedUse::isCalledByContainer)
             .map(AnnotatedMethod::getJavaMember)
             .toList();
-    return SelfCalls.problem(type.getJavaClass(), elections, callbacks);
+    return SelfCalls.problems(type.getJavaClass(), elections, callbacks);
   }
 
   private static boolean hasSameName(GuardedUse use, Method method) {

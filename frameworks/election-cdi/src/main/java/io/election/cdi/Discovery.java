@@ -60,6 +60,9 @@ final class Discovery {
   synchronized void addBean(Bean<?> bean) {
     if (bean instanceof ApiBean) {
       return;
+    } else if (bean.getClass().getName().equals(ApiBean.class.getName())) {
+      problems.add(
+          "several modules of this EAR have Election's jars, and the server mixes up their beans; move them to the EAR's lib/");
     }
     if (bean.getName() != null && bean.getTypes().contains(Election.class)) {
       ownNames.add(bean.getName());

@@ -56,6 +56,21 @@ record EjbCalendar(
         : Optional.empty();
   }
 
+  /** Returns the end of a sentence about the method, unless its times can be computed. */
+  Optional<String> warning() {
+    if (exactTimes().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        " has a calendar whose due times Election cannot compute ("
+            + String.join(" ", second, minute, hour, dayOfMonth, month, dayOfWeek, year, zone).strip()
+            + "), so "
+            + (times().isPresent()
+                ? "a missed firing is not caught up, and is reported only once the job has run"
+                : "the job has no record, and a missed firing is not caught up")
+            + "; use plain numbers with one kind of day, no year and a zone like Asia/Kolkata, or LeaderScheduler");
+  }
+
   /** Returns the schedule for the record; empty if not even the times of day can be read. */
   Optional<JobSchedule> schedule() {
     return exactTimes()

@@ -26,7 +26,6 @@ import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessProducerMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import java.lang.annotation.Retention;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -113,9 +112,10 @@ public class ElectionExtension implements Extension {
   }
 
   void validate(@Observes AfterDeploymentValidation event) {
-    List<String> problems = application().problems();
-    if (!problems.isEmpty()) {
-      event.addDeploymentProblem(new StartRefusedException("%s", String.join("\n", problems)));
+    try {
+      application().refusals().throwAny();
+    } catch (StartRefusedException refused) {
+      event.addDeploymentProblem(refused);
     }
   }
 

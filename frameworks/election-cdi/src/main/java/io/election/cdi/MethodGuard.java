@@ -58,6 +58,9 @@ final class MethodGuard {
         OptionalApis.EJB ? EjbTimers.calendars(use.annotated()).distinct().toList() : List.of();
     for (EjbCalendar calendar : calendars) {
       calendar
+          .warning()
+          .ifPresent(line -> QueuedLogger.create().log(Level.WARNING, use.description() + line));
+      calendar
           .schedule()
           .ifPresent(times -> automatic.put(calendar, jobs.apply(automatic.size() + 1, times)));
     }

@@ -52,7 +52,7 @@ final class ServerContainer implements Container {
 
   @Override
   public void run(Runnable work) {
-    context.execute(() -> runInRequest(work));
+    context.execute(() -> runWith(loader, () -> runInRequest(work)));
   }
 
   /** Runs a job in code or a catch-up soon. */
@@ -60,10 +60,18 @@ final class ServerContainer implements Container {
     return jobs.submit(() -> run(work));
   }
 
-  private void runInRequest(Runnable work) {
+  static void runWith(ClassLoader loader, Runnable work) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(loader);
+    try {
+      work.run();
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  private void runInRequest(Runnable work) {
     try (Instance.Handle<RequestContextController> handle =
         beans.createInstance().select(RequestContextController.class).getHandle()) {
       boolean isOurs = handle.get().activate();
@@ -74,8 +82,6 @@ final class ServerContainer implements Container {
           handle.get().deactivate();
         }
       }
-    } finally {
-      thread.setContextClassLoader(before);
     }
   }
 

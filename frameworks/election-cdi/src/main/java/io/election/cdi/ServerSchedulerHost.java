@@ -1,5 +1,6 @@
 package io.election.cdi;
 
+import org.jspecify.annotations.Nullable;
 import io.election.api.Election;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.tasks.schedule.JobSchedule;
@@ -24,6 +25,23 @@ record ServerSchedulerHost(ServerContainer container, Function<String, Election>
   @Override
   public Future<?> submit(Runnable task) {
     return container.submit(task);
+  }
+
+  /** In an EAR, only the loader of the caller's module sees that module's classes. */
+  @Override
+  public Runnable inContextOfCaller(Runnable task) {
+    ClassLoader caller = Thread.currentThread().getContextClassLoader();
+    return belongsToApplication(caller) ? () -> ServerContainer.runWith(caller, task) : task;
+  }
+
+  /** A thread of a shared pool has a loader that sees nothing of the application. */
+  private static boolean belongsToApplication(@Nullable ClassLoader loader) {
+    Class<?> ours = ServerSchedulerHost.class;
+    try {
+      return loader != null && loader.loadClass(ours.getName()).equals(ours);
+    } catch (ClassNotFoundException foreign) {
+      return false;
+    }
   }
 
   @Override

@@ -30,13 +30,33 @@ final class ServerSuspension implements NotificationListener {
   private final ApplicationElections application;
   private final Container container;
 
+  private volatile boolean isSuspended;
+
   // Guarded by this.
-  private boolean isSuspended;
   private boolean isClosed;
 
   ServerSuspension(ApplicationElections application, Container container) {
     this.application = application;
     this.container = container;
+  }
+
+  /** Starts the elections, or leaves that to the resumption if the server is suspended. */
+  void start() {
+    onServer((server, name) -> isSuspended = isAway(server.getAttribute(name, STATE).toString()));
+    if (isSuspended) {
+      application.fences().requireTable();
+      QueuedLogger.create()
+          .log(Level.INFO, "the server is suspended, so this replica campaigns once it resumes");
+    } else {
+      application.start();
+    }
+  }
+
+  /** While it boots, only the server's command line tells that it will stay suspended. */
+  private static boolean isAway(String state) {
+    return state.matches("(?i)suspend.*|stop.*")
+        || (state.equalsIgnoreCase("starting")
+            && System.getProperty("sun.java.command", "").matches("(?is).*--start-mode.suspend.*"));
   }
 
   /** Follows the server from now on. It does nothing on other servers. */
@@ -80,7 +100,7 @@ final class ServerSuspension implements NotificationListener {
 
   private synchronized void follow(MBeanServer server, ObjectName name) throws JMException {
     String state = server.getAttribute(name, STATE).toString();
-    if (isClosed || isSuspended == state.matches("(?i)suspend.*|stop.*")) {
+    if (isClosed || isSuspended == isAway(state)) {
       return;
     }
     isSuspended = !isSuspended;

@@ -1,5 +1,6 @@
 package io.election.quarkus;
 
+import io.election.framework.calls.Refusals;
 import io.election.member.keys.StartRefusedException;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.util.function.Supplier;
@@ -35,6 +36,11 @@ public final class StartRefused extends ConfigurationException {
     addSuppressed(details);
   }
 
+  private StartRefused(StartRefusedException refused) {
+    super(refused.getMessage());
+    addSuppressed(refused);
+  }
+
   /** The line without its beginning, where no node was to be started. */
   public String reason() {
     return String.valueOf(getMessage()).substring(BEGINNING.length());
@@ -45,7 +51,16 @@ public final class StartRefused extends ConfigurationException {
     try {
       return step.get();
     } catch (StartRefusedException refused) {
-      throw new StartRefused(refused, "%s", refused.reason());
+      throw new StartRefused(refused);
+    }
+  }
+
+  /** Throws all these refusals in the form of Quarkus, if there are any. */
+  public static void throwAny(Refusals refusals) {
+    try {
+      refusals.throwAny();
+    } catch (StartRefusedException refused) {
+      throw new StartRefused(refused);
     }
   }
 }

@@ -135,8 +135,8 @@ public class ElectionAutoConfiguration {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static GuardedMethods electionGuardedMethods(ConfigurableEnvironment environment) {
-    return new GuardedMethods(environment);
+  static GuardedMethods electionGuardedMethods(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+    return new GuardedMethods(environment, beans);
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.framework.calls.Refusals;
 import io.election.api.Election;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.Candidacy;
@@ -46,10 +47,11 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
             .existing()
             .map(ElectionRuntime::campaign)
             .orElse(CampaignChoice.AUTO);
-    for (Use use : Stream.concat(present.stream(), later.stream()).toList()) {
-      if (use.isFenced()) {
-        advisor.fence(use);
-      }
+    List<Use> all = Stream.concat(present.stream(), later.stream()).toList();
+    Refusals refusals = new Refusals();
+    all.stream().filter(Use::isFenced).forEach(use -> refusals.attempt(() -> advisor.fence(use)));
+    refusals.throwAny();
+    for (Use use : all) {
       // A fenced method without a schedule usually serves a job or a listener, which may be absent.
       if (choice == CampaignChoice.ALWAYS
           || (isJob(use)

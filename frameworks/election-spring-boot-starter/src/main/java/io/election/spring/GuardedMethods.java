@@ -1,5 +1,8 @@
 package io.election.spring;
 
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.BeansException;
+import io.election.framework.calls.Refusals;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
@@ -68,9 +71,11 @@ final class GuardedMethods {
   }
 
   private final Environment environment;
+  private final ListableBeanFactory beans;
   private final Map<Class<?>, Map<Method, Use>> known = new ConcurrentHashMap<>();
 
-  GuardedMethods(Environment environment) {
+  GuardedMethods(Environment environment, ListableBeanFactory beans) {
+    this.beans = beans;
     this.environment = environment;
   }
 
@@ -103,12 +108,12 @@ final class GuardedMethods {
   /**
    * Returns the guarded methods of a class.
    *
-   * @throws StartRefusedException if one of them is refused
+   * @throws StartRefusedException if one of them is refused; it lists those of all beans
    */
   Map<Method, Use> of(Class<?> type) {
     return isOfLibrary(type)
         ? Map.of()
-        : known.computeIfAbsent(ClassUtils.getUserClass(type), this::scan);
+        : known.computeIfAbsent(ClassUtils.getUserClass(type), this::scanOrRefuse);
   }
 
   /** Returns the use for a method that may be declared by an interface or a superclass. */
@@ -131,43 +136,72 @@ final class GuardedMethods {
     return Optional.ofNullable(environment.getProperty(name));
   }
 
-  private Map<Method, Use> scan(Class<?> bean) {
+  private Map<Method, Use> scanOrRefuse(Class<?> bean) {
+    Refusals refusals = new Refusals();
+    Map<Method, Use> uses = scan(bean, refusals);
+    requireNone(refusals);
+    return uses;
+  }
+
+  /** Fails the start if there are refusals, and adds those of each bean's declared type. */
+  void requireNone(Refusals refusals) {
+    if (refusals.isEmpty()) {
+      return;
+    }
+    for (String name : beans.getBeanDefinitionNames()) {
+      try {
+        Class<?> type = beans.getType(name, false);
+        if (type != null && !isOfLibrary(type)) {
+          for (Use use : scan(ClassUtils.getUserClass(type), refusals).values()) {
+            if (use.isFenced()) {
+              LeaderOnlyRules rules = SpringRules.of(use.bean(), use.method());
+              refusals.attempt(() -> ApplicationFences.requireBlocking(use.method(), rules));
+            }
+          }
+        }
+      } catch (BeansException | IllegalStateException | LinkageError unloadable) {
+        // Spring reports this bean itself, once the others are corrected.
+      }
+    }
+    refusals.throwAny();
+  }
+
+  private Map<Method, Use> scan(Class<?> bean, Refusals refusals) {
     LeaderOnly ofClass = AnnotatedElementUtils.findMergedAnnotation(bean, LeaderOnly.class);
     Map<Method, LeaderOnly> annotated =
         MethodIntrospector.selectMethods(
             bean,
             (MethodIntrospector.MetadataLookup<LeaderOnly>)
                 method -> {
-                  LeaderOnly found = annotation(bean, method, ofClass);
+                  LeaderOnly found = annotation(bean, method, ofClass, refusals);
                   if (found == null && isFenced(method)) {
-                    throw ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method));
+                    refusals.add(ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method)).reason());
                   }
                   return found;
                 });
     Map<Method, Use> uses = new LinkedHashMap<>();
     annotated.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(Comparator.comparing(Method::toString)))
-        .forEach(found -> uses.put(found.getKey(), use(bean, found.getKey(), found.getValue())));
+        .forEach(found -> refusals.attempt(() -> uses.put(found.getKey(), use(bean, found.getKey(), found.getValue()))));
     // A wrong option fails the start even if its bean is lazy or its schedule is switched off.
-    uses.values().forEach(use -> declaration(use, "", new JobSchedule.Local(true)));
+    uses.values().forEach(use -> refusals.attempt(() -> declaration(use, "", new JobSchedule.Local(true))));
     Map<Method, String> elections = new LinkedHashMap<>();
     uses.forEach((method, use) -> elections.put(method, use.election()));
-    Optional<String> selfCall =
-        SelfCalls.problem(bean, elections, List.of(), GuardedMethods::isFenced);
-    if (selfCall.isPresent()) {
-      throw new StartRefusedException("%s", selfCall.get());
+    // A refused method would look like an unguarded caller.
+    if (uses.size() == annotated.size()) {
+      SelfCalls.problems(bean, elections, List.of(), GuardedMethods::isFenced).forEach(refusals::add);
     }
     return uses;
   }
 
   private static @Nullable LeaderOnly annotation(
-      Class<?> bean, Method method, @Nullable LeaderOnly ofClass) {
+      Class<?> bean, Method method, @Nullable LeaderOnly ofClass, Refusals refusals) {
     LeaderOnly own = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
     if (AnnotatedElementUtils.hasAnnotation(method, JobOptions.class)
         && ((own == null && ofClass == null) || !isScheduled(method))) {
-      throw new StartRefusedException(
-          "@JobOptions on %s#%s cannot be used: the method needs both @Scheduled and @LeaderOnly",
-          bean.getName(), method.getName());
+      refusals.add(
+          "@JobOptions on %s#%s cannot be used: the method needs both @Scheduled and @LeaderOnly"
+              .formatted(bean.getName(), method.getName()));
     }
     if (own != null || ofClass == null) {
       return own;

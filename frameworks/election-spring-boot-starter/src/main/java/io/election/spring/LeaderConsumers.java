@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.framework.calls.Refusals;
 import io.election.api.Election;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.log.QueuedLogger;
@@ -126,12 +127,14 @@ final class LeaderConsumers
     }
     postponed.forEach(use -> Candidacy.use(election(use)));
     hasStarted = true;
+    Refusals refusals = new Refusals();
     unmatched.forEach(
         (use, name) -> {
           if (isFedByBroker(use, name) && !TestContexts.isMock(context.getBean(name))) {
-            refuse(use, MessageRules.refusal(use.bean(), use.method()));
+            refusals.attempt(() -> refuse(use, MessageRules.refusal(use.bean(), use.method())));
           }
         });
+    refusals.throwAny();
   }
 
   private boolean isFedByBroker(Use use, String name) {

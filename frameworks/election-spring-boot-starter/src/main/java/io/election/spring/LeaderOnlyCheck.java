@@ -1,5 +1,7 @@
 package io.election.spring;
 
+import io.election.framework.calls.LeaderOnlyRules;
+import io.election.framework.calls.Refusals;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -54,15 +56,17 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
    * object to the post-processors that register jobs and message listeners.
    */
   private void refuseCallsPastProxy(String name, Object bean) {
+    Refusals refusals = new Refusals();
     for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
       if (!isAdvised(bean) && isRegistered(use) && !TestContexts.isMock(bean)) {
-        throw GuardedMethods.refusal(
+        refusals.add(LeaderOnlyRules.refusal(
             use.description(),
             "the bean '"
                 + name
-                + "' is in a circular reference, so Spring would call the method past the proxy; inject the bean with @Lazy");
+                + "' is in a circular reference, so Spring would call the method past the proxy; inject the bean with @Lazy"));
       }
     }
+    methods.requireNone(refusals);
   }
 
   /** An {@code @EventListener} looks its bean up by name, and so gets the proxy. */
@@ -81,12 +85,14 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
   @Override
   public void afterSingletonsInstantiated() {
     List<Use> uses = new ArrayList<>();
+    Refusals refusals = new Refusals();
     for (String name : beans.getSingletonNames()) {
       Object bean = beans.getSingleton(name);
       if (bean != null) {
-        uses.addAll(check(name, bean));
+        refusals.attempt(() -> uses.addAll(check(name, bean, refusals)));
       }
     }
+    methods.requireNone(refusals);
     List<Use> ofLaterBeans = new ArrayList<>();
     // Lazy beans, prototypes and scoped beans are checked by their declared types.
     for (String name : beans.getBeanDefinitionNames()) {
@@ -109,18 +115,17 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     }
   }
 
-  private List<Use> check(String name, Object bean) {
+  private List<Use> check(String name, Object bean, Refusals refusals) {
     Map<Method, Use> uses = methods.of(AopProxyUtils.ultimateTargetClass(bean));
     for (Use use : uses.values()) {
       if (!isAdvised(bean) && !TestContexts.isMock(bean)) {
-        throw GuardedMethods.refusal(
+        refusals.add(LeaderOnlyRules.refusal(
             use.description(),
             "the bean '"
                 + name
-                + "' has no proxy, so the method would run on every replica; it was registered as a finished object, or a BeanPostProcessor needed it too early (inject it there with @Lazy)");
-      }
-      if (isCallback(name, use.method())) {
-        throw GuardedMethods.refusal(use.description(), SpringRules.CALLBACK);
+                + "' has no proxy, so the method would run on every replica; it was registered as a finished object, or a BeanPostProcessor needed it too early (inject it there with @Lazy)"));
+      } else if (isCallback(name, use.method())) {
+        refusals.add(LeaderOnlyRules.refusal(use.description(), SpringRules.CALLBACK));
       }
     }
     return List.copyOf(uses.values());

@@ -76,24 +76,24 @@ public final class SelfCalls {
   }
 
   /**
-   * Returns the line that refuses the first such call.
+   * Returns one line for each such call.
    *
    * @param elections the bean's guarded methods, each with the name of its election
    * @param callbacks the methods that the container calls even if they are private
    */
-  public static Optional<String> problem(
+  public static List<String> problems(
       Class<?> bean, Map<Method, String> elections, Collection<Method> callbacks) {
-    return problem(bean, elections, callbacks, method -> method.isAnnotationPresent(Fenced.class));
+    return problems(bean, elections, callbacks, method -> method.isAnnotationPresent(Fenced.class));
   }
 
   /** The same for a framework in which a method can inherit {@link Fenced}. */
-  public static Optional<String> problem(
+  public static List<String> problems(
       Class<?> bean,
       Map<Method, String> elections,
       Collection<Method> callbacks,
       Predicate<Method> isFenced) {
     if (elections.isEmpty()) {
-      return Optional.empty();
+      return List.of();
     }
     SelfCalls found = new SelfCalls(bean, elections, isFenced);
     Set<String> called = callbacks.stream().map(SelfCalls::signature).collect(Collectors.toSet());
@@ -109,7 +109,7 @@ public final class SelfCalls {
         found.follow(body.signature(), body, new HashSet<>());
       }
     }
-    return found.problems.stream().findFirst();
+    return found.problems.stream().distinct().toList();
   }
 
   private static String signature(Method method) {

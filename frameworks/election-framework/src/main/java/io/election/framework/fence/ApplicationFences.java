@@ -75,11 +75,7 @@ public final class ApplicationFences {
   public LeaderOnlyMethod.Around around(
       Method method, String election, LeaderOnlyRules rules, Hooking hooking) {
     String description = LeaderOnlyRules.describe(method.getDeclaringClass(), method);
-    if (worksElsewhere(method, rules)) {
-      throw refusal(
-          description,
-          "its work may go on in other threads, which the fence does not cover; fence a blocking method that does the writing");
-    }
+    requireBlocking(method, rules);
     OpenFences fences = open(description, hooking);
 
     AtomicBoolean hasWarned = new AtomicBoolean();
@@ -102,6 +98,15 @@ public final class ApplicationFences {
       }
       return result;
     };
+  }
+
+  /** Refuses to fence a method whose work may leave its thread. */
+  public static void requireBlocking(Method method, LeaderOnlyRules rules) {
+    if (worksElsewhere(method, rules)) {
+      throw refusal(
+          LeaderOnlyRules.describe(method.getDeclaringClass(), method),
+          "its work may go on in other threads, which the fence does not cover; fence a blocking method that does the writing");
+    }
   }
 
   /** Among members, a name has other tokens than the default election, even if both read alike. */

@@ -168,7 +168,7 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
         new CodeJob(
             scheduler,
             spec,
-            task,
+            scheduler.host.inContextOfCaller(task),
             refresh == null ? null : new CodeJob.Source(() -> schedule.apply(in), refresh));
     if (!checked("", () -> scheduler.add(id, job))) {
       throw refusal("its id is taken; cancel that job first, or choose another id");

@@ -22,6 +22,11 @@ public interface SchedulerHost {
   /** Returns the same object that guards the methods of this name; empty for the default. */
   Election election(String name);
 
+  /** Lets a task keep a context of the thread that schedules it. */
+  default Runnable inContextOfCaller(Runnable task) {
+    return task;
+  }
+
   /** Returns whether the framework reports the exception of a task. */
   default boolean reportsFailures() {
     return false;

@@ -22,7 +22,8 @@ class FenceRefusalTest {
               failure ->
                   assertThat(failure)
                       .hasStackTraceContaining(
-                          "Ledger.write() cannot be fenced: its work may go on"));
+                          "Ledger.write() cannot be fenced: its work may go on")
+                      .hasStackTraceContaining("Ledger.erase() cannot be fenced"));
 
   @Singleton
   @Unremovable
@@ -30,6 +31,12 @@ class FenceRefusalTest {
     @LeaderOnly
     @Fenced
     <T> Uni<Void> write(int count, T[] values, List<String> names) {
+      return Uni.createFrom().voidItem();
+    }
+
+    @LeaderOnly
+    @Fenced
+    Uni<Void> erase() {
       return Uni.createFrom().voidItem();
     }
   }

@@ -20,8 +20,10 @@ class WrongJobOptionsTest {
           .overrideConfigKey("quarkus.http.test-port", "0")
           .assertException(
               refusal ->
-                  assertThat(refusal)
-                      .hasMessageContaining("Job#run cannot be used: catchUp = 'soon'"));
+                  assertThat(refusal.getMessage().lines())
+                      .satisfiesExactlyInAnyOrder(
+                          line -> assertThat(line).contains("Job#run cannot be used: catchUp = 'soon'"),
+                          line -> assertThat(line).contains("Job#other cannot be used: retries")));
 
   @Singleton
   static class Job {
@@ -29,6 +31,11 @@ class WrongJobOptionsTest {
     @LeaderOnly
     @JobOptions(catchUp = "soon")
     void run() {}
+
+    @Scheduled(every = "1h")
+    @LeaderOnly
+    @JobOptions(retries = -1)
+    void other() {}
   }
 
   @Test

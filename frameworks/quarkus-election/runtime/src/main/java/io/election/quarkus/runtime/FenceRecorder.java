@@ -1,5 +1,6 @@
 package io.election.quarkus.runtime;
 
+import io.election.framework.calls.Refusals;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
 import io.election.quarkus.QuarkusRules;
@@ -17,7 +18,9 @@ import java.util.stream.Stream;
 @Recorder
 public class FenceRecorder {
 
-  /** Refuses the start if this method cannot be fenced. */
+  private final Refusals refusals = new Refusals();
+
+  /** Notes whether this method can be fenced. */
   public void check(Class<?> owner, String name, List<String> parameters) {
     Method method =
         Stream.of(owner.getDeclaredMethods())
@@ -30,17 +33,14 @@ public class FenceRecorder {
                         .equals(parameters))
             .findFirst()
             .orElseThrow();
-    StartRefused.translate(
+    refusals.attempt(
         () -> fences().around(method, "", QuarkusRules.LEADER_ONLY, JtaHook::of));
   }
 
-  /** See {@link ApplicationFences#requireTable}. */
+  /** Refuses the start for the checked methods, or by {@link ApplicationFences#requireTable}. */
   public void requireTable() {
-    StartRefused.translate(
-        () -> {
-          fences().requireTable();
-          return true;
-        });
+    refusals.attempt(() -> fences().requireTable());
+    StartRefused.throwAny(refusals);
   }
 
   private static ApplicationFences fences() {

@@ -1,5 +1,7 @@
 package io.election.quarkus.runtime;
 
+import io.election.member.keys.StartRefusedException;
+import io.election.framework.calls.Refusals;
 import io.election.api.Election;
 import io.election.api.JobOptions;
 import io.election.framework.jobs.JobDeclaration;
@@ -87,6 +89,7 @@ public class LeaderJobs {
             executor,
             traces && tracing.isResolvable() ? Optional.of(tracing.get()) : Optional.empty(),
             config.getOptionalValue("quarkus.quartz.clustered", Boolean.class).orElse(false));
+    Refusals refusals = new Refusals();
     for (ScheduledMethod method : context.getScheduledMethods()) {
       String description = method.getMethodDescription();
       List<String> own = predicates.byMethod().getOrDefault(description, List.of());
@@ -112,9 +115,10 @@ public class LeaderJobs {
                     declared,
                     unwanted,
                     context.createInvoker(method.getInvokerClassName()));
-        jobs.put(description + " " + id, StartRefused.translate(job));
+        refusals.attempt(() -> jobs.put(description + " " + id, job.get()));
       }
     }
+    StartRefused.throwAny(refusals);
   }
 
   private JobSpec declaration(
@@ -132,7 +136,7 @@ public class LeaderJobs {
             method.getAnnotation(JobOptions.class),
             key -> config.getOptionalValue(key, String.class));
     if (job.mayOverlap() && schedule.concurrentExecution() == ConcurrentExecution.SKIP) {
-      throw new StartRefused(
+      throw new StartRefusedException(
           "@JobOptions on %s cannot be used: overlap contradicts concurrentExecution = SKIP",
           job.method());
     }

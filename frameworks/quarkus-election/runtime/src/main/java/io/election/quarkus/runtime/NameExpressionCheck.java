@@ -1,5 +1,7 @@
 package io.election.quarkus.runtime;
 
+import io.election.member.keys.StartRefusedException;
+import io.election.framework.calls.Refusals;
 import io.election.api.named.ElectionName;
 import io.election.quarkus.NameExpression;
 import io.election.quarkus.QueuedJbossLogger;
@@ -20,7 +22,9 @@ public class NameExpressionCheck {
       @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
       ElectionUses uses,
       Config config) {
-    uses.places().forEach((written, place) -> check(written, place, config));
+    Refusals refusals = new Refusals();
+    uses.places().forEach((written, place) -> refusals.attempt(() -> check(written, place, config)));
+    StartRefused.throwAny(refusals);
   }
 
   private static void check(String written, String place, Config config) {
@@ -30,7 +34,7 @@ public class NameExpressionCheck {
         LOG.infof("%s names the election %s, from '%s'", place, ElectionName.shown(name), written);
       }
     } catch (IllegalArgumentException unusable) {
-      throw new StartRefused(
+      throw new StartRefusedException(
           unusable, "%s names the election '%s': %s", place, written, unusable.getMessage());
     }
   }
