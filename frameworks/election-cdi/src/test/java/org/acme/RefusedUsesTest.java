@@ -1,12 +1,12 @@
 package org.acme;
 
-import io.election.fixtures.LogLines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.fixtures.LogLines;
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.Schedule;
 import jakarta.enterprise.concurrent.Asynchronous;

@@ -1,9 +1,9 @@
 package io.election.member.keys;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import io.election.api.file.TextFile;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

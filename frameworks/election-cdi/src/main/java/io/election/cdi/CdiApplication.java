@@ -1,7 +1,5 @@
 package io.election.cdi;
 
-import io.election.framework.fence.ApplicationFences;
-import io.election.framework.calls.Refusals;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -20,6 +18,8 @@ import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
+import io.election.framework.calls.Refusals;
+import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobDeclaration;

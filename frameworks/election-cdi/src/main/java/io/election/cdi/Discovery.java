@@ -6,6 +6,7 @@ import io.election.api.Elections;
 import io.election.api.LeaderScheduler;
 import io.election.api.MembersControl;
 import io.election.api.admin.ElectionAdmin;
+import io.election.api.log.QueuedLogger;
 import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
 import io.election.member.keys.KeySource;
@@ -56,13 +57,18 @@ final class Discovery {
   private final Set<Type> ownDefaults = new HashSet<>();
   private final Set<String> ownNames = new HashSet<>();
   private boolean usesDefault;
+  private boolean hasSeenCopy;
 
   synchronized void addBean(Bean<?> bean) {
     if (bean instanceof ApiBean) {
       return;
-    } else if (bean.getClass().getName().equals(ApiBean.class.getName())) {
-      problems.add(
-          "several modules of this EAR have Election's jars, and the server mixes up their beans; move them to the EAR's lib/");
+    } else if (bean.getClass().getName().equals(ApiBean.class.getName()) && !hasSeenCopy) {
+      // This is no refusal, since an application that injects none of our beans may work.
+      hasSeenCopy = true;
+      QueuedLogger.create()
+          .log(
+              System.Logger.Level.ERROR,
+              "several modules of this EAR have Election's jars, and the server mixes up their beans; move them to the EAR's lib/");
     }
     if (bean.getName() != null && bean.getTypes().contains(Election.class)) {
       ownNames.add(bean.getName());

@@ -63,7 +63,8 @@ record EjbCalendar(
     }
     return Optional.of(
         " has a calendar whose due times Election cannot compute ("
-            + String.join(" ", second, minute, hour, dayOfMonth, month, dayOfWeek, year, zone).strip()
+            + String.join(" ", second, minute, hour, dayOfMonth, month, dayOfWeek, year, zone)
+                .strip()
             + "), so "
             + (times().isPresent()
                 ? "a missed firing is not caught up, and is reported only once the job has run"

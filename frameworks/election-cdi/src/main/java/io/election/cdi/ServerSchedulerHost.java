@@ -1,12 +1,12 @@
 package io.election.cdi;
 
-import org.jspecify.annotations.Nullable;
 import io.election.api.Election;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.ZoneId;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Runs jobs in code on the server's managed threads, with a request context. */
 record ServerSchedulerHost(ServerContainer container, Function<String, Election> elections)

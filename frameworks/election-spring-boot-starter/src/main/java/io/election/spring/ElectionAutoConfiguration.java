@@ -135,7 +135,8 @@ public class ElectionAutoConfiguration {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static GuardedMethods electionGuardedMethods(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+  static GuardedMethods electionGuardedMethods(
+      ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
     return new GuardedMethods(environment, beans);
   }
 

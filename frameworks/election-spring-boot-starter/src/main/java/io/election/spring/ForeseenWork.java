@@ -1,10 +1,10 @@
 package io.election.spring;
 
-import io.election.framework.calls.Refusals;
 import io.election.api.Election;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
+import io.election.framework.calls.Refusals;
 import io.election.member.keys.CampaignChoice;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.System.Logger.Level;

@@ -1,8 +1,5 @@
 package io.election.spring;
 
-import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.BeansException;
-import io.election.framework.calls.Refusals;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
@@ -10,6 +7,7 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.named.ElectionName;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
+import io.election.framework.calls.Refusals;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.JobDeclaration;
@@ -26,6 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
@@ -175,21 +175,28 @@ final class GuardedMethods {
                 method -> {
                   LeaderOnly found = annotation(bean, method, ofClass, refusals);
                   if (found == null && isFenced(method)) {
-                    refusals.add(ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method)).reason());
+                    refusals.add(
+                        ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method))
+                            .reason());
                   }
                   return found;
                 });
     Map<Method, Use> uses = new LinkedHashMap<>();
     annotated.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(Comparator.comparing(Method::toString)))
-        .forEach(found -> refusals.attempt(() -> uses.put(found.getKey(), use(bean, found.getKey(), found.getValue()))));
+        .forEach(
+            found ->
+                refusals.attempt(
+                    () -> uses.put(found.getKey(), use(bean, found.getKey(), found.getValue()))));
     // A wrong option fails the start even if its bean is lazy or its schedule is switched off.
-    uses.values().forEach(use -> refusals.attempt(() -> declaration(use, "", new JobSchedule.Local(true))));
+    uses.values()
+        .forEach(use -> refusals.attempt(() -> declaration(use, "", new JobSchedule.Local(true))));
     Map<Method, String> elections = new LinkedHashMap<>();
     uses.forEach((method, use) -> elections.put(method, use.election()));
     // A refused method would look like an unguarded caller.
     if (uses.size() == annotated.size()) {
-      SelfCalls.problems(bean, elections, List.of(), GuardedMethods::isFenced).forEach(refusals::add);
+      SelfCalls.problems(bean, elections, List.of(), GuardedMethods::isFenced)
+          .forEach(refusals::add);
     }
     return uses;
   }

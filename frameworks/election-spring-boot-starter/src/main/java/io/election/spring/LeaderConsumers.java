@@ -1,12 +1,12 @@
 package io.election.spring;
 
-import io.election.framework.calls.Refusals;
 import io.election.api.Election;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
+import io.election.framework.calls.Refusals;
 import io.election.framework.fence.ApplicationFences;
 import io.election.member.keys.StartRefusedException;
 import io.election.spring.GuardedMethods.Use;

@@ -59,11 +59,12 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     Refusals refusals = new Refusals();
     for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
       if (!isAdvised(bean) && isRegistered(use) && !TestContexts.isMock(bean)) {
-        refusals.add(LeaderOnlyRules.refusal(
-            use.description(),
-            "the bean '"
-                + name
-                + "' is in a circular reference, so Spring would call the method past the proxy; inject the bean with @Lazy"));
+        refusals.add(
+            LeaderOnlyRules.refusal(
+                use.description(),
+                "the bean '"
+                    + name
+                    + "' is in a circular reference, so Spring would call the method past the proxy; inject the bean with @Lazy"));
       }
     }
     methods.requireNone(refusals);
@@ -119,11 +120,12 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     Map<Method, Use> uses = methods.of(AopProxyUtils.ultimateTargetClass(bean));
     for (Use use : uses.values()) {
       if (!isAdvised(bean) && !TestContexts.isMock(bean)) {
-        refusals.add(LeaderOnlyRules.refusal(
-            use.description(),
-            "the bean '"
-                + name
-                + "' has no proxy, so the method would run on every replica; it was registered as a finished object, or a BeanPostProcessor needed it too early (inject it there with @Lazy)"));
+        refusals.add(
+            LeaderOnlyRules.refusal(
+                use.description(),
+                "the bean '"
+                    + name
+                    + "' has no proxy, so the method would run on every replica; it was registered as a finished object, or a BeanPostProcessor needed it too early (inject it there with @Lazy)"));
       } else if (isCallback(name, use.method())) {
         refusals.add(LeaderOnlyRules.refusal(use.description(), SpringRules.CALLBACK));
       }

@@ -22,7 +22,8 @@ class WrongJobOptionsTest {
               refusal ->
                   assertThat(refusal.getMessage().lines())
                       .satisfiesExactlyInAnyOrder(
-                          line -> assertThat(line).contains("Job#run cannot be used: catchUp = 'soon'"),
+                          line ->
+                              assertThat(line).contains("Job#run cannot be used: catchUp = 'soon'"),
                           line -> assertThat(line).contains("Job#other cannot be used: retries")));
 
   @Singleton

@@ -33,8 +33,7 @@ public class FenceRecorder {
                         .equals(parameters))
             .findFirst()
             .orElseThrow();
-    refusals.attempt(
-        () -> fences().around(method, "", QuarkusRules.LEADER_ONLY, JtaHook::of));
+    refusals.attempt(() -> fences().around(method, "", QuarkusRules.LEADER_ONLY, JtaHook::of));
   }
 
   /** Refuses the start for the checked methods, or by {@link ApplicationFences#requireTable}. */

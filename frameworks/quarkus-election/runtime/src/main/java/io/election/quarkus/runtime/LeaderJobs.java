@@ -1,11 +1,11 @@
 package io.election.quarkus.runtime;
 
-import io.election.member.keys.StartRefusedException;
-import io.election.framework.calls.Refusals;
 import io.election.api.Election;
 import io.election.api.JobOptions;
+import io.election.framework.calls.Refusals;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
+import io.election.member.keys.StartRefusedException;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;

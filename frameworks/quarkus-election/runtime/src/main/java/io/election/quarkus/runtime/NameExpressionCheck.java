@@ -1,8 +1,8 @@
 package io.election.quarkus.runtime;
 
-import io.election.member.keys.StartRefusedException;
-import io.election.framework.calls.Refusals;
 import io.election.api.named.ElectionName;
+import io.election.framework.calls.Refusals;
+import io.election.member.keys.StartRefusedException;
 import io.election.quarkus.NameExpression;
 import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
@@ -23,7 +23,8 @@ public class NameExpressionCheck {
       ElectionUses uses,
       Config config) {
     Refusals refusals = new Refusals();
-    uses.places().forEach((written, place) -> refusals.attempt(() -> check(written, place, config)));
+    uses.places()
+        .forEach((written, place) -> refusals.attempt(() -> check(written, place, config)));
     StartRefused.throwAny(refusals);
   }
 
