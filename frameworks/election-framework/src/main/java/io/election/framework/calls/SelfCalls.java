@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,7 @@ public final class SelfCalls {
   private final List<Body> bodies = new ArrayList<>();
 
   private final Map<String, Use> guarded = new HashMap<>();
-  private final List<String> problems = new ArrayList<>();
+  private final Map<Use, String> problems = new LinkedHashMap<>();
 
   private SelfCalls(Class<?> bean, Map<Method, String> elections, Predicate<Method> isFenced) {
     this.types = hierarchy(bean);
@@ -76,7 +77,7 @@ public final class SelfCalls {
   }
 
   /**
-   * Returns one line for each such call.
+   * Returns one line for each method that has such a call.
    *
    * @param elections the bean's guarded methods, each with the name of its election
    * @param callbacks the methods that the container calls even if they are private
@@ -109,7 +110,7 @@ public final class SelfCalls {
         found.follow(body.signature(), body, new HashSet<>());
       }
     }
-    return found.problems.stream().distinct().toList();
+    return List.copyOf(found.problems.values());
   }
 
   private static String signature(Method method) {
@@ -191,13 +192,15 @@ public final class SelfCalls {
     Use use = guarded.get(called);
     if (use != null && (ofEntry == null || !ofEntry.election().equals(use.election()))) {
       String name = entry.substring(0, entry.indexOf('('));
-      problems.add(
+      problems.putIfAbsent(
+          use,
           LeaderOnlyRules.refusal(
               use.description(),
               (name.equals("<init>") ? "the constructor" : name + "()")
                   + " calls it on the same object, past the proxy, so it would run on every replica; annotate the caller, or move the method to another bean"));
     } else if (use != null && ofEntry != null && use.isFenced() && !ofEntry.isFenced()) {
-      problems.add(
+      problems.putIfAbsent(
+          use,
           use.description()
               + " cannot be fenced: "
               + ofEntry.description()
