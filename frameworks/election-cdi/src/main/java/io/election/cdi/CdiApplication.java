@@ -1,5 +1,6 @@
 package io.election.cdi;
 
+import io.election.api.WaitAtMost;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -251,7 +252,15 @@ final class CdiApplication {
       Election election = election(written);
       LeaderOnlyMethod method =
           application.guard(
-              use.method(), use.onFollower(), expanded(written), election, CdiRules.SHARED);
+              use.method(),
+              use.onFollower(),
+              expanded(written),
+              election,
+              CdiRules.SHARED,
+              LeaderOnlyMethod.waitOf(
+                  use.description(),
+                  use.annotated().getAnnotation(WaitAtMost.class),
+                  key -> Optional.ofNullable(keys.value(key))));
       if (use.annotated().isAnnotationPresent(Fenced.class)) {
         method.wrap(
             application
@@ -364,6 +373,11 @@ final class CdiApplication {
       Refusals refusals = new Refusals();
       uses.values().forEach(all -> all.forEach(use -> refusals.attempt(() -> guard(use))));
       refusals.throwAny();
+      application.checkCampaign(
+          uses.values().stream()
+              .flatMap(List::stream)
+              .map(use -> use.annotation().value())
+              .toList());
       jobs().start();
       suspension.start();
       scheduler().start();

@@ -1,5 +1,6 @@
 package io.election.quarkus.internal;
 
+import io.election.api.WaitAtMost;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Fenced;
@@ -27,7 +28,9 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.inject.Singleton;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -98,12 +101,32 @@ public class ElectionBeans {
   /** Guards a method that has passed the rules. */
   public LeaderOnlyMethod guard(Method method, LeaderOnly annotation, LeaderOnlyRules rules) {
     String written = annotation.value();
+    WaitAtMost wait = method.getAnnotation(WaitAtMost.class);
     LeaderOnlyMethod guard =
-        application.guard(method, annotation.onFollower(), name(written), election(written), rules);
+        application.guard(
+            method,
+            annotation.onFollower(),
+            name(written),
+            election(written),
+            rules,
+            waitOf(
+                LeaderOnlyRules.describe(method.getDeclaringClass(), method),
+                wait == null ? "" : wait.value()));
     if (method.isAnnotationPresent(Fenced.class)) {
       guard.wrap(fences().around(method, name(written), rules, JtaHook::of));
     }
     return guard;
+  }
+
+  /** See {@link LeaderOnlyMethod#waitOf}. */
+  public @Nullable Duration waitOf(String method, String written) {
+    return LeaderOnlyMethod.waitOf(
+        method, written, key -> config.getOptionalValue(key, String.class));
+  }
+
+  /** See {@link ApplicationElections#checkCampaign}. */
+  public void checkCampaign(Collection<String> names) {
+    application.checkCampaign(names);
   }
 
   /** Returns the fences of guarded methods. */
@@ -145,6 +168,11 @@ public class ElectionBeans {
   /** See {@link ApplicationElections#overdueJobs}. */
   public List<String> overdueJobs() {
     return application.overdueJobs();
+  }
+
+  /** See {@link ElectionRuntime#stopAllButLocks}. */
+  public void stopAllButLocks() {
+    application.stopAllButLocks();
   }
 
   /** Drains all work and releases all leases. A member's node keeps running. */

@@ -1,5 +1,6 @@
 package io.election.quarkus.deployment;
 
+import io.election.api.WaitAtMost;
 import static io.election.framework.calls.LeaderOnlyRules.refusal;
 
 import io.election.api.JobOptions;
@@ -15,8 +16,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
@@ -95,6 +98,17 @@ final class LeaderOnlyUses {
       }
     }
     return problems;
+  }
+
+  /** Returns the text of each {@link WaitAtMost}, by its method. */
+  static Map<String, String> waits(IndexView index) {
+    Map<String, String> waits = new TreeMap<>();
+    for (AnnotationInstance wait : index.getAnnotations(WaitAtMost.class)) {
+      MethodInfo method = wait.target().asMethod();
+      waits.put(
+          method.declaringClass().name() + "." + method.name() + "()", wait.value().asString());
+    }
+    return waits;
   }
 
   private static boolean isSkipped(AnnotationInstance binding) {

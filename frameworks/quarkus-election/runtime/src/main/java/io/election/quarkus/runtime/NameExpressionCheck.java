@@ -6,14 +6,16 @@ import io.election.member.keys.StartRefusedException;
 import io.election.quarkus.NameExpression;
 import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
+import io.election.quarkus.internal.ElectionBeans;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.interceptor.Interceptor;
+import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
-/** Fails the start if a name cannot be expanded, before the application stands for any election. */
+/** Fails the start if a name or a wait cannot be used, before the application campaigns. */
 public class NameExpressionCheck {
 
   private static final Logger LOG = new QueuedJbossLogger();
@@ -21,11 +23,25 @@ public class NameExpressionCheck {
   void check(
       @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
       ElectionUses uses,
+      CallWaits waits,
+      ElectionBeans beans,
       Config config) {
     Refusals refusals = new Refusals();
     uses.places()
         .forEach((written, place) -> refusals.attempt(() -> check(written, place, config)));
+    waits
+        .byPlace()
+        .forEach((place, written) -> refusals.attempt(() -> beans.waitOf(place, written)));
     StartRefused.throwAny(refusals);
+  }
+
+  void checkCampaign(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
+      ElectionUses uses,
+      ElectionBeans beans) {
+    if (uses.places().isEmpty() && !uses.ofOwnElection().isEmpty()) {
+      beans.checkCampaign(List.of(""));
+    }
   }
 
   private static void check(String written, String place, Config config) {
