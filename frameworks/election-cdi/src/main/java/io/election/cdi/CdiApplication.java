@@ -1,6 +1,5 @@
 package io.election.cdi;
 
-import io.election.api.WaitAtMost;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -9,6 +8,7 @@ import io.election.api.JobOptions;
 import io.election.api.LeaderScheduler;
 import io.election.api.MembersControl;
 import io.election.api.Registration;
+import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;

@@ -365,7 +365,8 @@ public final class ElectionRuntime {
 
   /**
    * Drains like {@link #stop}, for a server that answers requests after that. If the application
-   * uses locks, they last until that stop. A member's last only as long as its running work, since its node must hand over before.
+   * uses locks, they last until that stop. A member's last only as long as its running work, since
+   * its node must hand over before.
    */
   public void stopAllButLocks() {
     if (isMember || !elections.usesLocks()) {

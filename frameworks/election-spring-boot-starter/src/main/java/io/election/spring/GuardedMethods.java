@@ -1,10 +1,10 @@
 package io.election.spring;
 
-import io.election.api.WaitAtMost;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.WaitAtMost;
 import io.election.api.named.ElectionName;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
@@ -237,7 +237,9 @@ final class GuardedMethods {
     String written = annotation.value();
     Duration wait =
         LeaderOnlyMethod.waitOf(
-            LeaderOnlyRules.describe(bean, method), AnnotatedElementUtils.findMergedAnnotation(method, WaitAtMost.class), this::key);
+            LeaderOnlyRules.describe(bean, method),
+            AnnotatedElementUtils.findMergedAnnotation(method, WaitAtMost.class),
+            this::key);
     try {
       String name = NameTemplate.expand(written, this::key);
       return new Use(

@@ -1,6 +1,5 @@
 package io.election.framework.calls;
 
-import io.election.api.WaitAtMost;
 import io.election.api.DurationFormat;
 import io.election.api.Election;
 import io.election.api.Leader;
@@ -8,6 +7,7 @@ import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.Registration;
+import io.election.api.WaitAtMost;
 import io.election.api.log.QueuedLogger;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.CallDenial;
@@ -97,7 +97,11 @@ public final class LeaderOnlyMethod {
       return text.isEmpty() ? null : DurationFormat.parse(text);
     } catch (IllegalArgumentException wrong) {
       throw new StartRefusedException(
-          wrong, "@WaitAtMost(\"%s\") on %s cannot be used: %s", written, method, wrong.getMessage());
+          wrong,
+          "@WaitAtMost(\"%s\") on %s cannot be used: %s",
+          written,
+          method,
+          wrong.getMessage());
     }
   }
 
