@@ -5,6 +5,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
+import io.election.framework.calls.Refusals;
 import io.election.member.keys.CampaignChoice;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.System.Logger.Level;
@@ -45,10 +46,11 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
         Stream.concat(present.stream(), later.stream()).map(Use::election).toList());
     CampaignChoice choice =
         application.existing().map(ElectionRuntime::campaign).orElse(CampaignChoice.AUTO);
-    for (Use use : Stream.concat(present.stream(), later.stream()).toList()) {
-      if (use.isFenced()) {
-        advisor.fence(use);
-      }
+    List<Use> all = Stream.concat(present.stream(), later.stream()).toList();
+    Refusals refusals = new Refusals();
+    all.stream().filter(Use::isFenced).forEach(use -> refusals.attempt(() -> advisor.fence(use)));
+    refusals.throwAny();
+    for (Use use : all) {
       // A fenced method without a schedule usually serves a job or a listener, which may be absent.
       if (choice == CampaignChoice.ALWAYS
           || (isJob(use)

@@ -1,6 +1,8 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.named.ElectionName;
+import io.election.framework.calls.Refusals;
+import io.election.member.keys.StartRefusedException;
 import io.election.quarkus.NameExpression;
 import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
@@ -10,7 +12,6 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.interceptor.Interceptor;
 import java.util.List;
-import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
@@ -25,12 +26,13 @@ public class NameExpressionCheck {
       CallWaits waits,
       ElectionBeans beans,
       Config config) {
-    uses.places().forEach((written, place) -> check(written, place, config));
+    Refusals refusals = new Refusals();
+    uses.places()
+        .forEach((written, place) -> refusals.attempt(() -> check(written, place, config)));
     waits
         .byPlace()
-        .forEach(
-            (place, written) ->
-                StartRefused.translate(() -> Optional.ofNullable(beans.waitOf(place, written))));
+        .forEach((place, written) -> refusals.attempt(() -> beans.waitOf(place, written)));
+    StartRefused.throwAny(refusals);
   }
 
   void checkCampaign(
@@ -49,7 +51,7 @@ public class NameExpressionCheck {
         LOG.infof("%s names the election %s, from '%s'", place, ElectionName.shown(name), written);
       }
     } catch (IllegalArgumentException unusable) {
-      throw new StartRefused(
+      throw new StartRefusedException(
           unusable, "%s names the election '%s': %s", place, written, unusable.getMessage());
     }
   }
