@@ -19,6 +19,7 @@
     <module>common</module>
     <module>election</module>
     <module>released</module>
+    <module>requests</module>
     <module>shedlock</module>
     <module>db-scheduler</module>
     <module>quartz</module>

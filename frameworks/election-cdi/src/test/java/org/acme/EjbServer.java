@@ -1,6 +1,7 @@
 package org.acme;
 
 import io.election.api.LeaderOnly;
+import io.election.layers.calls.ThreadTransactions;
 import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timer;
 import jakarta.ejb.TimerService;
@@ -42,18 +43,17 @@ public final class EjbServer implements InitialContextFactory {
   public Context getInitialContext(Hashtable<?, ?> environment) {
     Map<String, Object> names =
         Map.of(
-            "java:comp/TimerService", fake(TimerService.class, (name, arguments) -> TIMERS),
+            "java:comp/TimerService",
+            fake(TimerService.class, (name, arguments) -> TIMERS),
             "java:comp/TransactionSynchronizationRegistry",
-                fake(
+            TRANSACTION.get() == null
+                ? new ThreadTransactions()
+                : fake(
                     TransactionSynchronizationRegistry.class,
-                    (name, arguments) -> {
-                      if (name.equals("getTransactionStatus")) {
-                        return TRANSACTION.get() == null
-                            ? Status.STATUS_NO_TRANSACTION
-                            : Status.STATUS_ACTIVE;
-                      }
-                      return TRANSACTION.get().add((Synchronization) arguments[0]);
-                    }));
+                    (name, arguments) ->
+                        name.equals("getTransactionStatus")
+                            ? Status.STATUS_ACTIVE
+                            : TRANSACTION.get().add((Synchronization) arguments[0])));
     return fake(Context.class, (name, arguments) -> names.get(arguments[0].toString()));
   }
 

@@ -30,6 +30,7 @@ public class JobBackend implements LeaseBackendFactory {
   private final MemoryJobStore jobs = new MemoryJobStore();
   private final AtomicInteger calls = new AtomicInteger();
   private volatile boolean isCut;
+  private volatile boolean isAway;
 
   @Override
   public String name() {
@@ -70,6 +71,25 @@ public class JobBackend implements LeaseBackendFactory {
     }
   }
 
+  /** Asks for a run as an operator on another replica does, even before the application starts. */
+  public void requestRun(String id) {
+    JobRecord requested = JobRecord.of(id, "").withFlags(false, true);
+    if (jobs.write(requested, JobStore.NO_VERSION).isEmpty()) {
+      edit(id, record -> record.withFlags(false, true));
+    }
+  }
+
+  /** Lets all calls for leases and jobs fail, or work again. */
+  public void goAway(boolean fails) {
+    isAway = fails;
+  }
+
+  private void requireServer() throws LeaseException {
+    if (isAway) {
+      throw new LeaseException("the server is away", null);
+    }
+  }
+
   /** Lets all calls of the job store fail, or work again. The leases stay reachable. */
   public void cut(boolean fails) {
     isCut = fails;
@@ -94,6 +114,7 @@ public class JobBackend implements LeaseBackendFactory {
 
     private JobStore reach() throws LeaseException {
       calls.incrementAndGet();
+      requireServer();
       if (isCut) {
         throw new LeaseException("the test has cut it off", null);
       }
@@ -103,12 +124,14 @@ public class JobBackend implements LeaseBackendFactory {
 
   private final class Leases implements LeaseRecords {
     @Override
-    public Map<String, Stored> read(Collection<String> names) {
+    public Map<String, Stored> read(Collection<String> names) throws LeaseException {
+      requireServer();
       return leases.read(names);
     }
 
     @Override
-    public boolean write(LeaseRecord record, String version) {
+    public boolean write(LeaseRecord record, String version) throws LeaseException {
+      requireServer();
       return leases.write(record, version);
     }
 

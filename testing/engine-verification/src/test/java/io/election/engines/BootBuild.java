@@ -159,8 +159,12 @@ final class BootBuild {
     List<String> leftOut =
         List.of(
             "package-info.java",
+            "CallFaultsTest.java",
+            "SpringCombinationsTest.java",
             "SpringContractTest.java",
             "SpringJobContractTest.java",
+            "SpringOnDemandTest.java",
+            "StatedWaitTest.java",
             "TenantJobsTest.java");
     try (Stream<Path> tests = Files.list(TESTS_OF_STARTER.resolve(folder))) {
       for (Path test : tests.filter(file -> leftOut.stream().noneMatch(file::endsWith)).toList()) {

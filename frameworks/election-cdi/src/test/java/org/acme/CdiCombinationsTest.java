@@ -1,0 +1,218 @@
+package org.acme;
+
+import io.election.api.Fenced;
+import io.election.api.JobOptions;
+import io.election.api.LeaderOnly;
+import io.election.layers.JobBackend;
+import io.election.layers.calls.Call;
+import io.election.layers.calls.Combination.Entrance;
+import io.election.layers.calls.Combination.Shape;
+import io.election.layers.calls.CombinationContract;
+import io.election.layers.calls.Lane;
+import io.election.layers.calls.LeftOut;
+import io.election.layers.calls.ThreadTransactions;
+import jakarta.ejb.LocalBean;
+import jakarta.ejb.Schedule;
+import jakarta.ejb.ScheduleExpression;
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import javax.naming.Context;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The combinations of calls on Weld, with the timers and transactions of {@link EjbServer}. */
+class CdiCombinationsTest extends CombinationContract {
+  @RegisterExtension final Deployments deployments = new Deployments();
+  private SeContainer application;
+
+  @Singleton
+  static class Database {
+    @Produces
+    @Singleton
+    DataSource database() {
+      JdbcDataSource database = new JdbcDataSource();
+      database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;AUTOCOMMIT=FALSE");
+      return database;
+    }
+  }
+
+  abstract static class CdiLane extends Lane {
+    @Fenced
+    public void fenced(Call call) {
+      call.block();
+    }
+
+    @Schedule(month = "2", dayOfMonth = "29", timezone = "UTC", persistent = false)
+    @JobOptions(id = "BLOCKING")
+    public void blockingJob() {
+      Call.ofThisRun().block();
+    }
+  }
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-a")
+  static class LaneA extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-b")
+  static class LaneB extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-c")
+  static class LaneC extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-d")
+  static class LaneD extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-e")
+  static class LaneE extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-f")
+  static class LaneF extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-g")
+  static class LaneG extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-h")
+  static class LaneH extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-i")
+  static class LaneI extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-j")
+  static class LaneJ extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-k")
+  static class LaneK extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-l")
+  static class LaneL extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-m")
+  static class LaneM extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-n")
+  static class LaneN extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-o")
+  static class LaneO extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-p")
+  static class LaneP extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-q")
+  static class LaneQ extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-r")
+  static class LaneR extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-s")
+  static class LaneS extends CdiLane {}
+
+  @Singleton
+  @LocalBean
+  @LeaderOnly("lane-t")
+  static class LaneT extends CdiLane {}
+
+  @Override
+  protected List<LeftOut> leftOut() {
+    return List.of(
+        new LeftOut(
+            "Jakarta EE has no reactive types",
+            it -> Set.of(Shape.MONO, Shape.FLUX, Shape.UNI).contains(it.shape())),
+        new LeftOut("Weld SE does not implement @Asynchronous", it -> it.shape() == Shape.ASYNC),
+        new LeftOut(
+            "the method of an EJB timer returns nothing",
+            it -> it.entrance() == Entrance.ANNOTATED_JOB && it.shape() != Shape.BLOCKING));
+  }
+
+  /** A server sends requests only to a deployment that has started. */
+  @Override
+  protected void start(Runnable whenServing) {
+    System.setProperty(Context.INITIAL_CONTEXT_FACTORY, EjbServer.class.getName());
+    EjbServer.TIMERS.add(
+        EjbServer.timer(new ScheduleExpression().month(2).dayOfMonth(29).timezone("UTC")));
+    List<Class<?>> beans = new ArrayList<>(List.of(JobBackend.class, Database.class));
+    beans.addAll(lanes());
+    application =
+        deployments.start(
+            beans,
+            KEYS.entrySet().stream()
+                .map(key -> key.getKey() + "=" + key.getValue())
+                .toArray(String[]::new));
+    whenServing.run();
+  }
+
+  @AfterAll
+  static void removeServer() {
+    EjbServer.TIMERS.clear();
+    System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
+  }
+
+  @Override
+  protected void stop(Runnable serving) {
+    application.close();
+  }
+
+  @Override
+  protected boolean servesDuringStop() {
+    return false;
+  }
+
+  @Override
+  protected <T> T bean(Class<T> type) {
+    return application.select(type).get();
+  }
+
+  @Override
+  protected void inTransaction(Runnable work) {
+    ThreadTransactions.run(work);
+  }
+
+  @Override
+  protected void fenced(Lane lane, Call call) {
+    ((CdiLane) lane).fenced(call);
+  }
+}

@@ -1,0 +1,284 @@
+package org.acme;
+
+import io.election.api.Fenced;
+import io.election.api.JobOptions;
+import io.election.api.LeaderOnly;
+import io.election.layers.JobBackend;
+import io.election.layers.calls.Call;
+import io.election.layers.calls.Combination;
+import io.election.layers.calls.Combination.Entrance;
+import io.election.layers.calls.Combination.Inside;
+import io.election.layers.calls.Combination.Shape;
+import io.election.layers.calls.CombinationContract;
+import io.election.layers.calls.Lane;
+import io.election.layers.calls.LeftOut;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** The combinations of calls, with Spring's scheduler, transactions and lifecycle, and Reactor. */
+class SpringCombinationsTest extends CombinationContract {
+  private static final String RARELY = "0 0 0 29 2 *";
+
+  private static volatile ConfigurableApplicationContext application;
+  private static volatile Runnable onServerStart;
+  private static volatile Runnable onServerStop = () -> {};
+
+  @RegisterExtension final Contexts contexts = new Contexts();
+  private volatile TransactionTemplate transactions;
+
+  @EnableAsync(proxyTargetClass = true)
+  @EnableScheduling
+  static class Infrastructure {
+    @Bean
+    DataSource database() {
+      return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    }
+
+    @Bean
+    PlatformTransactionManager transactionManager(DataSource database) {
+      return new DataSourceTransactionManager(database);
+    }
+
+    @Bean
+    SimpleAsyncTaskExecutor taskExecutor() {
+      return new SimpleAsyncTaskExecutor();
+    }
+
+    @Bean
+    ThreadPoolTaskScheduler taskScheduler() {
+      ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+      scheduler.setPoolSize(64);
+      return scheduler;
+    }
+  }
+
+  /** Starts and stops in the phase in which Boot starts a web server. */
+  static class Server implements SmartLifecycle {
+    private final ConfigurableApplicationContext context;
+    private volatile boolean isRunning;
+
+    Server(ConfigurableApplicationContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public int getPhase() {
+      return DEFAULT_PHASE - 2048;
+    }
+
+    @Override
+    public void start() {
+      isRunning = true;
+      application = context;
+      onServerStart.run();
+    }
+
+    @Override
+    public void stop() {
+      onServerStop.run();
+      isRunning = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+      return isRunning;
+    }
+  }
+
+  abstract static class SpringLane extends Lane {
+    @Fenced
+    public void fenced(Call call) {
+      call.block();
+    }
+
+    public Mono<Void> mono(Call call) {
+      return Mono.fromFuture(call.start());
+    }
+
+    public Flux<Void> flux(Call call) {
+      return Mono.fromFuture(call.start()).flux();
+    }
+
+    public Mono<Void> around(Mono<Void> inner) {
+      return inner.subscribeOn(Schedulers.boundedElastic());
+    }
+
+    @Async
+    public CompletableFuture<Void> async(Call call) {
+      call.block();
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Scheduled(cron = RARELY)
+    @JobOptions(id = "BLOCKING")
+    public void blockingJob() {
+      Call.ofThisRun().block();
+    }
+
+    @Scheduled(cron = RARELY)
+    @JobOptions(id = "MONO")
+    public Mono<Void> monoJob() {
+      return Mono.fromFuture(Call.ofThisRun().start());
+    }
+
+    @Scheduled(cron = RARELY)
+    @JobOptions(id = "FLUX")
+    public Flux<Void> fluxJob() {
+      return Mono.fromFuture(Call.ofThisRun().start()).flux();
+    }
+
+    @Async
+    @Scheduled(cron = RARELY)
+    @JobOptions(id = "ASYNC")
+    public void asyncJob() {
+      Call.ofThisRun().block();
+    }
+  }
+
+  @LeaderOnly("lane-a")
+  static class LaneA extends SpringLane {}
+
+  @LeaderOnly("lane-b")
+  static class LaneB extends SpringLane {}
+
+  @LeaderOnly("lane-c")
+  static class LaneC extends SpringLane {}
+
+  @LeaderOnly("lane-d")
+  static class LaneD extends SpringLane {}
+
+  @LeaderOnly("lane-e")
+  static class LaneE extends SpringLane {}
+
+  @LeaderOnly("lane-f")
+  static class LaneF extends SpringLane {}
+
+  @LeaderOnly("lane-g")
+  static class LaneG extends SpringLane {}
+
+  @LeaderOnly("lane-h")
+  static class LaneH extends SpringLane {}
+
+  @LeaderOnly("lane-i")
+  static class LaneI extends SpringLane {}
+
+  @LeaderOnly("lane-j")
+  static class LaneJ extends SpringLane {}
+
+  @LeaderOnly("lane-k")
+  static class LaneK extends SpringLane {}
+
+  @LeaderOnly("lane-l")
+  static class LaneL extends SpringLane {}
+
+  @LeaderOnly("lane-m")
+  static class LaneM extends SpringLane {}
+
+  @LeaderOnly("lane-n")
+  static class LaneN extends SpringLane {}
+
+  @LeaderOnly("lane-o")
+  static class LaneO extends SpringLane {}
+
+  @LeaderOnly("lane-p")
+  static class LaneP extends SpringLane {}
+
+  @LeaderOnly("lane-q")
+  static class LaneQ extends SpringLane {}
+
+  @LeaderOnly("lane-r")
+  static class LaneR extends SpringLane {}
+
+  @LeaderOnly("lane-s")
+  static class LaneS extends SpringLane {}
+
+  @LeaderOnly("lane-t")
+  static class LaneT extends SpringLane {}
+
+  @Override
+  protected List<LeftOut> leftOut() {
+    return List.of(
+        new LeftOut("Uni belongs to Quarkus", it -> it.shape() == Shape.UNI),
+        new LeftOut(
+            "Spring refuses to schedule a method that returns a future",
+            it -> it.entrance() == Entrance.ANNOTATED_JOB && it.shape() == Shape.FUTURE));
+  }
+
+  @Override
+  protected void start(Runnable whenServing) {
+    onServerStart =
+        () -> {
+          transactions = new TransactionTemplate(bean(PlatformTransactionManager.class));
+          whenServing.run();
+        };
+    List<Class<?>> beans =
+        new ArrayList<>(
+            List.of(Contexts.Real.class, JobBackend.class, Infrastructure.class, Server.class));
+    beans.addAll(lanes());
+    contexts.start(
+        beans,
+        KEYS.entrySet().stream()
+            .map(key -> key.getKey() + "=" + key.getValue())
+            .toArray(String[]::new));
+  }
+
+  @Override
+  protected void stop(Runnable serving) {
+    onServerStop = serving;
+    application.close();
+  }
+
+  @Override
+  protected boolean servesDuringStop() {
+    return true;
+  }
+
+  @Override
+  protected <T> T bean(Class<T> type) {
+    return application.getBean(type);
+  }
+
+  @Override
+  protected void inTransaction(Runnable work) {
+    transactions.executeWithoutResult(transaction -> work.run());
+  }
+
+  @Override
+  protected void fenced(Lane lane, Call call) {
+    ((SpringLane) lane).fenced(call);
+  }
+
+  @Override
+  protected Function<Call, CompletableFuture<?>> caller(Lane lane, Combination combination) {
+    SpringLane bean = (SpringLane) lane;
+    if (combination.shape() == Shape.ASYNC) {
+      return bean::async;
+    }
+    return call -> {
+      Mono<Void> work =
+          combination.shape() == Shape.MONO ? bean.mono(call) : bean.flux(call).then();
+      return (combination.inside() == Inside.CHAIN_OF_NAME ? bean.around(work) : work).toFuture();
+    };
+  }
+}

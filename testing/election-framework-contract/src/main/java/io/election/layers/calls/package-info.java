@@ -1,0 +1,9 @@
+/**
+ * Generates the ways in which an application combines calls and runs of one name, plays them in a
+ * framework, and judges them with one checker. {@link io.election.layers.calls.CombinationContract}
+ * is the entry.
+ */
+@NullMarked
+package io.election.layers.calls;
+
+import org.jspecify.annotations.NullMarked;
