@@ -48,6 +48,7 @@ final class RequestReplica extends LoggedProcess {
               "-Xmx160m",
               "-Dserver.address=127.0.0.1",
               "-Dspring.application.name=orders",
+              "-Dspring.mvc.servlet.load-on-startup=1",
               "-Dspring.datasource.url=" + database,
               "-Delection.campaign=on-demand",
               "-Delection.client.ttl=" + DeploymentsIT.TTL.toSeconds() + "s",
@@ -74,6 +75,11 @@ final class RequestReplica extends LoggedProcess {
     this.version = version;
     this.port = port;
     this.name = log.getFileName().toString();
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 
   private Stream<MatchResult> events(String kind) {
