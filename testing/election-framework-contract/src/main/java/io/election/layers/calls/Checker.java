@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges the history of one case by the order of its events. The only duration is the drain
@@ -45,7 +46,7 @@ final class Checker {
     return List.copyOf(checker.violations);
   }
 
-  private void require(boolean holds, String violation, Object... parts) {
+  private void require(boolean holds, String violation, @Nullable Object... parts) {
     if (!holds) {
       violations.add(violation.formatted(parts));
     }
