@@ -19,11 +19,11 @@ import io.election.client.lease.Sighting.Moment;
 import io.election.client.lease.internal.Outages;
 import io.election.client.lease.internal.Reservations;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,7 +77,18 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     storeFloor();
     sightings.useTtl(ttl);
     outages.useTtl(ttl);
-    Map<String, Sighting> seen = look(names, () -> view.read(names));
+    Set<String> asked = new LinkedHashSet<>(names);
+    if (records.readsInOneRequest()) {
+      asked.add(FLOOR);
+    }
+    Map<String, Stored> found = new HashMap<>();
+    Map<String, Sighting> seen =
+        look(
+            names,
+            () -> {
+              found.putAll(view.read(asked));
+              return found;
+            });
     long now = clock.getAsLong();
     Map<String, Sighting> free = new LinkedHashMap<>();
     List<Stored> repairs = new ArrayList<>();
@@ -97,8 +108,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     if (free.isEmpty()) {
       return List.of();
     }
-    // Read only for a grant, so that a replica that waits costs no further request.
-    long floor = storedFloor();
+    long floor = storedFloor(found);
     List<Stored> writes = new ArrayList<>();
     free.forEach(
         (name, sighting) -> {
@@ -149,8 +159,9 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     }
   }
 
-  private long storedFloor() throws LeaseException {
-    Stored stored = records.read(List.of(FLOOR)).get(FLOOR);
+  /** F1: each grant reads the floor, and a replica that only waits sends no request for it. */
+  private long storedFloor(Map<String, Stored> found) throws LeaseException {
+    Stored stored = (records.readsInOneRequest() ? found : records.read(List.of(FLOOR))).get(FLOOR);
     return stored == null ? TokenFloor.NONE : stored.record().token();
   }
 
@@ -247,8 +258,13 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
 
   @Override
   public void release(Collection<Grant> grants) throws LeaseException {
+    UnaryOperator<LeaseRecord> release = record -> RecordMarks.released(record, reservations);
+    Set<String> written = sessions.releaseUnread(grants, release);
+    written.forEach(sightings::released);
     RecordUpdate update =
-        changeHeld(grants, (record, grant) -> RecordMarks.released(record, reservations));
+        changeHeld(
+            grants.stream().filter(grant -> !written.contains(grant.name())).toList(),
+            (record, grant) -> release.apply(record));
     update.written.keySet().forEach(sightings::released);
     update.requireSuccess();
   }
@@ -289,7 +305,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   public Optional<Leader> observe(String name) throws LeaseException {
     List<String> names = List.of(name);
     Sighting sighting = Objects.requireNonNull(look(names, () -> view.read(names)).get(name));
-    return holder(sighting, clock.getAsLong());
+    return sighting.holder(clock.getAsLong());
   }
 
   @Override
@@ -300,7 +316,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     List<Stored> repairs = new ArrayList<>();
     seen.forEach(
         (name, sighting) -> {
-          holder(sighting, now).ifPresent(held -> holders.put(name, held));
+          sighting.holder(now).ifPresent(held -> holders.put(name, held));
           raiseLowToken(sighting).or(() -> clearAbandoned(sighting, now)).ifPresent(repairs::add);
         });
     tryToWrite(repairs);
@@ -318,16 +334,6 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
         .filter(record -> record.holder() != null && hasExpired(sighting, time, now))
         .map(record -> RecordMarks.released(record, reservations))
         .map(record -> new Stored(record.raisedTo(sighting.token()), sighting.version()));
-  }
-
-  /** Q1: a holder whose record has not changed for its ttl counts as absent. */
-  private static Optional<Leader> holder(Sighting sighting, long now) {
-    LeaseRecord record = sighting.record();
-    if (record == null || !sighting.isHeld() || sighting.isOlderThan(sighting.ttl(), now)) {
-      return Optional.empty();
-    }
-    Owner holder = Objects.requireNonNull(record.holder());
-    return Optional.of(new Leader(holder.name(), holder.address(), record.token(), Instant.now()));
   }
 
   @Override
@@ -351,6 +357,11 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   /** Returns the version in which a name was last seen. It changes with each renewal. */
   public String seenVersion(String name) {
     return sightings.version(name);
+  }
+
+  /** Returns the holder that the latest read of a name has found alive. It sends nothing. */
+  public Optional<Leader> seenHolder(String name) {
+    return sightings.holder(name);
   }
 
   /** The number of names in memory (rule G14). */
