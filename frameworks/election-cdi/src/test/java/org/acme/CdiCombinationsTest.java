@@ -14,6 +14,7 @@ import io.election.layers.calls.ThreadTransactions;
 import jakarta.ejb.LocalBean;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.ScheduleExpression;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Singleton;
@@ -43,6 +44,7 @@ class CdiCombinationsTest extends CombinationContract {
     }
   }
 
+  /** Each has a client proxy. Without one, Weld does not intercept a bean's inner calls. */
   abstract static class CdiLane extends Lane {
     @Fenced
     public void fenced(Call call) {
@@ -56,102 +58,102 @@ class CdiCombinationsTest extends CombinationContract {
     }
   }
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-a")
   static class LaneA extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-b")
   static class LaneB extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-c")
   static class LaneC extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-d")
   static class LaneD extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-e")
   static class LaneE extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-f")
   static class LaneF extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-g")
   static class LaneG extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-h")
   static class LaneH extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-i")
   static class LaneI extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-j")
   static class LaneJ extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-k")
   static class LaneK extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-l")
   static class LaneL extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-m")
   static class LaneM extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-n")
   static class LaneN extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-o")
   static class LaneO extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-p")
   static class LaneP extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-q")
   static class LaneQ extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-r")
   static class LaneR extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-s")
   static class LaneS extends CdiLane {}
 
-  @Singleton
+  @ApplicationScoped
   @LocalBean
   @LeaderOnly("lane-t")
   static class LaneT extends CdiLane {}
