@@ -1,6 +1,7 @@
 package org.acme;
 
 import io.election.api.LeaderOnly;
+import io.election.layers.calls.ThreadTransactions;
 import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timer;
 import jakarta.ejb.TimerService;
@@ -55,16 +56,14 @@ public final class EjbServer implements InitialContextFactory {
             "java:comp/DefaultManagedScheduledExecutorService", SCHEDULER,
             "java:comp/TimerService", fake(TimerService.class, (name, arguments) -> TIMERS),
             "java:comp/TransactionSynchronizationRegistry",
-                fake(
+            TRANSACTION.get() == null
+                ? new ThreadTransactions()
+                : fake(
                     TransactionSynchronizationRegistry.class,
-                    (name, arguments) -> {
-                      if (name.equals("getTransactionStatus")) {
-                        return TRANSACTION.get() == null
-                            ? Status.STATUS_NO_TRANSACTION
-                            : Status.STATUS_ACTIVE;
-                      }
-                      return TRANSACTION.get().add((Synchronization) arguments[0]);
-                    }));
+                    (name, arguments) ->
+                        name.equals("getTransactionStatus")
+                            ? Status.STATUS_ACTIVE
+                            : TRANSACTION.get().add((Synchronization) arguments[0])));
     return fake(Context.class, (name, arguments) -> names.get(arguments[0].toString()));
   }
 
