@@ -52,9 +52,12 @@ public final class EjbServer implements InitialContextFactory {
   public Context getInitialContext(Hashtable<?, ?> environment) {
     Map<String, Object> names =
         Map.of(
-            "java:comp/DefaultManagedThreadFactory", Executors.defaultThreadFactory(),
-            "java:comp/DefaultManagedScheduledExecutorService", SCHEDULER,
-            "java:comp/TimerService", fake(TimerService.class, (name, arguments) -> TIMERS),
+            "java:comp/DefaultManagedThreadFactory",
+            Executors.defaultThreadFactory(),
+            "java:comp/DefaultManagedScheduledExecutorService",
+            SCHEDULER,
+            "java:comp/TimerService",
+            fake(TimerService.class, (name, arguments) -> TIMERS),
             "java:comp/TransactionSynchronizationRegistry",
             TRANSACTION.get() == null
                 ? new ThreadTransactions()

@@ -1,10 +1,10 @@
 package io.election.quarkus.internal;
 
-import io.election.api.WaitAtMost;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Fenced;
 import io.election.api.LeaderOnly;
+import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.framework.ApplicationElections;
