@@ -35,21 +35,29 @@ final class JakartaServer extends LoggedProcess {
   private final Path deployed;
   private final int healthPort;
 
-  private JakartaServer(List<String> arguments, Path log, Path war, Path folder, int healthPort) {
-    super(command(arguments), log);
+  private JakartaServer(List<String> command, Path log, Path war, Path folder, int healthPort) {
+    super(command, log);
     this.war = war;
     this.deployed = folder.resolve(war.getFileName());
     this.healthPort = healthPort;
   }
 
-  private static List<String> command(List<String> arguments) {
+  private static List<String> command(String java, List<String> arguments, String... more) {
     List<String> command = LocalHost.java(FLAGS.toArray(String[]::new));
+    command.set(0, java);
     command.addAll(arguments);
+    command.addAll(List.of(more));
     return command;
   }
 
   /** Starts WildFly with this database as its default one, so no key needs to name it. */
   static JakartaServer wildFly(Path war, String database) throws IOException {
+    return wildFly(war, database, List.of());
+  }
+
+  /** The same with files that it deploys while it boots, and further options. */
+  static JakartaServer wildFly(Path war, String database, List<Path> files, String... options)
+      throws IOException {
     Path target = war.getParent();
     Path home = unzip(target.resolve("wildfly-dist.zip"), target.resolve("wildfly"));
     Path xml = home.resolve("standalone/configuration/standalone.xml");
@@ -67,30 +75,36 @@ final class JakartaServer extends LoggedProcess {
             .replace(
                 "<profile>",
                 "<profile><subsystem xmlns=\"urn:wildfly:microprofile-health-smallrye:3.0\" security-enabled=\"false\"/>"));
+    for (Path file : files) {
+      Files.copy(file, home.resolve("standalone/deployments").resolve(file.getFileName()));
+    }
     List<Integer> ports = Ports.consecutive(3);
     return new JakartaServer(
-        List.of(
-            "-Djboss.home.dir=" + home,
-            "-Dorg.jboss.boot.log.file=" + home.resolve("standalone/log/server.log"),
-            "-Dlogging.configuration=" + xml.resolveSibling("logging.properties").toUri(),
-            "--add-opens=java.base/java.lang=ALL-UNNAMED",
-            "--add-opens=java.base/java.lang.invoke=ALL-UNNAMED",
-            "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
-            "--add-opens=java.base/java.io=ALL-UNNAMED",
-            "--add-opens=java.base/java.net=ALL-UNNAMED",
-            "--add-opens=java.base/java.security=ALL-UNNAMED",
-            "--add-opens=java.base/java.util=ALL-UNNAMED",
-            "--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
-            "--add-opens=java.management/javax.management=ALL-UNNAMED",
-            "--add-opens=java.naming/javax.naming=ALL-UNNAMED",
-            "-jar",
-            home.resolve("jboss-modules.jar").toString(),
-            "-mp",
-            home.resolve("modules").toString(),
-            "org.jboss.as.standalone",
-            "-Djboss.http.port=" + ports.get(0),
-            "-Djboss.https.port=" + ports.get(1),
-            "-Djboss.management.http.port=" + ports.get(2)),
+        command(
+            LocalHost.jdk("java"),
+            List.of(
+                "-Djboss.home.dir=" + home,
+                "-Dorg.jboss.boot.log.file=" + home.resolve("standalone/log/server.log"),
+                "-Dlogging.configuration=" + xml.resolveSibling("logging.properties").toUri(),
+                "--add-opens=java.base/java.lang=ALL-UNNAMED",
+                "--add-opens=java.base/java.lang.invoke=ALL-UNNAMED",
+                "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
+                "--add-opens=java.base/java.io=ALL-UNNAMED",
+                "--add-opens=java.base/java.net=ALL-UNNAMED",
+                "--add-opens=java.base/java.security=ALL-UNNAMED",
+                "--add-opens=java.base/java.util=ALL-UNNAMED",
+                "--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
+                "--add-opens=java.management/javax.management=ALL-UNNAMED",
+                "--add-opens=java.naming/javax.naming=ALL-UNNAMED",
+                "-jar",
+                home.resolve("jboss-modules.jar").toString(),
+                "-mp",
+                home.resolve("modules").toString(),
+                "org.jboss.as.standalone",
+                "-Djboss.http.port=" + ports.get(0),
+                "-Djboss.https.port=" + ports.get(1),
+                "-Djboss.management.http.port=" + ports.get(2)),
+            options),
         target.resolve("wildfly.txt"),
         war,
         home.resolve("standalone/deployments"),
@@ -128,20 +142,22 @@ final class JakartaServer extends LoggedProcess {
                 + String.join("\n", commands));
     int port = Ports.free();
     return new JakartaServer(
-        List.of(
-            "-Delection.jdbc.datasource=jdbc/orders",
-            "-jar",
-            target.resolve("payara-micro.jar").toString(),
-            "--nocluster",
-            "--disablephonehome",
-            "--port",
-            Integer.toString(port),
-            "--rootdir",
-            root.toString(),
-            "--prebootcommandfile",
-            Path.of("../../examples/jakarta-ee/loopback.txt").toAbsolutePath().toString(),
-            "--postbootcommandfile",
-            afterBoot.toString()),
+        command(
+            LocalHost.jdk("java"),
+            List.of(
+                "-Delection.jdbc.datasource=jdbc/orders",
+                "-jar",
+                target.resolve("payara-micro.jar").toString(),
+                "--nocluster",
+                "--disablephonehome",
+                "--port",
+                Integer.toString(port),
+                "--rootdir",
+                root.toString(),
+                "--prebootcommandfile",
+                Path.of("../../examples/jakarta-ee/loopback.txt").toAbsolutePath().toString(),
+                "--postbootcommandfile",
+                afterBoot.toString())),
         target.resolve("payara.txt"),
         war,
         folder,
@@ -175,16 +191,35 @@ final class JakartaServer extends LoggedProcess {
     awaitLines("timer fired", count("timer fired") + 2);
   }
 
+  /** Deploys another archive, and returns whether the server has accepted it. */
+  boolean deploy(Path archive) throws IOException {
+    Path copy = Files.copy(archive, archive.resolveSibling("copy"));
+    Files.move(
+        copy, deployed.resolveSibling(archive.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    await(() -> isDeployed(archive) || hasMarker(archive, ".failed", "_deployFailed"));
+    return isDeployed(archive);
+  }
+
   /** Removes the WAR, and waits until the server says so. */
   void undeploy() throws IOException {
     long stops = count("application stopped");
-    Files.delete(deployed);
+    undeploy(war);
     awaitLines("application stopped", stops + 1);
-    // Both servers keep a marker beside a deployed archive until they have finished.
-    await(
-        () ->
-            Stream.of(".deployed", "_deployed")
-                .noneMatch(end -> Files.exists(Path.of(deployed + end))));
+  }
+
+  void undeploy(Path archive) throws IOException {
+    Files.delete(deployed.resolveSibling(archive.getFileName()));
+    await(() -> !isDeployed(archive));
+  }
+
+  /** Both servers keep a marker beside a deployed archive until they have removed it. */
+  private boolean isDeployed(Path archive) {
+    return hasMarker(archive, ".deployed", "_deployed");
+  }
+
+  private boolean hasMarker(Path archive, String... ends) {
+    return Stream.of(ends)
+        .anyMatch(end -> Files.exists(deployed.resolveSibling(archive.getFileName() + end)));
   }
 
   /** Runs an operation with WildFly's command line. */
