@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application beside a stand-in for the management bean that reports WildFly's state. */
 @Timeout(180)
@@ -82,7 +84,7 @@ class SuspensionTest {
   }
 
   @Test
-  void serverThatStartsSuspendedLeavesAndAnUndeploymentEndsItsWaits() {
+  void serverThatIsReloadedSuspendedLeavesAndAnUndeploymentEndsItsWaits() {
     server.become("starting");
     Election election = deploy();
     await(election::isLeader);
@@ -93,6 +95,26 @@ class SuspensionTest {
 
     deployments.stopAll();
     await(wait::isCancelled);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"starting", "suspended"})
+  void deploymentOnASuspendedServerCampaignsOnlyAfterItResumes(String state) {
+    String command = System.getProperty("sun.java.command", "");
+    System.setProperty("sun.java.command", "jboss-modules.jar --start-mode=suspend");
+    try (LogLines log = LogLines.open()) {
+      server.become(state);
+      Election election = deploy();
+      CompletableFuture<Leadership> wait = election.whenLeader().toCompletableFuture();
+      server.become("suspended");
+      assertThat(log.told()).noneMatch(line -> line.contains("keeps its leases"));
+
+      server.become("normal");
+      assertThat(wait.join().term()).isPositive();
+      assertThat(log.told()).anyMatch(line -> line.contains("keeps its leases"));
+    } finally {
+      System.setProperty("sun.java.command", command);
+    }
   }
 
   @Test

@@ -3,8 +3,10 @@ package io.election.api.transport;
 import io.election.api.Member;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -76,6 +78,24 @@ public interface PeerTransport extends AutoCloseable {
   }
 
   /**
+   * Asks a member whether it admits the same clients and operators as this node. Returns at once.
+   * The stage fails as that of {@link #send} does, but may take a few seconds.
+   *
+   * @return empty if this transport or that member cannot tell
+   */
+  default CompletionStage<Optional<Boolean>> hasSameLogins(Member peer) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
+
+  /**
+   * Returns this node's certificate and its issuers, if the transport has its own and not those of
+   * {@link LocalNode#tls}. The node warns before one expires. Never blocks.
+   */
+  default List<X509Certificate> certificates() {
+    return List.of();
+  }
+
+  /**
    * Tells the transport that the list of members has changed, so that it can release what it keeps
    * for removed ones. {@link #send} must still work for any member. Returns at once; may be called
    * by any thread.
@@ -86,9 +106,11 @@ public interface PeerTransport extends AutoCloseable {
 
   /**
    * Passes a request to a handler in this process, and its response back, through the code that
-   * encodes and decodes real messages. A warm-up calls this to have that code compiled. It changes
-   * nothing at a peer, logs nothing, and may be called by any thread.
+   * encodes and decodes real messages. It changes nothing at a peer.
+   *
+   * @deprecated The node no longer practises hand-overs, and never calls this.
    */
+  @Deprecated
   default CompletionStage<PeerResponse> rehearse(
       PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
     return recipient.apply(request);

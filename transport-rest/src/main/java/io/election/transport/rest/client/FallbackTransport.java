@@ -12,15 +12,16 @@ import io.election.api.transport.TransportSettings;
 import io.election.transport.stream.StreamTransport;
 import io.election.transport.stream.UpgradeDeclinedException;
 import java.lang.System.Logger.Level;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,16 +127,20 @@ final class FallbackTransport implements PeerTransport {
   }
 
   @Override
+  public CompletionStage<Optional<Boolean>> hasSameLogins(Member peer) {
+    return rest.hasSameLogins(peer);
+  }
+
+  @Override
+  public List<X509Certificate> certificates() {
+    return rest.certificates();
+  }
+
+  @Override
   public void membersChanged(List<Member> members) {
     exceptions.retainAll(members.stream().map(FallbackTransport::place).toList());
     transport(prefersStream).membersChanged(members);
     keepExceptionsConnected();
-  }
-
-  @Override
-  public CompletionStage<PeerResponse> rehearse(
-      PeerRequest request, Function<PeerRequest, CompletionStage<PeerResponse>> recipient) {
-    return transport(prefersStream).rehearse(request, recipient);
   }
 
   @Override
