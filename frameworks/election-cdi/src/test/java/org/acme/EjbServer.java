@@ -52,16 +52,21 @@ public final class EjbServer implements InitialContextFactory {
   public Context getInitialContext(Hashtable<?, ?> environment) {
     Map<String, Object> names =
         Map.of(
-            "java:comp/DefaultManagedThreadFactory", Executors.defaultThreadFactory(),
-            "java:comp/DefaultManagedScheduledExecutorService", SCHEDULER,
-            "java:comp/TimerService", fake(TimerService.class, (name, arguments) -> TIMERS),
+            "java:comp/DefaultManagedThreadFactory",
+            Executors.defaultThreadFactory(),
+            "java:comp/DefaultManagedScheduledExecutorService",
+            SCHEDULER,
+            "java:comp/TimerService",
+            fake(TimerService.class, (name, arguments) -> TIMERS),
             "java:comp/TransactionSynchronizationRegistry",
-                TRANSACTION.get() == null
-                    ? new ThreadTransactions()
-                    : fake(
+            TRANSACTION.get() == null
+                ? new ThreadTransactions()
+                : fake(
                     TransactionSynchronizationRegistry.class,
-                    (name, arguments) -> name.equals("getTransactionStatus")
-                       ? Status.STATUS_ACTIVE : TRANSACTION.get().add((Synchronization) arguments[0])));
+                    (name, arguments) ->
+                        name.equals("getTransactionStatus")
+                            ? Status.STATUS_ACTIVE
+                            : TRANSACTION.get().add((Synchronization) arguments[0])));
     return fake(Context.class, (name, arguments) -> names.get(arguments[0].toString()));
   }
 

@@ -71,7 +71,10 @@ class StatedWaitTest {
   }
 
   private LeasedElections otherReplica(Duration ttl) {
-    return LeasedElections.using(replica.getBean(JobBackend.class)::open).name("other").ttl(ttl).open();
+    return LeasedElections.using(replica.getBean(JobBackend.class)::open)
+        .name("other")
+        .ttl(ttl)
+        .open();
   }
 
   private static boolean runs(Consumer<Runnable> entrance) {

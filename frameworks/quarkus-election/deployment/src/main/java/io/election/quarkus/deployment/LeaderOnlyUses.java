@@ -1,11 +1,11 @@
 package io.election.quarkus.deployment;
 
-import io.election.api.WaitAtMost;
 import static io.election.framework.calls.LeaderOnlyRules.refusal;
 
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.WaitAtMost;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.quarkus.QuarkusRules;
