@@ -24,7 +24,7 @@ final class CallRequest {
   final CompletableFuture<GuardedCall> answer = new CompletableFuture<>();
 
   /** Null for an inner call, which waits for nothing. */
-  volatile @Nullable Hold hold;
+  volatile @Nullable NameHold hold;
 
   /** The answer on its way to the caller. */
   @Nullable GuardedCall decided;
@@ -77,7 +77,7 @@ final class CallRequest {
 
   /** Returns whether the lock has missed the bound. The wait for a sibling has none. */
   boolean isOverdue() {
-    Hold own = hold;
+    NameHold own = hold;
     return own != null
         && own.isAsking()
         && lock.campaign.nanos() - sinceNanos >= boundNanos + lock.patienceNanos();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * shows all steps:
  *
  * <ol>
- *   <li>The {@linkplain #request request} joins the {@link Hold} of the call around it, queues
+ *   <li>The {@linkplain #request request} joins the {@link NameHold} of the call around it, queues
  *       behind a sibling, or asks the {@link NameLock} for a new hold.
  *   <li>The caller {@linkplain #await waits} for the answer, or {@linkplain #later goes on later}.
  *       The answer is a {@link GuardedCall}, which leads or has a {@link CallDenial}.
@@ -94,7 +94,7 @@ public final class DirectCall {
 
   /** On a thread of its own, an inner call may be inside a transaction that outlasts the holder. */
   private static void keepForTransaction(NameLock lock, GuardedCall inner) {
-    Hold hold = inner.hold();
+    NameHold hold = inner.hold();
     if (hold != null
         && inner.leads()
         && GuardedCall.ofThisThread().stream().noneMatch(call -> hold.equals(call.hold()))) {
@@ -196,7 +196,7 @@ public final class DirectCall {
   /** Ends a call. If that frees a name, it waits briefly until the server knows. */
   public static void end(GuardedCall call) {
     call.end();
-    Hold hold = call.hold();
+    NameHold hold = call.hold();
     if (hold != null && hold.isReleasing() && mayWait(hold.lock)) {
       try {
         // The client repeats the release, and reports a server that fails.

@@ -3,13 +3,14 @@ package io.election.tasks;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
-import io.election.tasks.internal.JobPlatform;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +18,21 @@ import org.jspecify.annotations.Nullable;
  * application's start (rule O1). The monitor of the {@link NameLock} guards it.
  */
 public final class ExpectedJobs {
+  /** Makes a blocking read on another thread. */
+  public interface Caller {
+    /** Runs the action when the result is there. */
+    Future<Map<String, JobStore.Entry>> call(
+        Callable<Map<String, JobStore.Entry>> read, Runnable whenDone);
+  }
+
   /** The version of a record with a run, and the time when it was first seen. */
   private record Sighting(String version, long sinceNanos) {}
 
   private final String name;
   private final BooleanSupplier areExpected;
   private final JobStore store;
-  private final JobPlatform platform;
+  private final LongSupplier clock;
+  private final Caller caller;
   private Map<String, Sighting> runs = Map.of();
   private @Nullable Future<Map<String, JobStore.Entry>> answer;
   private long askedToken;
@@ -38,11 +47,12 @@ public final class ExpectedJobs {
    * @param areExpected says without a lock whether a job of the name has yet to join
    */
   public ExpectedJobs(
-      String name, BooleanSupplier areExpected, JobStore store, JobPlatform platform) {
+      String name, BooleanSupplier areExpected, JobStore store, LongSupplier clock, Caller caller) {
     this.name = name;
     this.areExpected = areExpected;
     this.store = store;
-    this.platform = platform;
+    this.clock = clock;
+    this.caller = caller;
   }
 
   /** Returns whether {@link #hasRun} is known for this grant, and finds it out otherwise. */
@@ -55,11 +65,11 @@ public final class ExpectedJobs {
       take(answer);
       answer = null;
     }
-    boolean isDue = askedToken != token || platform.nanos() - askedNanos >= NameLock.LOOK_NANOS;
+    boolean isDue = askedToken != token || clock.getAsLong() - askedNanos >= NameLock.LOOK_NANOS;
     if (answer == null && (readToken != token || hasRun) && isDue) {
       askedToken = token;
-      askedNanos = platform.nanos();
-      answer = platform.call(this::read, wake);
+      askedNanos = clock.getAsLong();
+      answer = caller.call(this::read, wake);
     }
     return readToken == token;
   }
@@ -105,7 +115,7 @@ public final class ExpectedJobs {
       return before;
     }
     renewals += before == null ? 0 : 1;
-    return new Sighting(version, platform.nanos());
+    return new Sighting(version, clock.getAsLong());
   }
 
   boolean hasRun() {

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One call of a {@code @LeaderOnly} method, from the check of the lease to the end of its work. It
- * carries its election, its run and its fence, and on demand its {@link Hold}. A drain waits for it
- * (rule R2), and its {@link CallStop} ends it early (rules R3, O8). Safe for use by any thread.
+ * carries its election, its run and its fence, and on demand its {@link NameHold}. A drain waits
+ * for it (rule R2), and its {@link CallStop} ends it early (rules R3, O8). Safe for use by any
+ * thread.
  *
  * <p>A call is an inner one if a call of its election is in the thread's {@link CallScope}, or
  * around a call that is. An adapter that carries a call to another thread puts it into that scope.
@@ -68,7 +69,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   private volatile @Nullable GuardedCall outer;
 
   // Only a call on demand has one of these.
-  private volatile @Nullable Hold hold;
+  private volatile @Nullable NameHold hold;
   private volatile @Nullable CallDenial denial;
   private volatile boolean forbidsSkip;
 
@@ -135,7 +136,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     if (around == null) {
       return null;
     }
-    Hold held = around.hold;
+    NameHold held = around.hold;
     GuardedCall inner =
         held == null || around.wasCutShort()
             ? around.inner(election, description)
@@ -204,11 +205,11 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     return call;
   }
 
-  void belongTo(Hold held) {
+  void belongTo(NameHold held) {
     hold = held;
   }
 
-  @Nullable Hold hold() {
+  @Nullable NameHold hold() {
     return hold;
   }
 
@@ -253,7 +254,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
         new GuardedCall(election, description, run, run.claim.due(), null, false, null);
     NameLock lock = election == null ? null : NameLock.onDemand(election);
     if (lock != null) {
-      call.hold = new Hold(lock, call);
+      call.hold = new NameHold(lock, call);
     }
     return call;
   }
@@ -424,7 +425,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     if (run != null) {
       return run.hasLease();
     }
-    Hold held = hold;
+    NameHold held = hold;
     if (held != null && !held.covers(this)) {
       // The grant may serve the next call by now.
       return false;
@@ -503,7 +504,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   @Override
   public Fence raise(FenceStore store, @Nullable String row) throws SQLException {
-    Hold held = hold;
+    NameHold held = hold;
     String name = held == null ? null : held.lock.name;
     if (run != null) {
       return run.raise(store, row, name);
@@ -587,13 +588,13 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   /** Runs an action when the call has ended, and on demand its hold too. */
   @SuppressWarnings("FutureReturnValueIgnored") // The actions do not fail.
   public void onOver(Runnable action) {
-    Hold held = hold;
+    NameHold held = hold;
     (held == null ? end : held.ended).thenRun(action);
   }
 
   /** Returns whether it has ended, and on demand each inner call too. */
   public boolean isOver() {
-    Hold held = hold;
+    NameHold held = hold;
     return hasEnded() && (held == null || !held.serves(this));
   }
 

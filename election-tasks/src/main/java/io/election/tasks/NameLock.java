@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for a name only while a job or the {@link Hold} of a call needs it, and watches its holder
- * (rules O1, O2, O9). No method blocks. Safe for use by any thread.
+ * Asks for a name only while a job or the {@link NameHold} of a call needs it, and watches its
+ * holder (rules O1, O2, O9). No method blocks. Safe for use by any thread.
  */
 public final class NameLock {
   /** {@link #turn} returns this if nothing is left to watch. */
@@ -38,7 +38,7 @@ public final class NameLock {
   private final RunLock runs = new RunLock(this::changed);
 
   /** The holds of direct calls, until the name is released. */
-  private final Set<Hold> holds = new LinkedHashSet<>();
+  private final Set<NameHold> holds = new LinkedHashSet<>();
 
   private final Turns turns;
   private boolean isAsking;
@@ -101,7 +101,7 @@ public final class NameLock {
    * Adds a request to the hold of its siblings or to a new one, and returns whether one is ahead.
    */
   boolean add(CallRequest request, @Nullable Object context) {
-    Hold hold;
+    NameHold hold;
     boolean followsSibling;
     synchronized (runs) {
       Object thread = campaign.caller();
@@ -109,7 +109,7 @@ public final class NameLock {
           holds.stream()
               .filter(open -> open.isSharedWith(thread, context))
               .findFirst()
-              .orElseGet(() -> new Hold(this, context));
+              .orElseGet(() -> new NameHold(this, context));
       if (!campaign.isOver()) {
         holds.add(hold);
       }
@@ -123,7 +123,7 @@ public final class NameLock {
    * Answers the calls that wait, and returns the nanoseconds until the next turn, or {@link #IDLE}.
    */
   public long turn() {
-    List<Hold> open;
+    List<NameHold> open;
     long nanos;
     synchronized (runs) {
       long now = campaign.nanos();
@@ -132,9 +132,9 @@ public final class NameLock {
       open.forEach(hold -> hold.advance(now));
       nanos = watchHolder(now);
     }
-    open.forEach(Hold::deliver);
+    open.forEach(NameHold::deliver);
     synchronized (runs) {
-      for (Hold hold : open) {
+      for (NameHold hold : open) {
         if (hold.isOver() && (isAsking || campaign.isKept() || campaign.isReleased())) {
           hold.released.complete(null);
           holds.remove(hold);

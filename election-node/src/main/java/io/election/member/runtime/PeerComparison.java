@@ -79,7 +79,7 @@ final class PeerComparison {
       called =
           files.stream()
               .filter(filed -> filed.id() == shown.id() && !filed.hasWildcardAddress())
-              .filter(filed -> peer.failures % 2 == 1)
+              .filter(filed -> peer.failures % 2 != 0)
               .findFirst()
               .orElse(shown);
     }

@@ -115,7 +115,7 @@ public final class JobDriver {
 
   /** Returns the reader for jobs of a name that this driver does not drive yet. */
   public ExpectedJobs expecting(String name, BooleanSupplier areExpected) {
-    return new ExpectedJobs(name, areExpected, store, platform);
+    return new ExpectedJobs(name, areExpected, store, platform::nanos, platform::call);
   }
 
   /** Stores the history of jobs from now on, if the store can. */

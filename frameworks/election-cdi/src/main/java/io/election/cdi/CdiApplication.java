@@ -19,7 +19,7 @@ import io.election.framework.ElectionRuntime;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.CodeScheduler;
@@ -107,8 +107,8 @@ final class CdiApplication {
   }
 
   /** Returns one line for each use that is refused. */
-  Refusals refusals() {
-    Refusals problems = new Refusals();
+  RefusedMethods refusals() {
+    RefusedMethods problems = new RefusedMethods();
     found.problems(keys).forEach(problems::add);
     for (Map.Entry<String, String> name : found.names().entrySet()) {
       try {
@@ -370,7 +370,7 @@ final class CdiApplication {
         }
         publishEvents(written);
       }
-      Refusals refusals = new Refusals();
+      RefusedMethods refusals = new RefusedMethods();
       uses.values().forEach(all -> all.forEach(use -> refusals.attempt(() -> guard(use))));
       refusals.throwAny();
       application.checkCampaign(

@@ -41,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApplicationElections {
 
-  private static final Consumer<ElectionRuntime> NO_START = runtime -> {};
-
   private final Supplier<ElectionRuntime.Builder> description;
   private final ApplicationFences fences;
   private final Map<String, Election> declared = new ConcurrentHashMap<>();
@@ -56,7 +54,7 @@ public final class ApplicationElections {
 
   // Guarded by this.
   private @Nullable ElectionRuntime runtime;
-  private Consumer<ElectionRuntime> latestStart = NO_START;
+  private Consumer<ElectionRuntime> latestStart = made -> {};
 
   /** Asks for the description of the runtime only when that is needed. */
   public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
@@ -269,23 +267,27 @@ public final class ApplicationElections {
 
   /** See {@link ElectionRuntime#beginStop}. */
   public void beginStop() {
-    setStart(NO_START).ifPresent(ElectionRuntime::beginStop);
+    setStopped().ifPresent(ElectionRuntime::beginStop);
   }
 
   /** See {@link ElectionRuntime#stopAllButLocks}. */
   public void stopAllButLocks() {
-    setStart(NO_START).ifPresent(ElectionRuntime::stopAllButLocks);
+    setStopped().ifPresent(ElectionRuntime::stopAllButLocks);
   }
 
   /** Stops, but keeps the stages of {@link Election#whenLeader} for the next start. */
   public void suspend() {
-    setStart(NO_START).ifPresent(ElectionRuntime::suspend);
+    setStopped().ifPresent(ElectionRuntime::suspend);
   }
 
   /** See {@link ElectionRuntime#stop}. */
   public void stop() {
-    setStart(NO_START).ifPresent(ElectionRuntime::stop);
+    setStopped().ifPresent(ElectionRuntime::stop);
     fences.close();
+  }
+
+  private Optional<ElectionRuntime> setStopped() {
+    return setStart(made -> {});
   }
 
   private synchronized Optional<ElectionRuntime> setStart(Consumer<ElectionRuntime> start) {

@@ -277,7 +277,15 @@ final class RuntimeAdmin implements ElectionAdmin {
   public void release(String election) {
     change(
         "release election " + election,
-        () -> knowing(election).participant().leaders().release(election));
+        () -> holdingOrKnowing(election).participant().leaders().release(election));
+  }
+
+  /** Only its holder knows a name of {@code runExclusively}. */
+  private Running holdingOrKnowing(String election) {
+    Running present = require(running.get());
+    return present.named().usesLocks() && present.participant().leaders().holds(election)
+        ? present
+        : knowing(election);
   }
 
   /** Other applications may share the server, so only this replica's names are changed. */

@@ -119,6 +119,28 @@ class GuardedCallTest {
   }
 
   @Test
+  void releaseStopsAHungExclusiveTask() throws Exception {
+    ApplicationElections owner = started("5s");
+    CountDownLatch begun = new CountDownLatch(1);
+    Runnable hang =
+        () -> {
+          begun.countDown();
+          assertThatThrownBy(new CountDownLatch(1)::await).isInstanceOf(InterruptedException.class);
+        };
+    FutureTask<Boolean> call =
+        new FutureTask<>(() -> owner.runtime().elections().runExclusively("orders/17", hang));
+    DaemonThreads.named("caller", call).start();
+    begun.await();
+    try {
+      owner.admin().release("orders/17");
+
+      assertThat(call.get()).isTrue();
+    } finally {
+      owner.stop();
+    }
+  }
+
+  @Test
   void followingAPinnedNameThatWasLeftDoesNotEnterIt() {
     FakeElections elections = new FakeElections();
     FakeElection pinned = (FakeElection) elections.pin("billing");

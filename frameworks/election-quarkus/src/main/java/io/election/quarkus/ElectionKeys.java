@@ -145,18 +145,14 @@ public interface ElectionKeys {
   ConfigValue campaign();
 
   /**
-   * <<<<<<< HEAD How long a direct call waits for a busy name on demand, unless it states its own
-   * wait. {@code 0s} refuses at once. If it is not set, a call waits until the holder is known to
-   * be alive.
+   * How long a direct call waits for a busy name on demand, unless it states its own wait. {@code
+   * 0s} refuses at once. If it is not set, a call waits until the holder is known to be alive.
    */
   ConfigValue callWait();
 
   /**
-   * {@code true}: shortly after its start, the node practises hand-overs inside its process, so
-   * that real ones run compiled code, and a first leader waits up to 10 s for prompt answers.
-   * Quarkus tests and dev mode do neither. ======= {@code true}: a first leader waits up to 10 s
-   * for prompt answers before it takes its lease. It does not in Quarkus tests and dev mode.
-   * >>>>>>> start
+   * {@code true}: a first leader waits up to 10 s for prompt answers before it takes its lease. It
+   * does not in Quarkus tests and dev mode.
    */
   @WithDefault("true")
   ConfigValue warmUp();

@@ -1,6 +1,6 @@
 package io.election.quarkus;
 
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.member.keys.StartRefusedException;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.util.function.Supplier;
@@ -56,7 +56,7 @@ public final class StartRefused extends ConfigurationException {
   }
 
   /** Throws all these refusals in the form of Quarkus, if there are any. */
-  public static void throwAny(Refusals refusals) {
+  public static void throwAny(RefusedMethods refusals) {
     try {
       refusals.throwAny();
     } catch (StartRefusedException refused) {

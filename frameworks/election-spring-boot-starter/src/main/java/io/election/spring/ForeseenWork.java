@@ -5,7 +5,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.member.keys.CampaignChoice;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.System.Logger.Level;
@@ -47,7 +47,7 @@ record ForeseenWork(ConfigurableListableBeanFactory beans) {
     CampaignChoice choice =
         application.existing().map(ElectionRuntime::campaign).orElse(CampaignChoice.AUTO);
     List<Use> all = Stream.concat(present.stream(), later.stream()).toList();
-    Refusals refusals = new Refusals();
+    RefusedMethods refusals = new RefusedMethods();
     all.stream().filter(Use::isFenced).forEach(use -> refusals.attempt(() -> advisor.fence(use)));
     refusals.throwAny();
     for (Use use : all) {

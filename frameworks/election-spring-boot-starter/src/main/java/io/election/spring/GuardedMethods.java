@@ -9,7 +9,7 @@ import io.election.api.named.ElectionName;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.JobDeclaration;
@@ -145,14 +145,14 @@ final class GuardedMethods {
   }
 
   private Map<Method, Use> scanOrRefuse(Class<?> bean) {
-    Refusals refusals = new Refusals();
+    RefusedMethods refusals = new RefusedMethods();
     Map<Method, Use> uses = scan(bean, refusals);
     requireNone(refusals);
     return uses;
   }
 
   /** Fails the start if there are refusals, and adds those of each bean's declared type. */
-  void requireNone(Refusals refusals) {
+  void requireNone(RefusedMethods refusals) {
     if (refusals.isEmpty()) {
       return;
     }
@@ -174,7 +174,7 @@ final class GuardedMethods {
     refusals.throwAny();
   }
 
-  private Map<Method, Use> scan(Class<?> bean, Refusals refusals) {
+  private Map<Method, Use> scan(Class<?> bean, RefusedMethods refusals) {
     LeaderOnly ofClass = AnnotatedElementUtils.findMergedAnnotation(bean, LeaderOnly.class);
     Map<Method, LeaderOnly> annotated =
         MethodIntrospector.selectMethods(
@@ -210,13 +210,16 @@ final class GuardedMethods {
   }
 
   private static @Nullable LeaderOnly annotation(
-      Class<?> bean, Method method, @Nullable LeaderOnly ofClass, Refusals refusals) {
+      Class<?> bean, Method method, @Nullable LeaderOnly ofClass, RefusedMethods refusals) {
     LeaderOnly own = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
     if (AnnotatedElementUtils.hasAnnotation(method, JobOptions.class)
         && ((own == null && ofClass == null) || !isScheduled(method))) {
       refusals.add(
-          "@JobOptions on %s#%s cannot be used: the method needs both @Scheduled and @LeaderOnly"
-              .formatted(bean.getName(), method.getName()));
+          "@JobOptions on "
+              + bean.getName()
+              + "#"
+              + method.getName()
+              + " cannot be used: the method needs both @Scheduled and @LeaderOnly");
     }
     if (own != null || ofClass == null) {
       return own;

@@ -6,7 +6,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.framework.Candidacy;
 import io.election.framework.calls.MessageRules;
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
 import io.election.member.keys.StartRefusedException;
 import io.election.spring.GuardedMethods.Use;
@@ -127,7 +127,7 @@ final class LeaderConsumers
     }
     postponed.forEach(use -> Candidacy.use(election(use)));
     hasStarted = true;
-    Refusals refusals = new Refusals();
+    RefusedMethods refusals = new RefusedMethods();
     unmatched.forEach(
         (use, name) -> {
           if (isFedByBroker(use, name) && !TestContexts.isMock(context.getBean(name))) {

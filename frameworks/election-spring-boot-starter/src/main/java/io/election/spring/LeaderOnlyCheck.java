@@ -1,7 +1,7 @@
 package io.election.spring;
 
 import io.election.framework.calls.LeaderOnlyRules;
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.spring.GuardedMethods.Use;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -56,7 +56,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
    * object to the post-processors that register jobs and message listeners.
    */
   private void refuseCallsPastProxy(String name, Object bean) {
-    Refusals refusals = new Refusals();
+    RefusedMethods refusals = new RefusedMethods();
     for (Use use : methods.of(AopProxyUtils.ultimateTargetClass(bean)).values()) {
       if (!isAdvised(bean) && isRegistered(use) && !TestContexts.isMock(bean)) {
         refusals.add(
@@ -86,7 +86,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
   @Override
   public void afterSingletonsInstantiated() {
     List<Use> uses = new ArrayList<>();
-    Refusals refusals = new Refusals();
+    RefusedMethods refusals = new RefusedMethods();
     for (String name : beans.getSingletonNames()) {
       Object bean = beans.getSingleton(name);
       if (bean != null) {
@@ -116,7 +116,7 @@ final class LeaderOnlyCheck implements BeanPostProcessor, SmartInitializingSingl
     }
   }
 
-  private List<Use> check(String name, Object bean, Refusals refusals) {
+  private List<Use> check(String name, Object bean, RefusedMethods refusals) {
     Map<Method, Use> uses = methods.of(AopProxyUtils.ultimateTargetClass(bean));
     for (Use use : uses.values()) {
       if (!isAdvised(bean) && !TestContexts.isMock(bean)) {

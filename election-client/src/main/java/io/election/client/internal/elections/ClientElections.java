@@ -200,7 +200,7 @@ public final class ClientElections implements LeaseControl {
   public void close(Supplier<CompletableFuture<?>> release, Runnable end) {
     keeper.partitions.close();
     if (locksEnd.isDone()) {
-      var unused = keeper.drain();
+      keeper.drain();
     } else {
       keeper.drainAllButLocks();
     }
@@ -216,7 +216,8 @@ public final class ClientElections implements LeaseControl {
     long patienceNanos = PATIENCE_WHEN_CLOSING.toNanos();
     try (threads) {
       endsWithin(locksEnd, lockNanos());
-      CompletableFuture<Void> drained = keeper.drain();
+      keeper.drain();
+      CompletableFuture<Void> drained = keeper.drained;
       // The keeper decides the deadline. If a listener for trouble blocks it, the leases run out.
       if (endsWithin(drained, longestDrainNanos()) || endsWithin(drained, patienceNanos)) {
         endsWithin(release.get(), patienceNanos);

@@ -76,7 +76,9 @@ abstract class LeaseKeeper {
   /** The elections that are shown but not entered, by name. Guarded by session. */
   private final Map<String, LeasedElection> watched = new HashMap<>();
 
-  private final CompletableFuture<Void> drained = new CompletableFuture<>();
+  /** Completes after {@link #drain}, when no lease is kept for any work. */
+  final CompletableFuture<Void> drained = new CompletableFuture<>();
+
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
   private final Set<String> announced = ConcurrentHashMap.newKeySet();
   private final LeaderLookups lookups;
@@ -369,15 +371,10 @@ abstract class LeaseKeeper {
     step(now -> participation.resign(election.name(), election, now));
   }
 
-  /**
-   * See {@link ClientStates#close}.
-   *
-   * @return completes when no lease is kept for any work
-   */
-  final CompletableFuture<Void> drain() {
+  /** See {@link ClientStates#close}. */
+  final void drain() {
     isClosing = true;
     step(participation::close);
-    return drained;
   }
 
   /** See {@link ClientStates#beginClose}. {@link #drain} must follow. */

@@ -47,6 +47,11 @@ public record LeaderAdmin(
     return node == null ? leases().clientName() : String.valueOf(node.monitor().status().nodeId());
   }
 
+  /** Returns whether this replica's client holds a name. */
+  public boolean holds(String name) {
+    return leases().leads(name);
+  }
+
   /** Reads the holder of a name. */
   public Overview.Name read(String name) throws LeaseException {
     if (node != null && name.equals(defaultName)) {

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderOnlyMethod {
 
   private static final System.Logger LOG = QueuedLogger.create();
+  private static final String NOT_STARTED =
+      " does not run: the application has not started, so it has no locks yet";
   private static final Duration LOOK = Duration.ofMillis(20);
 
   private final AtomicBoolean hasSkipped = new AtomicBoolean();
@@ -272,9 +274,7 @@ public final class LeaderOnlyMethod {
     if (call.leads() || !isSkipped || call.isOfRun()) {
       return call;
     } else if (onDemand.awaitsStart().getAsBoolean()) {
-      LOG.log(
-          Level.WARNING,
-          description + " does not run: the application has not started, so it has no locks yet");
+      LOG.log(Level.WARNING, description + NOT_STARTED);
     } else if (!hasSkipped.getAndSet(true)) {
       LOG.log(
           Level.INFO,
@@ -318,6 +318,9 @@ public final class LeaderOnlyMethod {
   }
 
   private NotLeaderException notLeader() {
+    if (onDemand.awaitsStart().getAsBoolean()) {
+      return new NotLeaderException(description + NOT_STARTED);
+    }
     Optional<Leader> leader = election.leader();
     return new NotLeaderException(
         String.format(

@@ -13,6 +13,7 @@ import io.election.layers.calls.Combination.Moment;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +47,10 @@ final class Checker {
     return List.copyOf(checker.violations);
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation would need another jar.
   private void require(boolean holds, String violation, @Nullable Object... parts) {
     if (!holds) {
-      violations.add(violation.formatted(parts));
+      violations.add(String.format(Locale.ROOT, violation, parts));
     }
   }
 

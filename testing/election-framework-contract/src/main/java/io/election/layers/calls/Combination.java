@@ -1,6 +1,7 @@
 package io.election.layers.calls;
 
 import java.util.List;
+import java.util.Locale;
 
 /** One case. It describes a call or a run, its <i>subject</i>, and what happens around that. */
 public record Combination(
@@ -111,7 +112,14 @@ public record Combination(
 
   @Override
   public String toString() {
-    return "%s %s inside %s beside %s %s at %s"
-        .formatted(entrance, shape, inside, beside, end, moment);
+    return String.format(
+        Locale.ROOT,
+        "%s %s inside %s beside %s %s at %s",
+        entrance,
+        shape,
+        inside,
+        beside,
+        end,
+        moment);
   }
 }

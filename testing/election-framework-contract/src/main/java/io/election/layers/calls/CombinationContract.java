@@ -118,7 +118,7 @@ public abstract class CombinationContract {
       playStop();
     }
 
-    System.out.println(played.size() + " combinations were played");
+    assertThat(played).isNotEmpty();
     List<String> violations = new ArrayList<>();
     for (History history : played) {
       Checker.judge(history).forEach(line -> violations.add(history.combination + ": " + line));

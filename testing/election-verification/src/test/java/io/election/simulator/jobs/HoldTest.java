@@ -101,6 +101,19 @@ class HoldTest extends JobStage {
   }
 
   @Test
+  void holderFromBeforeTheCallDoesNotKeepItFromAskingAgain() {
+    JobReplica replica = onDemand();
+    answered(onDemand(), CallPlan.plain(500));
+    assertThat(answered(replica, AT_ONCE).call.leads()).isFalse();
+    pass(1_000);
+    assertThat(answered(replica, CallPlan.plain(HOUR)).call.leads()).isTrue();
+    replica.cutOff(2 * JobWorld.TTL, false);
+    pass(3 * JobWorld.TTL);
+
+    assertThat(world.holder).isEqualTo(replica);
+  }
+
+  @Test
   void callStopsAskingWhenAnotherReplicaHasHeldItsName() {
     JobReplica replica = onDemand();
     JobReplica other = onDemand();
@@ -195,15 +208,15 @@ class HoldTest extends JobStage {
     }
     while (world.now < 2 * MINUTE) {
       pass(1);
-      latest.replaceAll(
-          call -> {
-            if (call.call == null || world.calls.running.contains(call)) {
-              return call;
-            } else if (call.call.leads()) {
-              ran.add(call.replica);
-            }
-            return world.calls.call(call.replica, 100);
-          });
+      for (int thread = 0; thread < latest.size(); thread++) {
+        SimulatedCall call = latest.get(thread);
+        if (call.call != null && !world.calls.running.contains(call)) {
+          if (call.call.leads()) {
+            ran.add(call.replica);
+          }
+          latest.set(thread, world.calls.call(call.replica, 100));
+        }
+      }
     }
     for (JobReplica replica : replicas) {
       assertThat(ran).as("Fair").filteredOn(replica::equals).hasSizeGreaterThan(ran.size() / 4);

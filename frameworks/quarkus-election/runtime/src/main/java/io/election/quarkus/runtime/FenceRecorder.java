@@ -1,6 +1,6 @@
 package io.election.quarkus.runtime;
 
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
 import io.election.quarkus.QuarkusRules;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 @Recorder
 public class FenceRecorder {
 
-  private final Refusals refusals = new Refusals();
+  private final RefusedMethods refusals = new RefusedMethods();
 
   /** Notes whether this method can be fenced. */
   public void check(Class<?> owner, String name, List<String> parameters) {

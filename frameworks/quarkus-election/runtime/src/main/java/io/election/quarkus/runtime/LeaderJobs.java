@@ -2,7 +2,7 @@ package io.election.quarkus.runtime;
 
 import io.election.api.Election;
 import io.election.api.JobOptions;
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
 import io.election.member.keys.StartRefusedException;
@@ -89,7 +89,7 @@ public class LeaderJobs {
             executor,
             traces && tracing.isResolvable() ? Optional.of(tracing.get()) : Optional.empty(),
             config.getOptionalValue("quarkus.quartz.clustered", Boolean.class).orElse(false));
-    Refusals refusals = new Refusals();
+    RefusedMethods refusals = new RefusedMethods();
     for (ScheduledMethod method : context.getScheduledMethods()) {
       String description = method.getMethodDescription();
       List<String> own = predicates.byMethod().getOrDefault(description, List.of());

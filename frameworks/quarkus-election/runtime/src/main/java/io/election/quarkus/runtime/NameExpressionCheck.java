@@ -1,7 +1,7 @@
 package io.election.quarkus.runtime;
 
 import io.election.api.named.ElectionName;
-import io.election.framework.calls.Refusals;
+import io.election.framework.calls.RefusedMethods;
 import io.election.member.keys.StartRefusedException;
 import io.election.quarkus.NameExpression;
 import io.election.quarkus.QueuedJbossLogger;
@@ -26,7 +26,7 @@ public class NameExpressionCheck {
       CallWaits waits,
       ElectionBeans beans,
       Config config) {
-    Refusals refusals = new Refusals();
+    RefusedMethods refusals = new RefusedMethods();
     uses.places()
         .forEach((written, place) -> refusals.attempt(() -> check(written, place, config)));
     waits

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The monitor of its {@link NameLock} guards it. Safe for use by any thread.
  */
-final class Hold {
+final class NameHold {
   private enum State {
     /** Its first call waits for the name. */
     ASKING,
@@ -74,10 +74,10 @@ final class Hold {
   private @Nullable Leadership latest;
   private @Nullable Election election;
   private @Nullable CompletableFuture<Void> drainHold;
-  private long lookedNanos;
+  private volatile long lookedNanos;
 
   /** Makes the hold of a direct call, which must {@linkplain #add add} its request next. */
-  Hold(NameLock lock, @Nullable Object context) {
+  NameHold(NameLock lock, @Nullable Object context) {
     this.lock = lock;
     this.monitor = lock.runs();
     this.context = context;
@@ -86,7 +86,7 @@ final class Hold {
   }
 
   /** Makes the hold of a run that begins. */
-  Hold(NameLock lock, GuardedCall run) {
+  NameHold(NameLock lock, GuardedCall run) {
     this.lock = lock;
     this.monitor = lock.runs();
     this.context = null;
@@ -336,7 +336,7 @@ final class Hold {
       state = State.HELD;
     } else if (lock.campaign
         .holder()
-        .filter(seen -> seen.leader().term() != lost && !lock.campaign.isOwn(seen.leader()))
+        .filter(seen -> seen.leader().term() > lost && !lock.campaign.isOwn(seen.leader()))
         .isPresent()) {
       leaveName();
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Collects the refusals of several methods, so that one failed start lists them all. */
-public final class Refusals {
+public final class RefusedMethods {
 
   private final List<StartRefusedException> refusals = new ArrayList<>();
 
