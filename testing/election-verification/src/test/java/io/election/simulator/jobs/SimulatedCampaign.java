@@ -78,12 +78,15 @@ final class SimulatedCampaign implements NameCampaign {
 
   @Override
   public void lookUp() {
+    if (!replica.isConnected()) {
+      // The question waits for a silent server.
+      return;
+    }
     String version = showsRenewals ? Long.toString(world.renewedAt / 1_000) : "";
     seen =
         replica
             .election
             .leader()
-            .filter(holder -> replica.isConnected())
             .map(holder -> new SeenHolder(holder, version, nanos(), nanos()))
             .orElse(null);
     wake();
