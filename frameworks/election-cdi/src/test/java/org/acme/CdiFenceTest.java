@@ -171,6 +171,8 @@ class CdiFenceTest {
       ledger.fenced(() -> {});
       ledger.fenced(() -> {});
       assertThat(log.told().toString()).containsOnlyOnce("had no transaction");
+      // The data source of this test knows nothing of the transaction.
+      assertThat(log.told().toString()).containsOnlyOnce("is not the JTA transaction's");
     }
     assertThatThrownBy(() -> ledger.fenced(() -> writer.write(server::successorBegins)))
         .isInstanceOf(NotLeaderException.class);

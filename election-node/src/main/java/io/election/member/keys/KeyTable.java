@@ -62,6 +62,7 @@ final class KeyTable {
                   entry("election.client.certificate", ""),
                   entry("election.client.private-key", ""),
                   entry("election.fence.datasource", ""),
+                  entry("election.fence.enlist", ""),
                   entry("election.jdbc.datasource", ""),
                   entry("election.jdbc.schema", ""),
                   entry("election.jdbc.table", ""),

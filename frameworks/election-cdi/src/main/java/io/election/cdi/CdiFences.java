@@ -9,11 +9,7 @@ import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
-import javax.sql.DataSource;
 
 /** Enables the {@link FenceInterceptor}s, and refuses the fenced methods that they cannot cover. */
 final class CdiFences {
@@ -67,34 +63,13 @@ final class CdiFences {
           use.description(),
           "its class has a UserTransaction, whose beginning the server does not report; use @Transactional");
     }
-    return (resources, database) ->
-        OptionalApis.TRANSACTIONS
-            ? JtaHook.of(resources, forCommits(database, use, settings))
-            : Optional.empty();
-  }
-
-  /**
-   * Payara enlists a connection in the transaction of the calling component, which has returned by
-   * the commit. Its variant of a data source for persistence managers follows the thread instead.
-   */
-  @SuppressWarnings("BanJNDI") // The name comes from the application's keys.
-  private static DataSource forCommits(DataSource database, GuardedUse use, Settings settings) {
-    if (!database.getClass().getName().startsWith("com.sun.gjc.")) {
-      return database;
-    }
-    Properties variant = new Properties();
-    variant.setProperty("com.sun.enterprise.connectors.jndisuffix", "__pm");
-    try {
-      // A lookup in java: ignores the variant.
-      String name =
-          ApplicationFences.dataSourceName(settings)
-              .filter(given -> !given.startsWith("java:"))
-              .orElseThrow(NamingException::new);
-      return (DataSource) new InitialContext(variant).lookup(name);
-    } catch (NamingException unbound) {
-      throw ApplicationFences.refusal(
-          use.description(),
-          "this server needs a JDBC resource with a global name such as jdbc/orders; name it in election.fence.datasource");
-    }
+    return (resources, database) -> {
+      if (!OptionalApis.TRANSACTIONS) {
+        return Optional.empty();
+      }
+      return PayaraHook.serves(database)
+          ? PayaraHook.of(resources, database, settings, use.description())
+          : JtaHook.of(resources, database);
+    };
   }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * The keys {@code election.*} of all frameworks, each with its default. {@code KeyListTest}
- * generates the node's table, Spring's metadata and the reference page from this list.
+ * generates the node's table, the editors' metadata and the reference page from this list.
  *
  * <p>Values come as they were written, so that a refusal can name the key, what stands there and
  * the way out; {@link io.election.member.runtime.NodeConfiguration} is what they mean. Nothing
@@ -22,6 +22,7 @@ public interface ElectionKeys {
    * node. Without this key, Spring Boot and Jakarta EE use {@code jdbc} unless other keys choose a
    * cluster.
    */
+  // Values: jdbc, etcd, kubernetes, raft, …
   // Spring (no default): Chooses what decides who leads: jdbc, etcd, kubernetes, or raft for a
   // client or a member of a cluster. By default the other keys choose, and else the DataSource
   // decides.
@@ -65,6 +66,7 @@ public interface ElectionKeys {
    * {@code auto}: the leader starts with the configured timings, and then derives timeout and
    * heartbeat interval from its measurements.
    */
+  // Values: fixed, auto
   @WithDefault("fixed")
   ConfigValue timings();
 
@@ -85,10 +87,12 @@ public interface ElectionKeys {
    * {@code file}, {@code h2}, or the name of a store on the class path. The profiles {@code file}
    * and {@code h2} set it.
    */
+  // Values: file, h2, …
   @WithDefault("file")
   ConfigValue storage();
 
   /** {@code rest}, {@code stream}, or the name of a transport on the class path. */
+  // Values: stream, …
   // Spring (no default): The name of the transport between members; by default stream.
   @WithDefault("rest")
   ConfigValue transport();
@@ -141,6 +145,7 @@ public interface ElectionKeys {
    * has priority 0. {@code on-demand}: like {@code auto}, but it holds a name only during a run or
    * a call.
    */
+  // Values: auto, always, never, on-demand
   @WithDefault("auto")
   ConfigValue campaign();
 
@@ -248,6 +253,7 @@ public interface ElectionKeys {
      * jdbc} (in the application's database, on any engine) or {@code none}. Without records, a
      * firing during a change of leader is missed.
      */
+    // Values: auto, jdbc, none
     @WithDefault("auto")
     ConfigValue store();
 
@@ -321,6 +327,13 @@ public interface ElectionKeys {
      * such beans; by default as {@code election.jdbc.datasource}.
      */
     ConfigValue datasource();
+
+    /**
+     * On Payara, {@code true} makes plain JDBC connections join each transaction of a fenced call.
+     * If it is not set, a call in which they do not join logs a warning.
+     */
+    // Spring: unused
+    ConfigValue enlist();
   }
 
   /** The keys {@code election.jdbc.*}. */
@@ -345,6 +358,7 @@ public interface ElectionKeys {
      * {@code true} creates a missing table at once, {@code false} never. By default it is created,
      * but in an empty schema only after Flyway has run.
      */
+    // Values: true, false
     ConfigValue createTable();
   }
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
  * -Dkeys.write=true}.
  *
  * <p>A line comment after a key's Javadoc changes what Spring's metadata says: {@code Spring:
- * unused}, {@code Spring: DESCRIPTION} or {@code Spring (no default): DESCRIPTION}.
+ * unused}, {@code Spring: DESCRIPTION} or {@code Spring (no default): DESCRIPTION}. Before it,
+ * {@code Values: a, b} lists what Spring's editors offer, and ends in … if there may be others.
  */
 class KeyListTest {
 
@@ -35,13 +36,14 @@ class KeyListTest {
       Pattern.compile(
           "interface (?<group>\\w+) \\{"
               + "|/\\*\\*(?<comment>(?:(?!\\*/).)*+)\\*/\\s+"
+              + "(?:// Values: (?<values>[^\\n]*)\\s+)?"
               + "(?<spring>// Spring[^\\n]*\\s+(?://[^\\n]*\\s+)*)?"
               + "(?:@WithDefault\\(\"(?<default>[^\"]*)\"\\)\\s+)?"
               + "(?<type>ConfigValue|Map<String, ConfigValue>) (?<name>\\w+)\\(\\);",
           Pattern.DOTALL);
 
   private record Key(
-      String name, boolean isMap, String defaultValue, String markdown, String spring) {
+      String name, boolean isMap, String defaultValue, String markdown, String spring, String values) {
 
     String tableEntry() {
       return "entry(\"%s\", \"%s\")".formatted(name, defaultValue);
@@ -73,6 +75,14 @@ class KeyListTest {
       }
       return "    " + JsonValue.object(fields.toArray()) + ",\n";
     }
+
+    String springHint() {
+      return "    {\"name\":\"%s\",\"values\":[%s]%s}"
+          .formatted(
+              name,
+              values.replace(", …", "").replaceAll("([^, ]+)", "{\"value\":\"$1\"}"),
+              values.endsWith("…") ? ",\"providers\":[{\"name\":\"any\"}]" : "");
+    }
   }
 
   @Test
@@ -100,13 +110,36 @@ class KeyListTest {
 
   @Test
   void metadataOfSpringIsUpToDate() throws IOException {
+    String file =
+        "../election-spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json";
     assertGenerated(
-        "../election-spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json",
+        file,
+        "(?s)(?<=\"hints\": \\[\n).*(?=\n  ])",
+        keys().stream()
+            .filter(key -> !key.values().isEmpty())
+            .map(Key::springHint)
+            .collect(joining(",\n")));
+    assertGenerated(
+        file,
         "( +\\{\"name\": ?\"election\\..*\n)+",
         keys().stream()
             .filter(key -> !key.spring().equals("Spring: unused"))
             .map(Key::springProperty)
             .collect(joining()));
+  }
+
+  @Test
+  void mappingForTheEditorsOfQuarkusIsUpToDate() throws IOException {
+    String source = Files.readString(KEYS);
+    assertGenerated(
+        "../quarkus-election/runtime/src/main/java/io/election/quarkus/runtime/EditorKeys.java",
+        "(?s)(?<=interface EditorKeys \\{).*",
+        source
+            .substring(source.indexOf("{", source.indexOf("interface ElectionKeys")) + 1)
+            .replaceAll("(?s) */\\*\\*.*?\\*/\n| *//[^\n]*\n", "")
+            .replaceAll("(@WithDefault\\(\"(?:true|false)\"\\)\\s+)ConfigValue", "$1boolean")
+            .replaceAll("(\"\\)\\s+|, )ConfigValue", "$1String")
+            .replace("ConfigValue", "Optional<String>"));
   }
 
   /** The page groups and orders the keys, and each row is generated. */
@@ -155,7 +188,8 @@ class KeyListTest {
                 found.group("type").startsWith("Map"),
                 Objects.toString(found.group("default"), ""),
                 markdown(found.group("comment")),
-                Objects.toString(found.group("spring"), "").replaceAll("\\s*// ", " ").strip()));
+                Objects.toString(found.group("spring"), "").replaceAll("\\s*// ", " ").strip(),
+                Objects.toString(found.group("values"), "")));
       }
     }
     return keys;

@@ -79,12 +79,13 @@ public final class ApplicationFences {
     OpenFences fences = open(description, hooking);
 
     AtomicBoolean hasWarned = new AtomicBoolean();
+    AtomicBoolean hasToldGap = new AtomicBoolean();
     return (call, body) -> {
       String row = row(election, fences.defaultElection());
       Fence fence = raise(fences.store(), row, call);
       Object result;
       try {
-        call.fence(() -> fences.hook().enlist(fence));
+        call.fence(() -> enlist(fences.hook(), fence, description, hasToldGap));
         result = body.call();
       } catch (Exception failure) {
         throw Objects.requireNonNullElse(GuardedCall.refusalIn(failure), failure);
@@ -98,6 +99,18 @@ public final class ApplicationFences {
       }
       return result;
     };
+  }
+
+  private static boolean enlist(
+      TransactionHook hook, Fence fence, String method, AtomicBoolean hasToldGap) {
+    boolean hasTransaction = hook.enlist(fence);
+    if (hasTransaction && !hasToldGap.get()) {
+      Optional<String> gap = hook.gap();
+      if (gap.isPresent() && !hasToldGap.getAndSet(true)) {
+        QueuedLogger.create().log(Level.WARNING, method + " is fenced, but " + gap.get());
+      }
+    }
+    return hasTransaction;
   }
 
   /** Refuses to fence a method whose work may leave its thread. */

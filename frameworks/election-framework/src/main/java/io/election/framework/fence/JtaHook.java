@@ -1,5 +1,10 @@
 package io.election.framework.fence;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.sql.ResultSet;
+import java.sql.PreparedStatement;
+import java.lang.System.Logger.Level;
+import io.election.api.log.QueuedLogger;
 import io.election.api.Fence;
 import io.election.api.lease.ApplicationResources;
 import jakarta.transaction.Status;
@@ -15,6 +20,7 @@ public final class JtaHook implements TransactionHook {
 
   private final TransactionSynchronizationRegistry registry;
   private final DataSource database;
+  private final AtomicBoolean hasProbed = new AtomicBoolean();
 
   private JtaHook(TransactionSynchronizationRegistry registry, DataSource database) {
     this.registry = registry;
@@ -34,19 +40,58 @@ public final class JtaHook implements TransactionHook {
   public boolean enlist(Fence fence) {
     int status = registry.getTransactionStatus();
     if (status == Status.STATUS_ACTIVE && registry.getResource(fence) == null) {
-      registry.registerInterposedSynchronization(new FenceCheck(fence, database));
+      registry.registerInterposedSynchronization(new FenceCheck(fence, this));
       registry.putResource(fence, true);
     }
     return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
   }
 
-  private record FenceCheck(Fence fence, DataSource database) implements Synchronization {
+  private void check(Fence fence) throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      fence.check(connection);
+      if (!hasProbed.getAndSet(true) && !isShared(connection)) {
+        QueuedLogger.create()
+            .log(
+                Level.WARNING,
+                "the fence's data source lends a connection that is not the JTA transaction's, so the writes of fenced methods are not fenced; name a JTA data source in election.fence.datasource");
+      }
+    }
+  }
+
+  /** The check notices auto-commit mode, but not a pool that ignores JTA and has it turned off. */
+  private boolean isShared(Connection first) throws SQLException {
+    String session = session(first);
+    Connection second;
+    try {
+      second = database.getConnection();
+    } catch (SQLException exhausted) {
+      return false;
+    }
+    try (second) {
+      return session.equals(session(second));
+    }
+  }
+
+  private static String session(Connection connection) throws SQLException {
+    try (PreparedStatement query =
+            connection.prepareStatement(
+                switch (connection.getMetaData().getDatabaseProductName()) {
+                  case "PostgreSQL" -> "SELECT pg_backend_pid()";
+                  case "H2" -> "SELECT SESSION_ID()";
+                  default -> "SELECT CONNECTION_ID()";
+                });
+        ResultSet row = query.executeQuery()) {
+      return row.next() ? row.getString(1) : "";
+    }
+  }
+
+  private record FenceCheck(Fence fence, JtaHook hook) implements Synchronization {
 
     /** The data source lends the transaction's connection. An exception causes a rollback. */
     @Override
     public void beforeCompletion() {
-      try (Connection connection = database.getConnection()) {
-        fence.check(connection);
+      try {
+        hook.check(fence);
       } catch (SQLException failure) {
         throw new IllegalStateException(
             "the fence cannot be checked: " + failure.getMessage(), failure);

@@ -1,5 +1,6 @@
 package io.election.framework.fence;
 
+import java.util.Optional;
 import io.election.api.Fence;
 
 /**
@@ -14,4 +15,9 @@ public interface TransactionHook {
    * @return false if the thread has no transaction, or a read-only one
    */
   boolean enlist(Fence fence);
+
+  /** Returns the cause and the remedy if connections stay outside the thread's transaction. */
+  default Optional<String> gap() {
+    return Optional.empty();
+  }
 }
