@@ -164,22 +164,6 @@
       <artifactId>perfmark-api</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Every Quarkus application has these. No other application needs them. -->
-    <dependency>
-      <groupId>jakarta.enterprise</groupId>
-      <artifactId>jakarta.enterprise.cdi-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.microprofile.config</groupId>
-      <artifactId>microprofile-config-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-tls-registry</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -204,10 +188,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>io.smallrye</groupId>
-        <artifactId>jandex-maven-plugin</artifactId>
-      </plugin>
       <!-- What tests log is in target/surefire-reports. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -54,17 +54,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Every Quarkus application has both. -->
-    <dependency>
-      <groupId>jakarta.enterprise</groupId>
-      <artifactId>jakarta.enterprise.cdi-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.microprofile.config</groupId>
-      <artifactId>microprofile-config-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
@@ -145,10 +134,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>io.smallrye</groupId>
-        <artifactId>jandex-maven-plugin</artifactId>
-      </plugin>
       <!-- What tests log is in target/surefire-reports. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

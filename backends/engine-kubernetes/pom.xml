@@ -82,12 +82,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Every Quarkus application has it. -->
-    <dependency>
-      <groupId>jakarta.enterprise</groupId>
-      <artifactId>jakarta.enterprise.cdi-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-server-mock</artifactId>
@@ -129,10 +123,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>io.smallrye</groupId>
-        <artifactId>jandex-maven-plugin</artifactId>
-      </plugin>
       <!-- What tests log is in target/surefire-reports. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

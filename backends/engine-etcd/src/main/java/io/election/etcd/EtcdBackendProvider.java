@@ -1,5 +1,6 @@
 package io.election.etcd;
 
+import io.election.api.internal.ResourceRemedies;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendProvider;
@@ -15,7 +16,7 @@ public final class EtcdBackendProvider implements LeaseBackendProvider {
   private static final String MEMBERS = "election.etcd.endpoints";
   private static final String USER = "election.etcd.user";
   private static final String PASSWORD = "election.etcd.password";
-  static final String TLS = "election.etcd.tls-configuration";
+  private static final String TLS = "election.etcd.tls-configuration";
 
   @Override
   public String name() {
@@ -43,10 +44,11 @@ public final class EtcdBackendProvider implements LeaseBackendProvider {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    TLS + "='" + name + "' names no TLS configuration of the application"));
+                    TLS + "='" + name + "' names no TLS configuration"
+ + ResourceRemedies.of(resources, SSLContext.class, Optional.of(name)).map(remedy -> "; " + remedy).orElse(" of the application")));
   }
 
-  static EtcdCluster cluster(Function<String, Optional<String>> keys) {
+  private static EtcdCluster cluster(Function<String, Optional<String>> keys) {
     String members =
         keys.apply(MEMBERS)
             .orElseThrow(

@@ -17,8 +17,6 @@ import io.election.fixtures.servers.LocalHost;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;
-import io.quarkus.tls.BaseTlsConfiguration;
-import io.quarkus.tls.TlsConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -312,22 +310,15 @@ class EtcdLeasesTest {
   void certificatesThatTheRegistryHasReloadedAreUsed(@TempDir Path directory) throws Exception {
     SSLContext renewed = certificate(directory.resolve("etcd.p12"));
     AtomicReference<SSLContext> loaded = new AtomicReference<>(SSLContext.getDefault());
-    TlsConfiguration reloading =
-        new BaseTlsConfiguration() {
-          @Override
-          public SSLContext createSSLContext() {
-            return loaded.get();
-          }
-        };
     try (FaultyLink link = new FaultyLink(servers.ports().get(0), renewed);
         LeaseBackend leases =
-            EtcdLeaseBackendFactoryTest.open(
+            EtcdBackendProviderTest.open(
                 Map.of(
                     "election.etcd.endpoints",
                     "https://127.0.0.1:" + link.port(),
                     "election.etcd.tls-configuration",
                     "etcd"),
-                Map.of("etcd", reloading))) {
+                Map.of("etcd", loaded::get))) {
       assertThatThrownBy(() -> leases.observe("billing"))
           .hasMessageStartingWith("etcd cannot be reached by TLS: ");
 

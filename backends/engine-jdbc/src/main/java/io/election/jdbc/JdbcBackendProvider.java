@@ -1,5 +1,7 @@
 package io.election.jdbc;
 
+import java.sql.SQLException;
+import io.election.api.internal.ResourceRemedies;
 import io.election.api.internal.JobStoreFactory;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
@@ -56,6 +58,18 @@ public final class JdbcBackendProvider implements LeaseBackendProvider, JobStore
   private static DataSource database(
       Function<String, Optional<String>> keys, ApplicationResources resources, String choosingKey) {
     Optional<String> name = keys.apply("election.jdbc.datasource");
+    Optional<String> remedy = ResourceRemedies.of(resources, DataSource.class, name);
+    if (remedy.isPresent()) {
+      try {
+        DataSource database = resources.find(DataSource.class, name).orElseThrow();
+        // A data source without its keys fails only when it is used.
+        database.getLoginTimeout();
+        return database;
+      } catch (SQLException | RuntimeException missing) {
+        throw new IllegalArgumentException(
+            choosingKey + "=jdbc needs a data source; " + remedy.get(), missing);
+      }
+    }
     String refusal =
         name.isPresent()
             ? "election.jdbc.datasource='" + name.get() + "' names no DataSource of the application"

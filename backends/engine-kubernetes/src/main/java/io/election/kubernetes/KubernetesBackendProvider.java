@@ -1,5 +1,6 @@
 package io.election.kubernetes;
 
+import io.election.api.internal.ResourceRemedies;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendProvider;
@@ -32,7 +33,18 @@ public final class KubernetesBackendProvider implements LeaseBackendProvider {
         resources
             .find(KubernetesClient.class, Optional.empty())
             .map(KubernetesClient::getConfiguration)
-            .orElseGet(() -> Config.autoConfigure(null));
+            .orElseGet(() -> withoutClient(resources));
     return new RecordBackend(new LeaseObjects(cluster, ttl), clock);
+  }
+
+  /** A framework that makes the client from its keys must have one, or they would be ignored. */
+  private static Config withoutClient(ApplicationResources resources) {
+    Optional<String> remedy =
+        ResourceRemedies.of(resources, KubernetesClient.class, Optional.empty());
+    if (remedy.isPresent()) {
+      throw new IllegalArgumentException(
+          "election.engine=kubernetes needs a KubernetesClient; " + remedy.get());
+    }
+    return Config.autoConfigure(null);
   }
 }

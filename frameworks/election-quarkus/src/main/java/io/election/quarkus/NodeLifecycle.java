@@ -1,5 +1,6 @@
 package io.election.quarkus;
 
+import io.election.member.metrics.Instruments;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.log.LogQueue;
@@ -7,7 +8,6 @@ import io.election.framework.internal.ObserverEvents;
 import io.election.member.runtime.MemberRuntime;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.quarkus.internal.ExtensionSupport;
-import io.election.quarkus.metrics.Measures;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
@@ -57,7 +57,7 @@ class NodeLifecycle {
       HealthOfApplication health,
       @Any Instance<Election> elections,
       Instance<ElectionMonitor> monitor,
-      Instance<Measures.Factory> measures,
+      Instance<Instruments.Factory> measures,
       Instance<ExtensionSupport> extension) {
     // Making the bean of an election enters it.
     Predicate<String> isUsed =
@@ -79,7 +79,7 @@ class NodeLifecycle {
       // Any other client stays out of the default election, which its login may not allow.
       ElectionMonitor replica = monitor.get();
       if (measures.isResolvable()) {
-        Measures.Factory meters = measures.get();
+        Instruments.Factory meters = measures.get();
         meters.showReplica(replica);
         beans.withUsedElections(
             used -> used.observeDefault(() -> meters.showDefaultElection(replica)));

@@ -1,5 +1,6 @@
 package io.election.quarkus;
 
+import io.election.member.metrics.Instruments;
 import io.election.api.ElectionControl;
 import io.election.api.MembersControl;
 import io.election.api.log.LogQueue;
@@ -11,7 +12,6 @@ import io.election.api.transport.TransportSettings;
 import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
 import io.election.member.runtime.Providers;
-import io.election.quarkus.metrics.Measures;
 import io.quarkus.arc.DefaultBean;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -50,11 +50,11 @@ class NodeProducer {
       NodeConfiguration configuration,
       @Any Instance<ElectionStoreFactory> stores,
       @Any Instance<PeerTransportFactory> transports,
-      Instance<Measures.Factory> measures,
+      Instance<Instruments.Factory> measures,
       ApplicationContainer application) {
     ListenAddress.requireFree(config, configuration);
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    Measures.Factory metrics = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
+    Instruments.Factory metrics = measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
     try {
       return StartRefused.translate(
           () ->
@@ -62,7 +62,7 @@ class NodeProducer {
                   configuration,
                   Providers.stores(stores.stream().toList(), loader),
                   Providers.transports(transports.stream().toList(), loader),
-                  metrics::measure,
+                  metrics,
                   application));
     } finally {
       // A start that is refused closes the log without any event.

@@ -1,9 +1,7 @@
 package io.election.quarkus.metrics;
 
-import io.election.api.Election;
-import io.election.api.ElectionMonitor;
-import io.election.api.Member;
-import io.election.api.Partitions;
+import io.quarkus.arc.DefaultBean;
+import io.election.member.metrics.Instruments;
 import io.election.api.transport.RouteTemplates;
 import io.election.member.metrics.MicrometerInstruments;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,20 +9,19 @@ import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /** Measures into the application's registry, if it has one. */
 @Singleton
-class MicrometerMeasures implements Measures.Factory {
+class MicrometerMeasures {
 
-  private final Instance<MeterRegistry> registries;
-
-  MicrometerMeasures(Instance<MeterRegistry> registries) {
-    this.registries = registries;
+  @Produces
+  @DefaultBean
+  @Singleton
+  Instruments.Factory factory(Instance<MeterRegistry> registries) {
+    return registries.isResolvable()
+        ? MicrometerInstruments.factory(registries.get())
+        : Instruments.Factory.NONE;
   }
 
   /** The routes are looked up for each new meter: they do not exist before the registry does. */
@@ -37,68 +34,5 @@ class MicrometerMeasures implements Measures.Factory {
 
   static void disable(@Disposes RequestLabels labels) {
     labels.disable();
-  }
-
-  @Override
-  public Measures measure(int nodeId, List<Member> peers) {
-    return registries.isResolvable()
-        ? new NodeMetrics(registries.get(), nodeId, peers)
-        : NONE.measure(nodeId, peers);
-  }
-
-  @Override
-  public void showOverdue(String job, BooleanSupplier isOverdue) {
-    if (registries.isResolvable()) {
-      MicrometerInstruments.factory(registries.get()).showOverdue(job, isOverdue);
-    }
-  }
-
-  @Override
-  public void showMissedFirings(String job, LongSupplier missed) {
-    if (registries.isResolvable()) {
-      MicrometerInstruments.factory(registries.get()).showMissedFirings(job, missed);
-    }
-  }
-
-  @Override
-  public void showRuns(String job, Runs runs) {
-    if (registries.isResolvable()) {
-      MicrometerInstruments.factory(registries.get()).showRuns(job, runs);
-    }
-  }
-
-  @Override
-  public void hideJob(String job) {
-    if (registries.isResolvable()) {
-      MicrometerInstruments.factory(registries.get()).hideJob(job);
-    }
-  }
-
-  @Override
-  public void showPartitions(Partitions group) {
-    if (registries.isResolvable()) {
-      MicrometerInstruments.factory(registries.get()).showPartitions(group);
-    }
-  }
-
-  @Override
-  public void showReplica(ElectionMonitor monitor) {
-    if (registries.isResolvable()) {
-      MicrometerInstruments.factory(registries.get()).showReplica(monitor);
-    }
-  }
-
-  @Override
-  public void showDefaultElection(ElectionMonitor monitor) {
-    if (registries.isResolvable()) {
-      MicrometerInstruments.factory(registries.get()).showDefaultElection(monitor);
-    }
-  }
-
-  @Override
-  public void showNames(Map<String, Election> names) {
-    if (registries.isResolvable()) {
-      MicrometerInstruments.factory(registries.get()).showNames(names);
-    }
   }
 }

@@ -1,7 +1,6 @@
 /**
- * Measures a node with Micrometer. {@link io.election.quarkus.metrics.NodeMetrics} is the core
- * abstraction. Which registry takes the measurements, and whether any does, is for the application
- * to choose.
+ * Measures a node with Micrometer. The application chooses which registry takes the measurements,
+ * and whether any does.
  */
 @NullMarked
 package io.election.quarkus.metrics;

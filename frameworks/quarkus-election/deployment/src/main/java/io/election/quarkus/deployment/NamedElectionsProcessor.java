@@ -1,5 +1,8 @@
 package io.election.quarkus.deployment;
 
+import io.quarkus.deployment.builditem.nativeimage.ServiceProviderBuildItem;
+import io.quarkus.tls.TlsConfigurationRegistry;
+import javax.sql.DataSource;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.lease.LeaseBackendFactory;
@@ -34,11 +37,20 @@ import org.jboss.jandex.DotName;
 /** Makes a bean of every election that the application names. */
 class NamedElectionsProcessor {
 
-  /** The runtime looks them up by type. */
+  /** The runtime and the engines look them up by type. */
   @BuildStep
   UnremovableBeanBuildItem backends() {
     return UnremovableBeanBuildItem.beanTypes(
-        LeaseBackendFactory.class, LeaseBackendProvider.class);
+        DotName.createSimple(LeaseBackendFactory.class),
+        DotName.createSimple(LeaseBackendProvider.class),
+        DotName.createSimple(DataSource.class),
+        DotName.createSimple(TlsConfigurationRegistry.class),
+        DotName.createSimple("io.fabric8.kubernetes.client.KubernetesClient"));
+  }
+
+  @BuildStep
+  ServiceProviderBuildItem keepTheEnginesInANativeImage() {
+    return ServiceProviderBuildItem.allProvidersFromClassPath(LeaseBackendProvider.class.getName());
   }
 
   @BuildStep

@@ -3,6 +3,7 @@ package io.election.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.election.member.metrics.Instruments;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.JobOptions;
@@ -10,7 +11,6 @@ import io.election.api.LeaderOnly;
 import io.election.api.Member;
 import io.election.http.json.Json;
 import io.election.layers.JobBackend;
-import io.election.quarkus.metrics.Measures;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.security.identity.AuthenticationRequestContext;
 import io.quarkus.security.identity.IdentityProvider;
@@ -89,12 +89,12 @@ class BackendReplicaTest {
   }
 
   @Singleton
-  static class Shown implements Measures.Factory {
+  static class Shown implements Instruments.Factory {
     volatile boolean hasDefault = true;
     volatile Set<String> names = Set.of();
 
     @Override
-    public Measures measure(int nodeId, List<Member> peers) {
+    public Instruments measure(int nodeId, List<Member> peers) {
       return NONE.measure(nodeId, peers);
     }
 

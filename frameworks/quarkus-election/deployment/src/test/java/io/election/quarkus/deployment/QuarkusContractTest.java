@@ -1,5 +1,6 @@
 package io.election.quarkus.deployment;
 
+import io.election.member.metrics.Instruments;
 import io.election.api.ElectionEvent;
 import io.election.api.LeaderOnly;
 import io.election.api.Member;
@@ -7,7 +8,6 @@ import io.election.layers.ContractWork;
 import io.election.layers.FrameworkContract;
 import io.election.layers.IntervalJobContract;
 import io.election.layers.WholeClassWork;
-import io.election.quarkus.metrics.Measures;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import io.quarkus.arc.Arc;
@@ -84,12 +84,12 @@ class QuarkusContractTest extends IntervalJobContract {
   @Alternative
   @Priority(1)
   @Unremovable
-  static class Shown implements Measures.Factory {
+  static class Shown implements Instruments.Factory {
 
     final Map<String, LongSupplier> missed = new ConcurrentHashMap<>();
 
     @Override
-    public Measures measure(int nodeId, List<Member> peers) {
+    public Instruments measure(int nodeId, List<Member> peers) {
       return NONE.measure(nodeId, peers);
     }
 

@@ -1,5 +1,7 @@
 package io.election.quarkus.runtime;
 
+import jakarta.enterprise.event.Startup;
+import io.election.member.metrics.Instruments;
 import io.election.api.Elections;
 import io.election.api.lease.LeaseBackendFactory;
 import io.election.api.transport.TransportSettings;
@@ -11,7 +13,6 @@ import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.quarkus.internal.ExtensionSupport;
-import io.election.quarkus.metrics.Measures;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.StartupEvent;
@@ -30,6 +31,7 @@ public class ClientLifecycle {
   private final Config config;
   private final ElectionUses uses;
   private final ElectionBeans beans;
+  private final QuarkusResources resources = new QuarkusResources();
 
   ClientLifecycle(Config config, ElectionUses uses, ElectionBeans beans) {
     this.config = config;
@@ -65,6 +67,11 @@ public class ClientLifecycle {
     }
   }
 
+  /** Quarkus has run its migrations by now, and so have the application's own observers. */
+  void started(@Observes @Priority(Integer.MAX_VALUE) Startup startup) {
+    resources.started();
+  }
+
   private Settings checkKeys() {
     Settings settings = KeyValues.settings(config);
     ClientKeys keys = new ClientKeys(settings);
@@ -82,9 +89,9 @@ public class ClientLifecycle {
     return settings;
   }
 
-  private static LeaseBackendFactory backend(Settings settings, String engine) {
+  private LeaseBackendFactory backend(Settings settings, String engine) {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    return new Backends(settings, new QuarkusResources(), loader, true).named(engine);
+    return new Backends(settings, resources, loader, true).named(engine);
   }
 
   private boolean isMember() {
@@ -94,13 +101,13 @@ public class ClientLifecycle {
   @Produces
   @Singleton
   ExtensionSupport support(Instance<TransportSettings> transport, JobElections jobElections) {
-    return new ClientSupport(config, !uses.ofOwnElection().isEmpty(), jobElections, transport::get);
+    return new ClientSupport(config, !uses.ofOwnElection().isEmpty(), jobElections, transport::get, resources);
   }
 
   @Produces
   @DefaultBean
   @Singleton
-  Elections elections(Instance<Measures.Factory> measures) {
+  Elections elections(Instance<Instruments.Factory> measures) {
     StartRefused.translate(this::checkKeys);
     if (isMember() && beans.hasOwnElection()) {
       throw new StartRefused(

@@ -32,7 +32,8 @@ record ClientSupport(
     Config config,
     boolean usesDefaultElection,
     JobElections jobElections,
-    Supplier<TransportSettings> transport)
+    Supplier<TransportSettings> transport,
+    ApplicationResources resources)
     implements ExtensionSupport {
 
   /** Dev mode and tests ask only their own node, so the keys for others may be unusable there. */
@@ -60,11 +61,6 @@ record ClientSupport(
   @Override
   public Optional<CompletionStage<Void>> transactionEnd() {
     return JtaTransactionEnd.ofThisThread(resources());
-  }
-
-  @Override
-  public ApplicationResources resources() {
-    return new QuarkusResources();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.quarkus.runtime;
 
+import io.election.member.metrics.Instruments;
 import io.election.api.Election;
 import io.election.api.JobOptions;
 import io.election.framework.calls.RefusedMethods;
@@ -9,7 +10,6 @@ import io.election.member.keys.StartRefusedException;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
-import io.election.quarkus.metrics.Measures;
 import io.election.tasks.schedule.JobSpec;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -68,7 +68,7 @@ public class LeaderJobs {
       ElectionBeans beans,
       JobInvokers invokers,
       @Any Instance<Scheduler> schedulers,
-      Instance<Measures.Factory> measures,
+      Instance<Instruments.Factory> measures,
       Instance<JobInstrumenter> tracing,
       Event<Object> events,
       ScheduledExecutorService executor,
@@ -76,7 +76,7 @@ public class LeaderJobs {
     this.config = config;
     this.context = context;
     this.beans = beans;
-    Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
+    Instruments.Factory meters = measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
     this.guards = StartRefused.translate(() -> beans.jobs(KeyValues.settings(config), meters));
     boolean traces =
         config.getOptionalValue("quarkus.scheduler.tracing.enabled", Boolean.class).orElse(false);

@@ -1,5 +1,7 @@
 package io.election.quarkus.runtime;
 
+import io.election.api.internal.MigrationState;
+import io.election.api.internal.ResourceRemedies;
 import io.election.api.lease.ApplicationResources;
 import io.election.framework.internal.ApplicationBeans;
 import io.quarkus.arc.Arc;
@@ -15,7 +17,31 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** Offers beans to a backend. The name of an {@link SSLContext} is that of a TLS configuration. */
-final class QuarkusResources implements ApplicationResources, ApplicationBeans {
+final class QuarkusResources
+    implements ApplicationResources, ApplicationBeans, MigrationState, ResourceRemedies {
+
+  private volatile boolean hasStarted;
+
+  void started() {
+    hasStarted = true;
+  }
+
+  @Override
+  public boolean hasMigrated() {
+    return hasStarted;
+  }
+
+  @Override
+  public Optional<String> remedy(Class<?> type, Optional<String> name) {
+    String part = name.map(given -> given + ".").orElse("");
+    return switch (type.getSimpleName()) {
+      case "DataSource" -> Optional.of("set quarkus.datasource." + part + "jdbc.url");
+      case "SSLContext" -> Optional.of("set quarkus.tls." + part + "trust-store.pem.certs");
+      case "KubernetesClient" ->
+          Optional.of("add the extension io.quarkus:quarkus-kubernetes-client");
+      default -> Optional.empty();
+    };
+  }
 
   @Override
   public <T> Stream<T> all(Class<T> type) {
@@ -27,7 +53,7 @@ final class QuarkusResources implements ApplicationResources, ApplicationBeans {
     if (type == SSLContext.class) {
       TlsConfigurationRegistry registry =
           Arc.container().select(TlsConfigurationRegistry.class).get();
-      return name.flatMap(registry::get).map(found -> type.cast(context(found)));
+      return name.flatMap(given -> registry.get(given).map(found -> type.cast(context(given, found))));
     }
     Instance<T> beans =
         Arc.container()
@@ -35,12 +61,12 @@ final class QuarkusResources implements ApplicationResources, ApplicationBeans {
     return beans.isUnsatisfied() ? Optional.empty() : Optional.of(beans.get());
   }
 
-  private static SSLContext context(TlsConfiguration configuration) {
+  private static SSLContext context(String name, TlsConfiguration configuration) {
     try {
       return configuration.createSSLContext();
     } catch (Exception unusable) {
       throw new IllegalArgumentException(
-          "the TLS configuration cannot be used: " + unusable.getMessage(), unusable);
+          "the TLS configuration '" + name + "' cannot be used: " + unusable.getMessage(), unusable);
     }
   }
 }

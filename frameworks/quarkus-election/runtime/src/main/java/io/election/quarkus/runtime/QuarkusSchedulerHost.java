@@ -1,5 +1,6 @@
 package io.election.quarkus.runtime;
 
+import io.election.member.metrics.Instruments;
 import io.election.api.Election;
 import io.election.api.LeaderScheduler;
 import io.election.engine.loop.Container;
@@ -10,7 +11,6 @@ import io.election.member.keys.Settings;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
-import io.election.quarkus.metrics.Measures;
 import io.election.tasks.schedule.JobSchedule;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.ShutdownEvent;
@@ -59,9 +59,9 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   @Produces
   @DefaultBean
   @Singleton
-  synchronized LeaderScheduler scheduler(Instance<Measures.Factory> measures) {
+  synchronized LeaderScheduler scheduler(Instance<Instruments.Factory> measures) {
     Settings settings = KeyValues.unchecked(config);
-    Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
+    Instruments.Factory meters = measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
     guards = StartRefused.translate(() -> beans.jobs(settings, meters));
     CodeScheduler made = beans.scheduler(settings, guards, this);
     scheduler = made;

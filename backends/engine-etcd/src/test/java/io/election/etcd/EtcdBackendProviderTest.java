@@ -3,10 +3,10 @@ package io.election.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import javax.net.ssl.SSLContext;
+import java.util.function.Supplier;
+import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
-import io.quarkus.tls.TlsConfiguration;
-import io.quarkus.tls.TlsConfigurationRegistry;
-import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -15,24 +15,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is said of settings that cannot be used. */
-class EtcdLeaseBackendFactoryTest {
+class EtcdBackendProviderTest {
 
   private static final String ENDPOINTS = "election.etcd.endpoints";
 
-  private record Registry(Map<String, TlsConfiguration> named) implements TlsConfigurationRegistry {
+  private record Registry(Map<String, Supplier<SSLContext>> named) implements ApplicationResources {
     @Override
-    public Optional<TlsConfiguration> get(String name) {
-      return Optional.ofNullable(named.get(name));
-    }
-
-    @Override
-    public Optional<TlsConfiguration> getDefault() {
-      return Optional.empty();
-    }
-
-    @Override
-    public void register(String name, TlsConfiguration configuration) {
-      throw new UnsupportedOperationException();
+    public <T> Optional<T> find(Class<T> type, Optional<String> name) {
+      return name.map(named::get).map(Supplier::get).map(type::cast);
     }
   }
 
@@ -40,10 +30,9 @@ class EtcdLeaseBackendFactoryTest {
     return open(settings, Map.of());
   }
 
-  static LeaseBackend open(Map<String, String> settings, Map<String, TlsConfiguration> tls) {
-    return new EtcdLeaseBackendFactory(
-            new SmallRyeConfigBuilder().withDefaultValues(settings).build(), new Registry(tls))
-        .open(System::nanoTime, Duration.ofMinutes(1));
+  static LeaseBackend open(Map<String, String> settings, Map<String, Supplier<SSLContext>> tls) {
+    return new EtcdBackendProvider()
+        .open(key -> Optional.ofNullable(settings.get(key)), new Registry(tls), System::nanoTime, Duration.ofMinutes(1));
   }
 
   @Test
@@ -81,9 +70,8 @@ class EtcdLeaseBackendFactoryTest {
   void addressesAreThoseOfMembers(String written) {
     assertThatThrownBy(() -> open(Map.of(ENDPOINTS, written)))
         .hasMessage(
-            "election.etcd.endpoints='%s' cannot be used: write http://host:port or"
-                    .formatted(written)
-                + " https://host:port of each member");
+            "election.etcd.endpoints='%s' cannot be used: write http://host:port or https://host:port of each member",
+            written);
   }
 
   @ParameterizedTest
