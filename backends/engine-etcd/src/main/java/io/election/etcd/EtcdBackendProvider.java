@@ -44,8 +44,13 @@ public final class EtcdBackendProvider implements LeaseBackendProvider {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    TLS + "='" + name + "' names no TLS configuration"
- + ResourceRemedies.of(resources, SSLContext.class, Optional.of(name)).map(remedy -> "; " + remedy).orElse(" of the application")));
+                    TLS
+                        + "='"
+                        + name
+                        + "' names no TLS configuration"
+                        + ResourceRemedies.of(resources, SSLContext.class, Optional.of(name))
+                            .map(remedy -> "; " + remedy)
+                            .orElse(" of the application")));
   }
 
   private static EtcdCluster cluster(Function<String, Optional<String>> keys) {

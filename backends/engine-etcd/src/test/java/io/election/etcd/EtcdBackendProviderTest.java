@@ -3,13 +3,13 @@ package io.election.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import javax.net.ssl.SSLContext;
-import java.util.function.Supplier;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +32,11 @@ class EtcdBackendProviderTest {
 
   static LeaseBackend open(Map<String, String> settings, Map<String, Supplier<SSLContext>> tls) {
     return new EtcdBackendProvider()
-        .open(key -> Optional.ofNullable(settings.get(key)), new Registry(tls), System::nanoTime, Duration.ofMinutes(1));
+        .open(
+            key -> Optional.ofNullable(settings.get(key)),
+            new Registry(tls),
+            System::nanoTime,
+            Duration.ofMinutes(1));
   }
 
   @Test

@@ -1,12 +1,12 @@
 package io.election.jdbc;
 
-import java.sql.SQLException;
-import io.election.api.internal.ResourceRemedies;
 import io.election.api.internal.JobStoreFactory;
+import io.election.api.internal.ResourceRemedies;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseBackendProvider;
 import io.election.client.lease.RecordBackend;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.election.cdi;
 
-import jakarta.transaction.TransactionSynchronizationRegistry;
 import io.election.api.Fence;
 import io.election.api.lease.ApplicationResources;
 import io.election.framework.fence.ApplicationFences;
@@ -9,6 +8,7 @@ import io.election.framework.fence.TransactionHook;
 import io.election.member.keys.Settings;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
 import java.util.Properties;
 import javax.naming.InitialContext;
@@ -17,14 +17,17 @@ import javax.sql.DataSource;
 
 /**
  * Checks fences on Payara, which enlists a connection in the transaction of the calling component
- * and not in that of the thread. The two differ at the commit of an EJB, which has returned by then.
- * They also differ inside {@code @Transactional}, unless a servlet is the caller.
+ * and not in that of the thread. The two differ at the commit of an EJB, which has returned by
+ * then. They also differ inside {@code @Transactional}, unless a servlet is the caller.
  *
  * @param enlists the value of the key; empty if it is not set
  * @param followsThread whether the connections of the checks need no help
  */
 record PayaraHook(
-    TransactionHook jta, PayaraComponents components, Optional<Boolean> enlists, boolean followsThread)
+    TransactionHook jta,
+    PayaraComponents components,
+    Optional<Boolean> enlists,
+    boolean followsThread)
     implements TransactionHook {
 
   private static final String KEY = "election.fence.enlist";

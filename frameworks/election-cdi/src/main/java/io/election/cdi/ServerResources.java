@@ -2,6 +2,7 @@ package io.election.cdi;
 
 import io.election.api.lease.ApplicationResources;
 import io.election.framework.internal.ApplicationBeans;
+import io.election.framework.internal.DatabaseUrl;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.StartRefusedException;
 import jakarta.enterprise.inject.Any;
@@ -10,8 +11,6 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -81,13 +80,7 @@ record ServerResources(BeanManager beans, KeySource keys)
 
   /** Each WildFly and each Payara comes with an H2 database of its own, in memory or in a file. */
   private static void requireShared(DataSource ofServer) {
-    String url;
-    try (Connection connection = ofServer.getConnection()) {
-      url = String.valueOf(connection.getMetaData().getURL());
-    } catch (SQLException | RuntimeException away) {
-      // An embedded database is never away. The backend reports this one, and keeps trying.
-      return;
-    }
+    String url = DatabaseUrl.of(ofServer);
     if (url.startsWith("jdbc:h2:") && !url.matches("jdbc:h2:(tcp|ssl):.*")) {
       throw new StartRefusedException(
           "%s is the server's own H2 database, so every replica would lead; set election.jdbc.datasource to the JNDI name of a database that the replicas share, or write election.engine=jdbc to run a single replica",

@@ -1,9 +1,8 @@
 package io.election.framework;
 
+import io.election.framework.internal.DatabaseUrl;
 import io.election.member.keys.StartRefusedException;
 import java.lang.reflect.Method;
-import java.sql.Connection;
-import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
@@ -23,13 +22,7 @@ final class SharedDatabaseCheck {
     if (namesAnotherDatabase(database)) {
       return;
     }
-    String url;
-    try (Connection connection = database.getConnection()) {
-      url = String.valueOf(connection.getMetaData().getURL());
-    } catch (SQLException | RuntimeException away) {
-      // A database in memory is never away. The backend reports this one, and keeps trying.
-      return;
-    }
+    String url = DatabaseUrl.of(database);
     if (url.startsWith("jdbc:h2:mem:")) {
       throw new StartRefusedException(
           "the DataSource is an H2 database in this process's memory, so every replica would lead; connect to a database that the replicas share, or write election.engine=jdbc to run a single replica");

@@ -1,10 +1,10 @@
 package io.election.quarkus;
 
-import io.election.member.metrics.Instruments;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.log.LogQueue;
 import io.election.framework.internal.ObserverEvents;
+import io.election.member.metrics.Instruments;
 import io.election.member.runtime.MemberRuntime;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.quarkus.internal.ExtensionSupport;

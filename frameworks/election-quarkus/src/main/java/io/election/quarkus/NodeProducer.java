@@ -1,6 +1,5 @@
 package io.election.quarkus;
 
-import io.election.member.metrics.Instruments;
 import io.election.api.ElectionControl;
 import io.election.api.MembersControl;
 import io.election.api.log.LogQueue;
@@ -9,6 +8,7 @@ import io.election.api.store.ElectionStoreFactory;
 import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.member.metrics.Instruments;
 import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
 import io.election.member.runtime.Providers;
@@ -54,7 +54,8 @@ class NodeProducer {
       ApplicationContainer application) {
     ListenAddress.requireFree(config, configuration);
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    Instruments.Factory metrics = measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
+    Instruments.Factory metrics =
+        measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
     try {
       return StartRefused.translate(
           () ->

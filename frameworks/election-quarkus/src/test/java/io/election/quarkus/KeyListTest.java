@@ -43,7 +43,12 @@ class KeyListTest {
           Pattern.DOTALL);
 
   private record Key(
-      String name, boolean isMap, String defaultValue, String markdown, String spring, String values) {
+      String name,
+      boolean isMap,
+      String defaultValue,
+      String markdown,
+      String spring,
+      String values) {
 
     String tableEntry() {
       return "entry(\"%s\", \"%s\")".formatted(name, defaultValue);

@@ -1,18 +1,18 @@
 package io.election.framework.fence;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.sql.ResultSet;
-import java.sql.PreparedStatement;
-import java.lang.System.Logger.Level;
-import io.election.api.log.QueuedLogger;
 import io.election.api.Fence;
 import io.election.api.lease.ApplicationResources;
+import io.election.api.log.QueuedLogger;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 /** Checks fences in the transactions of Quarkus and Jakarta EE. Loaded only where JTA is. */

@@ -1,7 +1,7 @@
 package io.election.framework.fence;
 
-import java.util.Optional;
 import io.election.api.Fence;
+import java.util.Optional;
 
 /**
  * Connects fences to the transactions of a framework. The framework's layer also calls {@link

@@ -1,10 +1,10 @@
 package io.election.quarkus.metrics;
 
-import io.quarkus.arc.DefaultBean;
-import io.election.member.metrics.Instruments;
 import io.election.api.transport.RouteTemplates;
+import io.election.member.metrics.Instruments;
 import io.election.member.metrics.MicrometerInstruments;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.arc.DefaultBean;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;

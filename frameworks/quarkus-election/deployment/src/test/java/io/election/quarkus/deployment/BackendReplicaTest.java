@@ -3,7 +3,6 @@ package io.election.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.election.member.metrics.Instruments;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.JobOptions;
@@ -11,6 +10,7 @@ import io.election.api.LeaderOnly;
 import io.election.api.Member;
 import io.election.http.json.Json;
 import io.election.layers.JobBackend;
+import io.election.member.metrics.Instruments;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.security.identity.AuthenticationRequestContext;
 import io.quarkus.security.identity.IdentityProvider;

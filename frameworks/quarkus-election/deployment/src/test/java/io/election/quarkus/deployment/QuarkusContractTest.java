@@ -1,6 +1,5 @@
 package io.election.quarkus.deployment;
 
-import io.election.member.metrics.Instruments;
 import io.election.api.ElectionEvent;
 import io.election.api.LeaderOnly;
 import io.election.api.Member;
@@ -8,6 +7,7 @@ import io.election.layers.ContractWork;
 import io.election.layers.FrameworkContract;
 import io.election.layers.IntervalJobContract;
 import io.election.layers.WholeClassWork;
+import io.election.member.metrics.Instruments;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
 import io.quarkus.arc.Arc;

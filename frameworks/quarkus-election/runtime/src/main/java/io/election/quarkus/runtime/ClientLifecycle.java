@@ -1,13 +1,12 @@
 package io.election.quarkus.runtime;
 
-import jakarta.enterprise.event.Startup;
-import io.election.member.metrics.Instruments;
 import io.election.api.Elections;
 import io.election.api.lease.LeaseBackendFactory;
 import io.election.api.transport.TransportSettings;
 import io.election.framework.ClientKeys;
 import io.election.framework.internal.Backends;
 import io.election.member.keys.Settings;
+import io.election.member.metrics.Instruments;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
@@ -18,6 +17,7 @@ import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -101,7 +101,8 @@ public class ClientLifecycle {
   @Produces
   @Singleton
   ExtensionSupport support(Instance<TransportSettings> transport, JobElections jobElections) {
-    return new ClientSupport(config, !uses.ofOwnElection().isEmpty(), jobElections, transport::get, resources);
+    return new ClientSupport(
+        config, !uses.ofOwnElection().isEmpty(), jobElections, transport::get, resources);
   }
 
   @Produces

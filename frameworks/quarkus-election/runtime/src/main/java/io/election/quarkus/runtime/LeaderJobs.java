@@ -1,12 +1,12 @@
 package io.election.quarkus.runtime;
 
-import io.election.member.metrics.Instruments;
 import io.election.api.Election;
 import io.election.api.JobOptions;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
 import io.election.member.keys.StartRefusedException;
+import io.election.member.metrics.Instruments;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
@@ -76,7 +76,8 @@ public class LeaderJobs {
     this.config = config;
     this.context = context;
     this.beans = beans;
-    Instruments.Factory meters = measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
+    Instruments.Factory meters =
+        measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
     this.guards = StartRefused.translate(() -> beans.jobs(KeyValues.settings(config), meters));
     boolean traces =
         config.getOptionalValue("quarkus.scheduler.tracing.enabled", Boolean.class).orElse(false);

@@ -53,7 +53,8 @@ final class QuarkusResources
     if (type == SSLContext.class) {
       TlsConfigurationRegistry registry =
           Arc.container().select(TlsConfigurationRegistry.class).get();
-      return name.flatMap(given -> registry.get(given).map(found -> type.cast(context(given, found))));
+      return name.flatMap(
+          given -> registry.get(given).map(found -> type.cast(context(given, found))));
     }
     Instance<T> beans =
         Arc.container()
@@ -66,7 +67,8 @@ final class QuarkusResources
       return configuration.createSSLContext();
     } catch (Exception unusable) {
       throw new IllegalArgumentException(
-          "the TLS configuration '" + name + "' cannot be used: " + unusable.getMessage(), unusable);
+          "the TLS configuration '" + name + "' cannot be used: " + unusable.getMessage(),
+          unusable);
     }
   }
 }

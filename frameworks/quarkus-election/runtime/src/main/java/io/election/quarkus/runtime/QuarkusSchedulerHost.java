@@ -1,6 +1,5 @@
 package io.election.quarkus.runtime;
 
-import io.election.member.metrics.Instruments;
 import io.election.api.Election;
 import io.election.api.LeaderScheduler;
 import io.election.engine.loop.Container;
@@ -8,6 +7,7 @@ import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
+import io.election.member.metrics.Instruments;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
@@ -61,7 +61,8 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   @Singleton
   synchronized LeaderScheduler scheduler(Instance<Instruments.Factory> measures) {
     Settings settings = KeyValues.unchecked(config);
-    Instruments.Factory meters = measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
+    Instruments.Factory meters =
+        measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
     guards = StartRefused.translate(() -> beans.jobs(settings, meters));
     CodeScheduler made = beans.scheduler(settings, guards, this);
     scheduler = made;
