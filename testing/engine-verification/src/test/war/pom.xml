@@ -14,6 +14,13 @@
   </properties>
 
   <dependencies>
+    <!-- It has runAt, and comes first. -->
+    <dependency>
+      <groupId>jakarta.enterprise.concurrent</groupId>
+      <artifactId>jakarta.enterprise.concurrent-api</artifactId>
+      <version>3.1.1</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
@@ -74,6 +81,12 @@
                   <groupId>fish.payara.extras</groupId>
                   <artifactId>payara-micro</artifactId>
                   <version>6.2025.10</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>fish.payara.extras</groupId>
+                  <artifactId>payara-micro</artifactId>
+                  <version>7.2026.11</version>
+                  <destFileName>payara-micro-7.jar</destFileName>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.h2database</groupId>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.fixtures.servers.H2Server;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,43 @@ class JakartaContractIT {
       assertThat(server.output())
           .containsOnlyOnce("has deleted the timer of org.acme.Throwing")
           .contains("Hidden#run has failed twice");
+    }
+  }
+
+  @Test
+  void payaraKeepsNoClassLoaderForEachVersionOfAnArchive() throws IOException {
+    try (JakartaServer server = JakartaServer.payara(war, database.url())) {
+      server.awaitOutput("ready in");
+      for (int version = 1; version <= 6; version++) {
+        Path archive = Files.copy(war, folder.resolve("orders-2." + version + ".war"));
+        long runs = server.count("job ran");
+        assertThat(server.deploy(archive)).as(server::output).isTrue();
+        server.awaitLines("job ran", runs + 1);
+        server.undeploy(archive);
+      }
+      server.await(() -> server.electionThreads().isEmpty());
+
+      // Caches and threads of the JDK and the server keep the first or the last that they saw.
+      assertThat(server.classLoaders()).isLessThanOrEqualTo(3);
+    }
+  }
+
+  @Test
+  void payara7HandsOverWhenAnExceptionEndsARunAtSchedule() throws IOException {
+    Path jobs = archives.war(folder.resolve("jobs.war"), "FailingRunAt|Listener.*", Map.of());
+    Path second = archives.withServers(folder.resolve("second")).resolve(jobs.getFileName());
+    try (JakartaServer leader = JakartaServer.payara7(jobs, database.url());
+        JakartaServer follower = JakartaServer.payara7(second, database.url())) {
+      leader.awaitOutput("ready in");
+      follower.awaitOutput("ready in");
+      assertThat(leader.deploy(jobs)).as(leader::output).isTrue();
+      leader.awaitLines("runAt job ran", 2);
+      assertThat(follower.deploy(jobs)).as(follower::output).isTrue();
+
+      Files.createFile(folder.resolve("payara/fail"));
+      leader.awaitOutput("an exception has ended the runAt schedule");
+      leader.awaitOutput("lost leadership");
+      follower.awaitLines("runAt job ran", follower.count("runAt job ran") + 5);
     }
   }
 

@@ -130,24 +130,42 @@ final class JakartaServer extends LoggedProcess {
 
   /** Starts Payara Micro with this database under a JNDI name, and further admin commands. */
   static JakartaServer payara(Path war, String database, String... commands) throws IOException {
+    return payara(LocalHost.jdk("java"), "payara-micro.jar", war, database, commands);
+  }
+
+  /** The same with Payara 7, which needs Java 21. */
+  static JakartaServer payara7(Path war, String database, String... commands) throws IOException {
+    String jdk = LoggedProcess.run("../../.ci/newest-java").strip();
+    return payara(jdk + "/bin/java", "payara-micro-7.jar", war, database, commands);
+  }
+
+  /** Returns the commands that make the resource {@code jdbc/NAME}. */
+  static String payaraPool(String name, String database, String options) {
+    return """
+        create-jdbc-connection-pool --idletimeout 0 --datasourceclassname org.h2.jdbcx.JdbcDataSource %s --property user=sa:password=sa:URL=%s %3$s
+        create-jdbc-resource --connectionpoolid %3$s jdbc/%3$s
+        """
+        .formatted(options, database.replace(":", "\\:"), name);
+  }
+
+  private static JakartaServer payara(
+      String java, String jar, Path war, String database, String[] commands) throws IOException {
     Path target = war.getParent();
     Path root = target.resolve("payara");
     Path folder = Files.createDirectories(root.resolve("autodeploy"));
     Path afterBoot =
         Files.writeString(
             target.resolve("database.txt"),
-            "create-jdbc-connection-pool --idletimeout 0 --datasourceclassname org.h2.jdbcx.JdbcDataSource --restype javax.sql.DataSource --property user=sa:password=sa:URL="
-                + database.replace(":", "\\:")
-                + " orders\ncreate-jdbc-resource --connectionpoolid orders jdbc/orders\n"
+            payaraPool("orders", database, "--restype javax.sql.DataSource")
                 + String.join("\n", commands));
     int port = Ports.free();
     return new JakartaServer(
         command(
-            LocalHost.jdk("java"),
+            java,
             List.of(
                 "-Delection.jdbc.datasource=jdbc/orders",
                 "-jar",
-                target.resolve("payara-micro.jar").toString(),
+                target.resolve(jar).toString(),
                 "--nocluster",
                 "--disablephonehome",
                 "--port",

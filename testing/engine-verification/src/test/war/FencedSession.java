@@ -1,0 +1,19 @@
+package org.acme;
+
+import io.election.api.Fenced;
+import io.election.api.LeaderOnly;
+import jakarta.ejb.Stateless;
+
+/** Has transactions of the container. */
+@Stateless
+public class FencedSession {
+  @LeaderOnly
+  @Fenced
+  public void fenced(Runnable work) {
+    work.run();
+  }
+
+  public void run(Runnable work) {
+    work.run();
+  }
+}
