@@ -368,6 +368,39 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Source jars, for editors. They are made in the phase install, so that `mvn verify` does not pay for them. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.3.1</version>
+        <executions>
+          <execution>
+            <id>attach-sources</id>
+            <phase>install</phase>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Maven's own execution comes first in its phase, and would miss the source jar. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install-with-sources</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -488,23 +521,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- What goes into a repository beside each jar: release/make. -->
+    <!-- What goes into a repository beside each jar and its sources: release/make. -->
     <profile>
       <id>release</id>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
           <!-- Repositories demand a Javadoc jar. Without this file, a module that has only internals would get none. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
