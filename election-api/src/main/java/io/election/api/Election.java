@@ -7,7 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Who leads the cluster, seen from this node.
+ * One election, seen from this replica. The methods call the replica a node, and mean the same on
+ * every engine.
  *
  * <p>Every method may be called by any thread at any time, from before the first election until
  * after the node has stopped. All but {@link #awaitLeadership} answer from memory and never block.
@@ -23,7 +24,8 @@ public interface Election {
    * never be done twice carries {@link Leadership#term()} with it, and what it acts upon refuses a
    * lower term than it has seen.
    *
-   * @return true if and only if this node holds a valid lease now
+   * @return true if this node holds a valid lease now and may begin work. It is false during a
+   *     drain, when running work asks {@link LeaderCall#mayWork} instead
    */
   boolean isLeader();
 

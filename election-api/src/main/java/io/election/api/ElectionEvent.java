@@ -3,9 +3,10 @@ package io.election.api;
 import java.time.Instant;
 
 /**
- * Something changed about who leads, fired as a CDI event of its own type. All events of a node
- * come in order on one thread, which is not the thread that runs the election: an observer that
- * blocks or throws delays later events, never an election.
+ * Something changed about who leads, told to the listeners of {@link Election#subscribe}, and in a
+ * framework also as a CDI or Spring event of its own type. All events of a node come in order on
+ * one thread, which is not the thread that runs the election: an observer that blocks or throws
+ * delays later events, never an election.
  */
 public sealed interface ElectionEvent
     permits LeadershipAcquired, LeadershipAtRisk, LeadershipLost, LeaderChanged, MembersChanged {

@@ -5,14 +5,15 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
- * The named elections of a cluster: as many as anybody wants, each with a leader of its own. A name
- * needs no configuration.
+ * The named elections of a cluster, a database, etcd or Kubernetes: as many as anybody wants, each
+ * with a leader of its own. A name needs no configuration.
  */
 public interface Elections {
 
   /**
    * Takes part in an election from now on, until {@link #leave} or the end of the application.
-   * Asked for the same name again, it gives the same election.
+   * Asked for the same name again, it gives the same election. The name then has a lasting leader,
+   * and is no lock for {@link #runExclusively} or on demand.
    *
    * <p>{@link Leadership#term} is the fencing token of the name: it rises with each leadership of
    * it, whoever has that.
@@ -24,8 +25,8 @@ public interface Elections {
   Election election(String name);
 
   /**
-   * Takes part no more. If this application leads, its task is interrupted, and the next one leads
-   * when that has ended. Returns at once.
+   * Takes part no more. If this replica leads, its tasks are interrupted. The next one leads when
+   * they and the running calls have ended, or at the drain timeout. Returns at once.
    */
   void leave(String name);
 
@@ -83,17 +84,21 @@ public interface Elections {
    * Runs a task on the calling thread while this replica holds a name, and then releases the name.
    * No other such task of the name runs meanwhile, here or elsewhere, as long as the lease holds;
    * the task checks that with {@link LeaderCall#current}. A call inside the task passes if it has
-   * the same name. An exception of the task is passed on.
+   * the same name. An exception of the task is passed on. The task is interrupted if it outlasts
+   * the drain of a stop or of an operator's release.
    *
    * <p>If the name is taken, the call waits until it is free, or until its holder is known to be
-   * alive. In a framework, {@code election.call-wait} sets another wait. A name that a replica has
+   * alive. It waits out the lease of a dead holder, which lasts up to a minute after a long run of
+   * a job. In a framework, {@code election.call-wait} sets another wait. A name that a replica has
    * {@linkplain #election entered} stays with its leader.
    *
    * @return false if other work holds the name, so that the task has not run
-   * @throws NotLeaderException if the application stops, or there is no decision within twice the
-   *     ttl and four seconds, as when the server fails
+   * @throws NotLeaderException if there is no decision within twice the ttl and four seconds, as
+   *     when the server fails; if a stopping application grants no more locks; or if {@code
+   *     election.campaign=never} or {@code election.resign-when-unhealthy} keeps this replica out
    * @throws IllegalArgumentException if no election can have that name
-   * @throws IllegalStateException on an event loop, or before the application has started
+   * @throws IllegalStateException on an event loop, or early in the application's start, before its
+   *     web server and listeners start
    */
   default boolean runExclusively(String name, Runnable task) {
     throw new UnsupportedOperationException(

@@ -5,8 +5,9 @@ import java.time.Instant;
 /**
  * A leader as one node knows it.
  *
- * @param id the leader's node id as text, like {@code 3}
- * @param address where it listens, as {@code host:port}
+ * @param id a member's node id as text, like {@code 3}; in any other election, the holder's {@code
+ *     election.client.name}
+ * @param address where it listens, as {@code host:port}; empty if a holder does not say
  * @param term the term in which it leads, at least 1
  * @param since when this node came to know it, by this node's wall clock; for people to read, never
  *     to decide by (rule M3)

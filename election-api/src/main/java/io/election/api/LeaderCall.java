@@ -9,8 +9,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running call of a {@link LeaderOnly} method, or a run of a job, as its own code sees it. No
- * method blocks, and any thread may use it.
+ * A running call of a {@link LeaderOnly} method or of {@link Elections#runExclusively}, or a run of
+ * a job, as its own code sees it. No method waits for a server, and any thread may use it.
  */
 public interface LeaderCall {
 

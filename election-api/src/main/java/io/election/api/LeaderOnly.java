@@ -16,15 +16,23 @@ import java.lang.annotation.Target;
  *
  * <ul>
  *   <li>A scheduled method is a job: each firing runs on one replica. See {@link JobOptions}.
- *   <li>A message listener consumes only on the leader.
+ *   <li>In Spring Boot, a JMS, RabbitMQ or Kafka listener consumes only on the leader. Other
+ *       consumers that would lose a skipped message are refused. See {@link ReceivesBroadcast}.
  *   <li>With {@code election.campaign=on-demand}, a {@linkplain #value name} is a lock. A call runs
  *       on the replica that makes it, and the calls and runs of one name do not overlap. See {@link
  *       WaitAtMost}.
  * </ul>
  *
- * <p>A follower skips a call. So a method that is not scheduled must return {@code void}, or a
- * future or a publisher of {@code Void}, unless it has {@link OnFollower#THROW}. Any other use is
- * refused when the application is built or started.
+ * <p>A follower skips a call. So a method must return {@code void} or a {@code
+ * CompletionStage<Void>}, unless it has {@link OnFollower#THROW}. Quarkus also takes a {@code
+ * Uni<Void>}, Jakarta EE a {@code CompletableFuture<Void>}, and Spring Boot that future, a {@code
+ * Mono<Void>} or a {@code Flux<Void>}. Other results are refused when the application is built or
+ * started. In Spring Boot, a scheduled method may return anything; a direct call of it then throws
+ * on a follower.
+ *
+ * <p>A call inside another call of the same election shares its lease. It is never skipped, and
+ * throws {@link NotLeaderException} once that lease has ended, unless a listener is handling
+ * a message.
  *
  * <p>A call goes on when its leadership ends, so long work should ask {@link LeaderCall#mayWork},
  * and its writes should be {@link Fenced}. A hand-over waits for running calls, for up to {@code
@@ -41,21 +49,23 @@ import java.lang.annotation.Target;
 public @interface LeaderOnly {
 
   /**
-   * The named election that has to be led, such as {@code billing}; by default that of the cluster
-   * itself. Expressions such as <code>report-${region}</code> and <code>${region:eu}</code> are
-   * expanded from the configuration when the application starts; <code>$${</code> stands for a
-   * literal <code>${</code>.
+   * The named election that has to be led, such as {@code billing}; empty for the default election,
+   * which is that of the application or of its Raft members.
+   *
+   * <p>Expressions such as <code>report-${region}</code> and <code>${region:eu}</code> are expanded
+   * from the configuration when the application starts; <code>$${</code> stands for a literal
+   * <code>${</code>.
    */
   @Nonbinding
   String value() default "";
 
-  /** What a call does where this node does not lead. */
+  /** What a call does where this replica does not lead, or on demand if the name is busy. */
   @Nonbinding
   OnFollower onFollower() default OnFollower.SKIP;
 
   /** What a call does where this node does not lead. */
   enum OnFollower {
-    /** Nothing; the method returns at once, with a completed stage if it returns one. */
+    /** Nothing; the method returns, with a completed future or an empty publisher if it has one. */
     SKIP,
     /** Fails with {@link NotLeaderException}. */
     THROW

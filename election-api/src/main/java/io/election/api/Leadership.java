@@ -3,9 +3,9 @@ package io.election.api;
 import java.time.Duration;
 
 /**
- * One leadership of this node: it begins when a majority first answers its heartbeats and ends, for
- * good, with its lease. Leading again is a new leadership with a higher term. Safe for use by any
- * thread.
+ * One leadership of this node: it begins when a majority first answers its heartbeats, or when it
+ * is granted the name, and ends, for good, with its lease. Leading again is a new leadership with a
+ * higher term. Safe for use by any thread.
  */
 public interface Leadership {
 
@@ -22,7 +22,7 @@ public interface Leadership {
    * How long this leadership is still good for if nothing renews it, read from the clock at each
    * call.
    *
-   * @return the rest of the lease; zero when this leadership has ended, never negative
+   * @return the rest of the lease; zero when this leadership drains or has ended, never negative
    */
   Duration remaining();
 }

@@ -5,8 +5,8 @@ public enum LossReason {
   /** A member is in a higher term. */
   HIGHER_TERM,
   /**
-   * No majority answered the heartbeats for the length of a lease. In a named election: nothing
-   * renewed the client's lease in time.
+   * No majority answered the heartbeats for the length of a lease. In a named election, or on
+   * another engine: nothing renewed the client's lease in time.
    */
   LOST_MAJORITY,
   /** Leadership was handed to another member; or somebody took the name from this client. */

@@ -3,7 +3,10 @@ package io.election.api;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown instead of a call that only a leader may make. The message names who leads, if known. */
+/**
+ * Thrown instead of a call or a fenced commit that only a leader may make, and for a lock that was
+ * not granted. The message names who leads, if known.
+ */
 public final class NotLeaderException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -246,7 +246,8 @@ public final class ElectionNode implements AutoCloseable {
      * Makes the member speak mutual TLS, and nothing else. The PEM files are read again when they
      * change.
      *
-     * @param certificate {@code election.security.certificate}; it has the DNS name {@code node-ID}
+     * @param certificate {@code election.security.certificate}; it names {@code node-ID} or the
+     *     member's host
      * @param privateKey {@code election.security.private-key}
      * @param authority {@code election.security.certificate-authority}, which signs the members'
      *     certificates

@@ -9,8 +9,8 @@ import java.util.Objects;
 import javax.sql.DataSource;
 
 /**
- * Fences the transactions of tasks, partitions and {@code runOnce}, whichever engine elects. Keep
- * one for each database. Safe for use by any thread.
+ * Fences the transactions of tasks, partitions, {@code runOnce} and {@code runExclusively},
+ * whichever engine elects. Keep one for each database. Safe for use by any thread.
  *
  * <pre>{@code
  * Fence fence = fences.raise("billing", leadership.term());
@@ -49,7 +49,7 @@ public final class JdbcFences implements AutoCloseable {
    * the old fence has ended.
    *
    * @param name of the election or partition that gave the token, such as {@code orders/17}
-   * @throws NotLeaderException if a successor has begun
+   * @throws NotLeaderException if a successor has raised a higher token
    * @throws SQLException also if the thread is interrupted
    */
   public Fence raise(String name, long token) throws SQLException {

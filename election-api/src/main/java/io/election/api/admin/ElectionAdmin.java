@@ -54,9 +54,9 @@ public interface ElectionAdmin {
   void runNow(String job);
 
   /**
-   * Frees a job from a run that hangs. The run is interrupted at its next renewal, but the job does
-   * not wait for that, so <b>the next run can overlap it</b>. A job with retries repeats the
-   * firing.
+   * Frees a job from a run that hangs. The run is interrupted, or its future or publisher is
+   * cancelled, by its next renewal, but the job does not wait for that, so <b>the next run can
+   * overlap it</b>. A job with retries repeats the firing.
    *
    * @param run the id of the run in the job's record, so that no later run is abandoned in its
    *     place
@@ -109,7 +109,7 @@ public interface ElectionAdmin {
   /**
    * Asks the leader to drain and give the name up. It campaigns again, and may win. If another
    * replica holds the name, nobody leads for about a ttl; the engine {@code raft} refuses that
-   * case.
+   * case. On demand, a direct call that outlasts the drain is interrupted or cancelled.
    */
   void release(String election);
 }

@@ -5,7 +5,8 @@ import io.election.api.Elections;
 import java.util.Optional;
 
 /**
- * Elections that a {@link LeaseBackend} decides. No method blocks, and any thread may call them.
+ * Elections that a {@link LeaseBackend} decides. Only {@link #runOnce} and {@link #runExclusively}
+ * block, and any thread may call the methods.
  */
 public interface BackendElections extends Elections {
 

@@ -63,18 +63,24 @@ class StableClassesTest {
 
   private static List<String> publicClasses() throws IOException {
     List<String> names = new ArrayList<>();
+    for (Path source : publishedSources()) {
+      for (String name : find("^public [a-z@ -]+ ([A-Z]\\w*)", source)) {
+        names.add(find("^package (.*);", source).get(0) + "." + name);
+      }
+    }
+    return names;
+  }
+
+  static List<Path> publishedSources() throws IOException {
+    List<Path> sources = new ArrayList<>();
     for (String module : find("<module>(.*?)<", POM)) {
       Path directory = ROOT.resolve(module);
       // Only a published jar has a module name.
       if (Files.readString(directory.resolve("pom.xml")).contains("<module.name>")) {
-        for (Path source : files(directory.resolve("src/main/java"), ".java")) {
-          for (String name : find("^public [a-z@ -]+ ([A-Z]\\w*)", source)) {
-            names.add(find("^package (.*);", source).get(0) + "." + name);
-          }
-        }
+        sources.addAll(files(directory.resolve("src/main/java"), ".java"));
       }
     }
-    return names;
+    return sources;
   }
 
   private static List<Path> files(Path place, String suffix) throws IOException {

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The power of a real ext4 file system is cut while a store saves on it, and the store is opened
  * after its restart (rule T1). The control takes the forces out of the store and must lose what was
  * acknowledged.
+ *
+ * <p>Needs root, {@code mkfs.ext4} and {@code perl}.
  */
 public abstract class PowerCutContract {
 
