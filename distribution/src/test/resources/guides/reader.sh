@@ -98,6 +98,12 @@ springWebApplication() {
   sed -z -i 's#<version>4[.0-9]*<#<version>3.5.16<#; s#starter-jdbc#starter-web#; s#<dependency>\s*<groupId>com.h2database<.*</dependency>##' pom.xml
 }
 
+# The first class of the guide for Spring Boot.
+springJob() {
+  awk '/^```/ && found { exit } found; /^```java$/ { found = 1 }' "$CHECKOUT/docs/integration/spring-boot.md" |
+    put src/main/java/org/acme/Billing.java
+}
+
 # Of two replicas of that application only the first prints this line, and the second after the first has stopped.
 handsOver() {
   java -jar target/*.jar --server.port=0 >first.txt 2>&1 &
