@@ -29,9 +29,21 @@ public @interface JobOptions {
 
   /**
    * How often a firing is repeated, from 0 to 100, if its run is abandoned: its replica crashes or
-   * freezes, or it stops because it has lost its lease. A run that throws is not repeated.
+   * freezes, or it stops because it has lost its lease. A run that throws is repeated only with
+   * {@link #retryDelay}, within the same count.
    */
   int retries() default 0;
+
+  /**
+   * Repeats a run that throws, up to {@link #retries} times. This duration, such as {@code 30s}, is
+   * the wait before the second attempt, and it doubles with each further one. It may be from 1 ms
+   * to 365 days; by default, a failed run is not repeated.
+   *
+   * <p>The wait holds no thread and no name, and survives a deployment. A pause postpones the retry.
+   * The next firing replaces it, and covers its time. An EJB server no longer retries the timeout by
+   * itself.
+   */
+  String retryDelay() default "";
 
   /** Whether a run may begin while an earlier one goes on in the same replica. */
   boolean overlap() default false;

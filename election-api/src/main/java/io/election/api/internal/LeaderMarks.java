@@ -12,7 +12,7 @@ import java.util.Optional;
 public interface LeaderMarks {
 
   /** Marks the {@linkplain Owner#instance instance} of a replica that keeps job records. */
-  String INSTANCE_PREFIX = "jobs-";
+  String INSTANCE_PREFIX = StoredTexts.MARKED_INSTANCE;
 
   /** For an engine whose leaders all count as marked. */
   LeaderMarks NONE =

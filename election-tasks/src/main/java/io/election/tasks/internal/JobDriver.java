@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.tasks.schedule.Backlog;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.JobStore;
@@ -64,6 +65,8 @@ public final class JobDriver {
 
   final JobRunner runner;
   final JobPlatform platform;
+  final Backlog backlog = new Backlog();
+  final MovedJobs moves;
 
   private final JobStore store;
   private final LeaderMarks marks;
@@ -94,14 +97,15 @@ public final class JobDriver {
 
   /** Makes a driver that sends nothing before it has a job. */
   public JobDriver(JobStore store, LeaderMarks marks, JobRunner runner, JobPlatform platform) {
-    this.store = store;
+    this.moves = new MovedJobs(store, platform);
+    this.store = moves;
     this.marks = marks;
     this.runner = runner;
     this.platform = platform;
     this.limit = Math.max(1, Math.min(store.concurrency(), MOST_CALLS));
     this.tickNanos = runner.pollInterval().toNanos() / TICKS_PER_POLL;
     this.recovery = new StoreRecovery(platform);
-    this.reads = new JobReads(store, marks, runner, platform);
+    this.reads = new JobReads(moves, marks, runner, platform);
     this.nextTickNanos = platform.nanos();
     this.quietUntilNanos = nextTickNanos;
     this.outageCountsUntilNanos = nextTickNanos;

@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import java.util.Locale;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
@@ -15,9 +16,11 @@ final class JobLog {
   private static final long BETWEEN_SKIPS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final JobPlatform platform;
+  private final JobTimer timer;
   private long quietUntilNanos;
 
-  JobLog(JobPlatform platform) {
+  JobLog(JobPlatform platform, JobTimer timer) {
+    this.timer = timer;
     this.platform = platform;
     this.quietUntilNanos = platform.nanos();
   }
@@ -62,6 +65,10 @@ final class JobLog {
               + run.claim().due()
               + ", which stopped because it had no lease; the firing is "
               + (run.isRepeated() ? "repeated" : "not repeated"));
+    } else if (event instanceof JobEvent.FailedAttempt run) {
+      warn.accept(afterFailure(run, spec));
+    } else if (event instanceof JobEvent.Queued queue) {
+      platform.log(Level.WARNING, describe(queue), null);
     } else if (event instanceof JobEvent.LacksLeader) {
       warn.accept(
           "does not run until a replica that has it leads "
@@ -96,6 +103,39 @@ final class JobLog {
     } else if (event instanceof JobEvent.Refused refused && refused.isStoreFailing()) {
       warn.accept("could not claim a firing, since the job store fails");
     }
+  }
+
+  private static String afterFailure(JobEvent.FailedAttempt run, JobSpec spec) {
+    String firing = "its failed firing of " + run.claim().due();
+    if (!run.hasDelay()) {
+      return "does not repeat "
+          + firing
+          + ", since retries alone repeats only abandoned runs; set retryDelay too";
+    }
+    int attempts = spec.retries() + 1;
+    return run.retryAfter()
+        .map(
+            wait ->
+                "repeats "
+                    + firing
+                    + " after "
+                    + wait.toString().substring("PT".length()).toLowerCase(Locale.ROOT)
+                    + " as attempt "
+                    + (run.claim().attempt() + 1)
+                    + " of "
+                    + attempts
+                    + ", unless its next firing comes first")
+        .orElse("gives up " + firing + " after " + run.claim().attempt() + " attempts");
+  }
+
+  private String describe(JobEvent.Queued queue) {
+    return "jobs that were due at "
+        + queue.due()
+        + " run late, since they wait in turn for a thread"
+        + (queue.isOnDemand() ? " or for their name" : "")
+        + "; spread their due times"
+        + timer.threadsKey().map(key -> ", or raise " + key).orElse("")
+        + ". This is logged at most once in ten minutes";
   }
 
   private static String firings(Instant first, Instant last) {

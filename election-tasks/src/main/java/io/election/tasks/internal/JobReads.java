@@ -160,12 +160,13 @@ final class JobReads {
             job.spec(), hasRecord, new TreeMap<>(entries).values(), job.declaredBeside(candidates));
   }
 
-  private interface Request<T> {
+  /** One call of the store. */
+  interface Request<T> {
     T send() throws LeaseException;
   }
 
   /** A role may allow only the records of the present jobs. */
-  private static <T> T unlessRefused(Request<T> request, T otherwise) throws LeaseException {
+  static <T> T unlessRefused(Request<T> request, T otherwise) throws LeaseException {
     try {
       return request.send();
     } catch (LeaseException failure) {

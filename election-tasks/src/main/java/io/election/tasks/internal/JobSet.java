@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import java.time.Duration;
 import io.election.api.Election;
 import io.election.api.internal.FenceStore;
 import io.election.tasks.schedule.JobEvent;
@@ -73,17 +74,18 @@ public final class JobSet {
   /**
    * Adds one schedule.
    *
+   * @param retryDelay the first wait after a failure; zero if failed runs are not repeated
    * @param election is not asked before {@link #start} or the first firing
    * @param listener hears each event; it must not block
    */
   public ScheduledJob add(
-      JobSpec spec, Supplier<Election> election, JobTimer timer, Consumer<JobEvent> listener) {
+      JobSpec spec, Duration retryDelay, Supplier<Election> election, JobTimer timer, Consumer<JobEvent> listener) {
     ScheduledJob job;
     synchronized (this) {
       List<ScheduledJob> siblings =
           byMethod.computeIfAbsent(timer.method(), method -> new ArrayList<>());
       ScheduledJob sibling = siblings.isEmpty() ? null : siblings.get(0);
-      job = new ScheduledJob(this, spec, election, timer, listener, sibling);
+      job = new ScheduledJob(this, spec, retryDelay, election, timer, listener, sibling);
       siblings.add(job);
       jobs.add(job);
     }

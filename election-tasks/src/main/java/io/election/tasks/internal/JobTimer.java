@@ -32,6 +32,11 @@ public interface JobTimer {
     return "";
   }
 
+  /** Returns the framework's key for the number of threads that run the job. */
+  default Optional<String> threadsKey() {
+    return Optional.empty();
+  }
+
   /** Hears once that the job runs without a record. */
   default void lacksRecord() {}
 

@@ -53,6 +53,7 @@ public final class ScheduledJob implements AutoCloseable {
 
   private final JobSet set;
   private final JobSpec declared;
+  private final Duration retryDelay;
   private final @Nullable Supplier<Election> source;
   private final Consumer<JobEvent> listener;
   private final JobLog log;
@@ -85,12 +86,14 @@ public final class ScheduledJob implements AutoCloseable {
   ScheduledJob(
       JobSet set,
       JobSpec spec,
+      Duration retryDelay,
       @Nullable Supplier<Election> election,
       JobTimer timer,
       Consumer<JobEvent> listener,
       @Nullable ScheduledJob sibling) {
     this.set = set;
     this.declared = spec;
+    this.retryDelay = retryDelay;
     this.spec = spec;
     this.id = spec.id();
     this.source = election;
@@ -98,7 +101,7 @@ public final class ScheduledJob implements AutoCloseable {
     this.method = timer.method();
     this.bean = timer.bean();
     this.listener = listener;
-    this.log = new JobLog(set.platform);
+    this.log = new JobLog(set.platform, timer);
     this.history = new HistoryRecorder(set.platform, spec.schedule().isFrequent(), this::store);
     this.lock = sibling == null ? new MethodLock() : sibling.lock;
     this.siblings = sibling == null ? new CopyOnWriteArrayList<>() : sibling.siblings;
@@ -315,7 +318,8 @@ public final class ScheduledJob implements AutoCloseable {
               spec = declared.in(defaultElection);
               id = spec.id();
               set.warnOfCopiedId(spec);
-              job.connect(spec, next.runner, next.hadOutage());
+              job.connect(spec, retryDelay, next.runner, next.backlog, next.hadOutage());
+              next.moves.declare(spec, defaultElection, () -> hasNamesakeIn(defaultElection));
               driver = next;
               isDriven = true;
               if (!next.add(this)) {
@@ -325,6 +329,16 @@ public final class ScheduledJob implements AutoCloseable {
             }
           });
     }
+  }
+
+  /** Returns whether this replica has a job of the same name in the default election. */
+  private boolean hasNamesakeIn(String defaultElection) {
+    return set.jobs()
+        .map(job -> job.declared.in(defaultElection))
+        .anyMatch(
+            other ->
+                other.election().equals(defaultElection)
+                    && other.qualifiedName().equals(declared.qualifiedName()));
   }
 
   boolean isDrivenBy(JobDriver asking) {

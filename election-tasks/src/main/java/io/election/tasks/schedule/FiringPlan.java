@@ -37,6 +37,7 @@ final class FiringPlan {
   /** Nothing up to this time is owed, even if a restore has turned the record back. */
   private Instant settled = Instant.MIN;
 
+  private boolean owesFromDeclaration = true;
   private Instant unrecorded = Instant.MIN;
   private @Nullable Long unmarkedUntilNanos;
 
@@ -109,11 +110,19 @@ final class FiringPlan {
     return now.hasPassed(schedule.warmUp(), startNanos);
   }
 
-  /** J7: nothing is owed for the time before the record. */
+  /**
+   * A record has existed, or the firings so far were left to a leader without one. So a missing
+   * record starts afresh.
+   */
+  void forgetDeclaration() {
+    owesFromDeclaration = false;
+  }
+
+  /** J7: nothing is owed for the time before the record, unless the schedule says so. */
   JobRecord create(JobTime now) {
     JobRecord record = JobRecord.of(spec.id(), text);
     Instant from = now.wallAt(readiness.leadsSinceNanos());
-    if (schedule instanceof Cron cron && cron.owedFrom().isBefore(from)) {
+    if (owesFromDeclaration && schedule instanceof Cron cron && cron.owedFrom().isBefore(from)) {
       from = cron.owedFrom();
     }
     return record.withPlan(text, first(record, from, now));

@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import io.election.api.internal.StoredTexts;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import java.time.Instant;
@@ -24,9 +25,6 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
 
   /** For a job that finds its own record. */
   public static final FormerRecords NONE = new FormerRecords(List.of(), List.of());
-
-  /** Begins the schedule of an unused record. After a rollback, its job inherits in turn. */
-  private static final String REPLACED = "replaced: ";
 
   /** Returns whether the entry under a job's id is missing, or was written for another schedule. */
   public static boolean areNeeded(JobSpec job, JobStore.@Nullable Entry own) {
@@ -121,15 +119,16 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
   }
 
   private static String scheduleOf(JobRecord record) {
-    return record.schedule().substring(isReplaced(record) ? REPLACED.length() : 0);
+    return record.schedule().substring(isReplaced(record) ? StoredTexts.REPLACED.length() : 0);
   }
 
+  /** Marks an unused record. After a rollback, its job inherits in turn. */
   static JobRecord replace(JobRecord unused) {
-    return unused.withPlan(JobSpec.storable(REPLACED + unused.schedule()), unused.nextDue());
+    return unused.withPlan(JobSpec.storable(StoredTexts.REPLACED + unused.schedule()), unused.nextDue());
   }
 
   /** Returns whether the job of a record goes on under another id. */
   public static boolean isReplaced(JobRecord record) {
-    return record.schedule().startsWith(REPLACED);
+    return record.schedule().startsWith(StoredTexts.REPLACED);
   }
 }

@@ -26,6 +26,22 @@ public sealed interface JobEvent {
   /** A run has thrown. */
   record Failed() implements JobEvent {}
 
+  /**
+   * A run of a job with {@code retries} has thrown (rule J20).
+   *
+   * @param hasDelay whether the job repeats failed runs at all
+   * @param retryAfter empty if no other attempt follows
+   */
+  record FailedAttempt(Claim claim, boolean hasDelay, Optional<Duration> retryAfter)
+      implements JobEvent {}
+
+  /**
+   * Firings are late because they wait for each other. One job reports that for all (rule J12).
+   *
+   * @param isOnDemand whether they may wait for their name, and not only for a thread
+   */
+  record Queued(Instant due, boolean isOnDemand) implements JobEvent {}
+
   /** A run begins late, or stands for all firings from the first one. */
   record CaughtUp(Instant first, Instant due) implements JobEvent {}
 

@@ -424,11 +424,14 @@ public final class JobMachine {
   /**
    * A driver makes the job's calls from now on.
    *
+   * @param retryDelay the first wait after a failure; zero if failed runs are not repeated
+   * @param backlog is shared by all jobs of the replica
    * @param hadOutage whether its store has failed within the longest ttl of a run (rule J9)
    */
-  public void connect(JobSpec spec, JobRunner runner, boolean hadOutage) {
+  public void connect(
+      JobSpec spec, Duration retryDelay, JobRunner runner, Backlog backlog, boolean hadOutage) {
     if (recorded == null) {
-      recorded = new RecordedPolicy(spec, runner, method, this::hear, now);
+      recorded = new RecordedPolicy(spec, retryDelay, runner, backlog, method, this::hear, now);
     }
     recorded.connect(hadOutage);
     method.add(recorded);

@@ -102,6 +102,11 @@ public record JobSpec(
         : this;
   }
 
+  /** Returns the id that the job would have in another election. */
+  public String idIn(String other) {
+    return storableKey(other + "/" + qualifiedName());
+  }
+
   /** Returns this job for a timer that overlaps, or that cannot fire on demand. */
   public JobSpec withTimer(boolean overlaps, boolean onDemand) {
     return new JobSpec(

@@ -95,6 +95,10 @@ final class JobView {
         outages = 0;
       }
     }
+    if (found == null && isFailing) {
+      // No leader could create the record during the outage.
+      seenNanos = now.nanos();
+    }
     // A runner survives one quick failure, so that is no outage.
     if (isFailing
         && now.hasPassed(runner.renewalInterval(), askedNanos)

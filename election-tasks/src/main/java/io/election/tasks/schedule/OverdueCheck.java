@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import java.util.function.Consumer;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
 import java.time.Duration;
@@ -17,6 +18,9 @@ final class OverdueCheck {
   private final JobSpec spec;
   private final JobView view;
   private final FiringPlan plan;
+  private final Retries retries;
+  private final MethodLock method;
+  private final Backlog backlog;
   private final Duration failOver;
   private final Duration patience;
   private final long startNanos;
@@ -24,27 +28,53 @@ final class OverdueCheck {
   /** Stands in for the next due time while no leader has created the record. */
   private final @Nullable Instant firstDue;
 
+  private @Nullable JobRecord seen;
   private @Nullable Instant awaited;
   private long awaitedSinceNanos;
   private long runSeenNanos;
   private Duration allowance = Duration.ZERO;
 
-  OverdueCheck(JobSpec spec, JobRunner runner, JobView view, FiringPlan plan, JobTime now) {
-    this.spec = spec;
-    this.view = view;
-    this.plan = plan;
+  OverdueCheck(RecordDrafts job, Backlog backlog, JobTime now) {
+    this.spec = job.spec();
+    this.view = job.view();
+    this.plan = job.plan();
+    this.retries = job.retries();
+    this.method = job.method();
+    this.backlog = backlog;
     this.startNanos = now.nanos();
-    this.failOver = runner.ttl().multipliedBy(PATIENCE_IN_TTLS);
+    this.failOver = job.runner().ttl().multipliedBy(PATIENCE_IN_TTLS);
     this.patience = failOver.plus(spec.schedule().warmUp()).plus(spec.schedule().maxDelay());
     this.firstDue = plan.create(now).nextDue();
+  }
+
+  /** Tells the backlog of each new claim. */
+  void see(@Nullable JobRecord record, JobTime now) {
+    Claim claim = record == null ? null : record.claim();
+    if (record != null && claim != null && claim.attempt() == 1 && isNew(claim, now)) {
+      // The claim of an interval job has the time of its start, and not its place in the queue.
+      Instant planned = seen == null ? firstDue : seen.nextDue();
+      backlog.claimed(
+          planned != null && planned.isBefore(claim.due()) ? planned : claim.due(),
+          failOver.plus(usualLength(record)),
+          now);
+    }
+    seen = record;
+  }
+
+  private boolean isNew(Claim claim, JobTime now) {
+    return seen == null
+        ? claim.started().isAfter(now.wall().minus(failOver))
+        : !claim.equals(seen.claim());
   }
 
   /**
    * Returns the problem as the end of a sentence about the job, or null.
    *
    * @param obstacle returns a cause that the record does not show, or null
+   * @param events hears of a queue that moves, which is no problem of this job
    */
-  @Nullable String problem(Supplier<@Nullable String> obstacle, JobTime now) {
+  @Nullable String problem(
+      Supplier<@Nullable String> obstacle, Consumer<JobEvent> events, JobTime now) {
     JobRecord record = view.record();
     if (view.damage() != null) {
       return "does not run, since its record is damaged: "
@@ -55,7 +85,7 @@ final class OverdueCheck {
           + FiringPlan.lastDue(record)
           + ", since that time is claimed already; correct the clocks, and delete the record to reset it";
     }
-    Instant due = record == null ? firstDue : owedSince(record);
+    Instant due = record == null ? firstDue : owedSince(record, now);
     boolean isOwed =
         due != null
             && due.isBefore(now.wall())
@@ -73,15 +103,33 @@ final class OverdueCheck {
       // Not at once, or the job would be overdue for the moment between its run and the next claim.
       allowance = Duration.ZERO;
     }
-    return now.hasPassed(patience.plus(allowance), awaitedSinceNanos)
-        ? "is overdue since "
-            + due
-            + ": "
-            + Objects.requireNonNullElse(obstacle.get(), cause(record))
-        : null;
+    if (due == null || !now.hasPassed(patience.plus(allowance), awaitedSinceNanos)) {
+      return null;
+    } else if (!isQueued(record, due, now)) {
+      return "is overdue since "
+          + due
+          + ": "
+          + Objects.requireNonNullElse(obstacle.get(), cause(record));
+    } else if (backlog.takeReport(now)) {
+      events.accept(new JobEvent.Queued(due, method.isOnDemand()));
+    }
+    return null;
   }
 
-  private @Nullable Instant owedSince(JobRecord record) {
+  /** A firing that waits until the next one is due gets merged, so that wait is reported. */
+  private boolean isQueued(@Nullable JobRecord record, Instant due, JobTime now) {
+    if (record == null || view.isFailing() || !backlog.movesTowards(due, now)) {
+      return false;
+    }
+    Instant next = spec.schedule().after(due);
+    return record.run() == null && (next == null || next.isAfter(now.wall()));
+  }
+
+  private @Nullable Instant owedSince(JobRecord record, JobTime now) {
+    Instant retry = retries.afterFailure(record, Duration.ZERO, now);
+    if (retry != null && (record.nextDue() == null || retry.isBefore(record.nextDue()))) {
+      return retry;
+    }
     Claim claim = record.claim();
     return claim != null
             && record.run() == null

@@ -70,8 +70,14 @@ record RecordDrafts(
     } else if (owesRetry(state, record)) {
       return plan.isWarm(now) ? FiringPlan.lastDue(record) : null;
     }
-    return plan.due(
-        record, request, state instanceof Idle ? now.since(view.seenNanos()) : Duration.ZERO, now);
+    Duration unchanged = state instanceof Idle ? now.since(view.seenNanos()) : Duration.ZERO;
+    Instant due = plan.due(record, request, unchanged, now);
+    if (due != null || !(state instanceof Idle) || !plan.isWarm(now)) {
+      return due;
+    }
+    // J20: any later firing replaces the retry of a failed one.
+    Instant retry = retries.afterFailure(record, unchanged, now);
+    return retry == null || retry.isAfter(now.wall()) ? null : FiringPlan.lastDue(record);
   }
 
   private static boolean owesRetry(JobState state, JobRecord record) {
@@ -83,10 +89,12 @@ record RecordDrafts(
   Claiming claim(
       JobState state, JobRecord record, Instant due, JobRequest request, long token, JobTime now) {
     Claim last = record.claim();
-    boolean isRetry = owesRetry(state, record);
+    boolean awaitsRetry = retries.afterFailure(record, Duration.ZERO, now) != null;
+    boolean isRetry =
+        owesRetry(state, record) || (awaitsRetry && due.equals(FiringPlan.lastDue(record)));
     boolean hasFailed = record.result() != null && record.result().outcome() != Outcome.SUCCEEDED;
-    // A requested run makes up for a failed one, so it covers that run's time too.
-    boolean coversLast = isRetry || (record.runRequested() && hasFailed);
+    // A run that makes up for a failed one covers that run's time too.
+    boolean coversLast = isRetry || awaitsRetry || (record.runRequested() && hasFailed);
     Claim claim =
         new Claim(
             due,

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a job that has a record through its {@link JobState}s (rules J4 to J18). A part of {@link
+ * Moves a job that has a record through its {@link JobState}s (rules J4 to J20). A part of {@link
  * JobMachine}.
  */
 final class RecordedPolicy {
@@ -28,6 +28,7 @@ final class RecordedPolicy {
   final OnDemandPolicy onDemand;
   private final JobSpec spec;
   private final JobRunner runner;
+  private final Backlog backlog;
   private final MethodLock method;
   private final Consumer<JobEvent> events;
   private final JobView view;
@@ -57,18 +58,25 @@ final class RecordedPolicy {
   private long changes;
 
   RecordedPolicy(
-      JobSpec spec, JobRunner runner, MethodLock method, Consumer<JobEvent> events, JobTime start) {
+      JobSpec spec,
+      Duration retryDelay,
+      JobRunner runner,
+      Backlog backlog,
+      MethodLock method,
+      Consumer<JobEvent> events,
+      JobTime start) {
     this.spec = spec;
     this.runner = runner;
+    this.backlog = backlog;
     this.method = method;
     this.events = events;
     this.now = start;
     this.view = new JobView(runner, start);
     this.readiness = new Readiness(start);
     this.plan = new FiringPlan(spec, readiness, start);
-    this.retries = new Retries(spec.retries());
-    this.overdue = new OverdueCheck(spec, runner, view, plan, start);
+    this.retries = new Retries(spec, retryDelay);
     this.drafts = new RecordDrafts(spec, runner, view, plan, retries, inheritance, method);
+    this.overdue = new OverdueCheck(drafts, backlog, start);
     this.fencing = new Fencing(runner, start);
     this.onDemand = new OnDemandPolicy(this, drafts);
   }
@@ -186,7 +194,7 @@ final class RecordedPolicy {
   }
 
   @Nullable String problem() {
-    return overdue.problem(this::obstacle, now);
+    return overdue.problem(this::obstacle, events, now);
   }
 
   private @Nullable String obstacle() {
@@ -207,7 +215,7 @@ final class RecordedPolicy {
 
   /** The job was not late while it ran without a store. */
   void foundStore() {
-    overdue = new OverdueCheck(spec, runner, view, plan, now);
+    overdue = new OverdueCheck(drafts, backlog, now);
   }
 
   boolean lacksLeader() {
@@ -347,14 +355,23 @@ final class RecordedPolicy {
       refuse();
     } else if (state instanceof Leased leased) {
       RunLease lease = leased.lease();
-      Claim claim = lease.end(request, outcome, error, now);
+      Claim claim = lease.end(request, outcome, error, retries.repeatsFailures(), now);
       if (claim != null && outcome == Outcome.ABANDONED && !lease.isAbandoned()) {
         events.accept(
             new JobEvent.Stopped(
                 claim, claim.equals(lease.latest()) && retries.allowsAnother(claim)));
+      } else if (claim != null && outcome == Outcome.FAILED && !lease.isAbandoned()) {
+        reportFailure(claim, claim.equals(lease.latest()));
       } else if (state instanceof Lost && !lease.isRunning() && !lease.isIn(view.record())) {
         state = new Idle();
       }
+    }
+  }
+
+  private void reportFailure(Claim claim, boolean isLatest) {
+    if (spec.retries() > 0 && isLatest && !spec.schedule().isFrequent()) {
+      events.accept(
+          new JobEvent.FailedAttempt(claim, retries.repeatsFailures(), retries.waitAfter(claim)));
     }
   }
 
@@ -589,6 +606,7 @@ final class RecordedPolicy {
    */
   boolean foundNoStore(JobCall call) {
     view.refusal();
+    plan.forgetDeclaration();
     answered(call);
     state = isRunning() ? state : new Idle();
     return call.sentNanos() - readiness.leadsSinceNanos() >= 0;
@@ -615,6 +633,10 @@ final class RecordedPolicy {
   private void reconcile() {
     JobRecord record = view.record();
     plan.remember(method.isOnDemand() ? record : null);
+    overdue.see(record, now);
+    if (record != null || lacksLeader()) {
+      plan.forgetDeclaration();
+    }
     if (record != null) {
       retries.see(record, now);
       if (record.run() == null && plan.isScheduleOf(record)) {

@@ -1,5 +1,7 @@
 package io.election.tasks.schedule;
 
+import java.util.Optional;
+import io.election.api.internal.StoredTexts;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
 import io.election.api.lease.JobRecord.Outcome;
@@ -10,42 +12,41 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether an abandoned firing is repeated (rule J10). The record has no field for that, so
- * two of its texts carry it.
+ * Decides whether an abandoned or failed firing is repeated (rules J10, J20). The record has no
+ * field for that: {@link StoredTexts} mark an abandoned run, and the wait after a failure is
+ * computed.
  */
 final class Retries {
 
-  /** The error of an abandoned run that no later version of the job repeats. */
-  static final String NOT_REPEATED = "the run was abandoned, and its firing is not repeated";
-
-  /** Ends the id of a lease whose claimed firing has ended, while earlier runs go on. */
-  static final String EARLIER_RUNS = "-earlier";
-
-  /** Begins the id of a lease that runs share, since its successor may declare no overlap. */
-  static final String SHARED = "shared-";
+  private static final Duration LONGEST_WAIT = Duration.ofDays(36_525);
 
   private final int allowed;
+
+  /** Zero if failed runs are not repeated. */
+  private final Duration delay;
 
   /** The latest record whose firing this replica has seen end for good. A restore may undo it. */
   private @Nullable JobRecord finished;
 
-  Retries(int allowed) {
-    this.allowed = allowed;
+  Retries(JobSpec spec, Duration delay) {
+    this.allowed = spec.retries();
+    // The next firing of a frequent job would replace each retry.
+    this.delay = spec.schedule().isFrequent() ? Duration.ZERO : delay;
   }
 
   static String leaseId(String stored) {
-    return stored.endsWith(EARLIER_RUNS)
-        ? stored.substring(0, stored.length() - EARLIER_RUNS.length())
+    return stored.endsWith(StoredTexts.EARLIER_RUNS)
+        ? stored.substring(0, stored.length() - StoredTexts.EARLIER_RUNS.length())
         : stored;
   }
 
   static boolean hasOnlyEarlierRuns(JobRecord record) {
-    return record.run() != null && record.run().id().endsWith(EARLIER_RUNS);
+    return record.run() != null && record.run().id().endsWith(StoredTexts.EARLIER_RUNS);
   }
 
   static boolean mayHaveEarlierRuns(JobRecord record) {
     return hasOnlyEarlierRuns(record)
-        || (record.run() != null && record.run().id().startsWith(SHARED));
+        || (record.run() != null && record.run().id().startsWith(StoredTexts.SHARED_RUN));
   }
 
   static boolean isAbandoned(@Nullable Result result) {
@@ -53,7 +54,7 @@ final class Retries {
   }
 
   static boolean isUndecided(@Nullable Result result) {
-    return result != null && isAbandoned(result) && !result.error().equals(NOT_REPEATED);
+    return result != null && isAbandoned(result) && !result.error().equals(StoredTexts.NOT_REPEATED);
   }
 
   static boolean precedes(Claim one, Claim other) {
@@ -69,7 +70,7 @@ final class Retries {
     return record
         .withRun(record.claim(), null)
         .withResult(
-            new Result(Outcome.ABANDONED, Duration.ZERO, hasEnded ? NOT_REPEATED : ""), now);
+            new Result(Outcome.ABANDONED, Duration.ZERO, hasEnded ? StoredTexts.NOT_REPEATED : ""), now);
   }
 
   /** Remembers a record if its firing has ended for good. */
@@ -96,6 +97,47 @@ final class Retries {
     return claim.attempt() <= allowed;
   }
 
+  boolean repeatsFailures() {
+    return !delay.isZero();
+  }
+
+  /** Returns the wait after this attempt has failed; empty if no other attempt follows. */
+  Optional<Duration> waitAfter(Claim failed) {
+    if (!repeatsFailures() || !allowsAnother(failed)) {
+      return Optional.empty();
+    }
+    Duration wait = delay;
+    for (int count = 1; count < failed.attempt() && wait.compareTo(LONGEST_WAIT) < 0; count++) {
+      wait = wait.plus(wait);
+    }
+    return Optional.of(wait);
+  }
+
+  /**
+   * J20: returns when the failed firing of a record is to be repeated, or null.
+   *
+   * @param unchanged for how long this replica has seen the record. It bounds the wait, since the
+   *     runner's clock may have been ahead
+   */
+  @Nullable Instant afterFailure(JobRecord record, Duration unchanged, JobTime now) {
+    Claim claim = record.claim();
+    Result result = record.result();
+    if (claim == null
+        || result == null
+        || record.run() != null
+        || result.outcome() != Outcome.FAILED
+        || hasSeenLaterEnd(claim, now)) {
+      return null;
+    }
+    Instant ended = claim.started().plus(result.duration());
+    Instant seen = now.wall().minus(unchanged);
+    return waitAfter(claim).map((ended.isBefore(seen) ? ended : seen)::plus).orElse(null);
+  }
+
+  private boolean hasSeenLaterEnd(Claim claim, JobTime now) {
+    return finished != null && !claim.equals(finished.claim()) && hasSeenEnd(claim, now);
+  }
+
   /** Returns a record whose firing has ended, with the decision if that is not to be repeated. */
   JobRecord decide(JobRecord record, JobTime now) {
     Claim claim = record.claim();
@@ -110,6 +152,6 @@ final class Retries {
           Objects.requireNonNullElse(finished.lastSuccess(), now.wall()));
     }
     return record.withResult(
-        new Result(Outcome.ABANDONED, result.duration(), NOT_REPEATED), now.wall());
+        new Result(Outcome.ABANDONED, result.duration(), StoredTexts.NOT_REPEATED), now.wall());
   }
 }

@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import io.election.api.internal.StoredTexts;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
 import io.election.api.lease.JobRecord.Outcome;
@@ -34,7 +35,7 @@ public final class RunLease {
 
   RunLease(JobRunner runner, Claim claim, boolean isShared, JobTime now) {
     this.runner = runner;
-    this.id = (isShared ? Retries.SHARED : "") + runner.runIds().get();
+    this.id = (isShared ? StoredTexts.SHARED_RUN : "") + runner.runIds().get();
     this.latest = claim;
     this.first = claim;
     this.ended = now;
@@ -115,7 +116,7 @@ public final class RunLease {
       ttlMillis = Math.max(ttlMillis, Math.min(lasted, JobRunner.LONGEST_TTL.toMillis()));
     }
     return new JobRecord.Run(
-        isOfEarlierRuns ? id + Retries.EARLIER_RUNS : id, Duration.ofMillis(ttlMillis));
+        isOfEarlierRuns ? id + StoredTexts.EARLIER_RUNS : id, Duration.ofMillis(ttlMillis));
   }
 
   /** G1: the lease counts from when the write was sent. */
@@ -133,26 +134,32 @@ public final class RunLease {
     runs.put(run.request(), run);
   }
 
-  /** Returns the claim of the run; null if it is none of this lease. */
-  @Nullable Claim end(JobRequest request, Outcome outcome, String error, JobTime now) {
+  /**
+   * Returns the claim of the run; null if it is none of this lease.
+   *
+   * @param repeatsFailures whether the result decides about a retry of the claimed firing
+   */
+  @Nullable Claim end(
+      JobRequest request, Outcome outcome, String error, boolean repeatsFailures, JobTime now) {
     JobEvent.Started run = runs.get(request);
     if (run == null) {
       return null;
     }
     boolean isLatest = run.claim().equals(latest);
     // The record can owe a retry only to its claim, and an earlier run must not erase that.
-    if (!awaitsRetry()) {
+    boolean keepsResult = repeatsFailures && hasLatestEnded && outcome != Outcome.ABANDONED;
+    if (!awaitsRetry() && !keepsResult) {
       result =
           new Result(
               outcome,
               now.since(run.atNanos()).truncatedTo(ChronoUnit.MILLIS),
               outcome == Outcome.ABANDONED && !isLatest
-                  ? Retries.NOT_REPEATED
+                  ? StoredTexts.NOT_REPEATED
                   : JobSpec.storable(error));
     }
     hasLatestEnded |= isLatest;
     hasEndedInTime = isValid(now.nanos());
-    ended = now;
+    ended = keepsResult ? ended : now;
     runs.remove(request);
     return run.claim();
   }

@@ -40,7 +40,9 @@ final class SteppedJob {
             now());
     job.connect(
         spec,
+        Duration.ZERO,
         new JobRunner("web-1", Duration.ofSeconds(5), 0.05, () -> UUID.randomUUID().toString()),
+        new Backlog(),
         false);
     exchange();
   }

@@ -151,7 +151,11 @@ final class CdiApplication {
         qualifier,
         schedule,
         use.annotated().getAnnotation(JobOptions.class),
-        key -> Optional.ofNullable(keys.value(key)));
+        this::key);
+  }
+
+  private Optional<String> key(String name) {
+    return Optional.ofNullable(keys.value(name));
   }
 
   private boolean isIntercepted(GuardedUse use) {
@@ -299,6 +303,7 @@ final class CdiApplication {
     return new ServerJob(
         jobs(),
         job,
+        JobDeclaration.retryDelay(use.annotated().getAnnotation(JobOptions.class), this::key),
         List.of(use.bean(), use.method()),
         election,
         container,

@@ -36,6 +36,7 @@ final class ServerJob implements JobTimer {
   private final String method;
   private final Object owner;
   private final boolean hasRecord;
+  private final boolean hasRetryDelay;
   private final ServerContainer container;
   private final @Nullable Callable<?> businessCall;
   private final ScheduledJob job;
@@ -65,6 +66,7 @@ final class ServerJob implements JobTimer {
   ServerJob(
       JobGuards guards,
       JobSpec declaration,
+      Duration retryDelay,
       Object owner,
       Election election,
       ServerContainer container,
@@ -72,10 +74,11 @@ final class ServerJob implements JobTimer {
     this.method = declaration.method();
     this.watch = new TimerWatch(method, election);
     this.hasRecord = !declaration.schedule().isLocal();
+    this.hasRetryDelay = !retryDelay.isZero();
     this.owner = owner;
     this.container = container;
     this.businessCall = businessCall;
-    this.job = guards.job(declaration.withTimer(false, businessCall != null), () -> election, this);
+    this.job = guards.job(declaration.withTimer(false, businessCall != null), retryDelay, () -> election, this);
   }
 
   /**
@@ -109,11 +112,12 @@ final class ServerJob implements JobTimer {
 
   /**
    * Returns whether the server may retry this timeout. Only the record repeats an abandoned run, or
-   * both attempts could commit.
+   * both attempts could commit. With {@code retryDelay}, it repeats a failed run too.
    */
   boolean mayRetry(Instant due) {
     Timeout last = latest;
     return last != null
+        && !(hasRetryDelay && job.usesRecord())
         && last.due().equals(due)
         && last.call().isOver()
         && last.call().outcome() == Outcome.FAILED

@@ -135,9 +135,16 @@ final class GuardedMethods {
   }
 
   JobSpec declaration(Use use, String qualifier, JobSchedule schedule) {
-    JobOptions options = AnnotatedElementUtils.findMergedAnnotation(use.method(), JobOptions.class);
     return JobDeclaration.of(
-        use.jobName(), use.election(), qualifier, schedule, options, this::key);
+        use.jobName(), use.election(), qualifier, schedule, options(use), this::key);
+  }
+
+  Duration retryDelay(Use use) {
+    return JobDeclaration.retryDelay(options(use), this::key);
+  }
+
+  private static @Nullable JobOptions options(Use use) {
+    return AnnotatedElementUtils.findMergedAnnotation(use.method(), JobOptions.class);
   }
 
   private Optional<String> key(String name) {

@@ -247,6 +247,11 @@ final class GuardedTask implements SchedulingAwareRunnable {
     private volatile boolean hasBegun;
 
     @Override
+  public Optional<String> threadsKey() {
+    return Optional.of(SpringSchedulerHost.THREADS_KEY);
+  }
+
+  @Override
     public String bean() {
       return Objects.requireNonNull(method).bean();
     }

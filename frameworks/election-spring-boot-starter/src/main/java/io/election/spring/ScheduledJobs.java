@@ -139,7 +139,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     }
     Election election = advisor.election(use);
     ScheduledJob job =
-        guards.job(methods.declaration(use, qualifier, schedule), () -> election, timer);
+        guards.job(methods.declaration(use, qualifier, schedule), methods.retryDelay(use), () -> election, timer);
     application.declaredJob(use.jobName());
     return job;
   }

@@ -18,6 +18,8 @@ import org.springframework.scheduling.support.CronExpression;
  */
 final class SpringSchedulerHost implements SchedulerHost {
 
+  static final String THREADS_KEY = "spring.task.scheduling.pool.size";
+
   private final ConfigurableListableBeanFactory beans;
   private volatile @Nullable TaskScheduler scheduler;
 
@@ -27,6 +29,11 @@ final class SpringSchedulerHost implements SchedulerHost {
 
   void use(TaskScheduler chosen) {
     scheduler = chosen;
+  }
+
+  @Override
+  public Optional<String> threadsKey() {
+    return Optional.of(THREADS_KEY);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.client.lease.internal;
 
+import io.election.api.internal.StoredTexts;
 import io.election.api.internal.LeaderMarks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -14,8 +15,8 @@ import java.util.function.LongSupplier;
  * for a transfer to somebody else. Safe for use by several threads.
  */
 public final class Reservations {
-  /** A stored format. The target of a transfer may follow it. */
-  private static final String PREFIX = "(keeps job records)";
+  /** The target of a transfer may follow it. */
+  private static final String PREFIX = StoredTexts.RESERVED_FOR_MARKED;
 
   /** The width of the column in a database. */
   private static final int LONGEST_WANTED = 255;

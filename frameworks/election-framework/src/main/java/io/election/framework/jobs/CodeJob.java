@@ -26,6 +26,7 @@ final class CodeJob implements JobTimer {
   private final CodeScheduler scheduler;
   private final JobDispatcher steps;
   private final String id;
+  private final Duration retryDelay;
   private final Runnable task;
   private final @Nullable Source source;
   private final JobDispatcher.Step onTime = () -> claim(fire());
@@ -43,11 +44,12 @@ final class CodeJob implements JobTimer {
   private long nextNanos;
   private boolean isCancelled;
 
-  CodeJob(CodeScheduler scheduler, JobSpec spec, Runnable task, @Nullable Source source) {
+  CodeJob(CodeScheduler scheduler, JobSpec spec, Duration retryDelay, Runnable task, @Nullable Source source) {
     this.scheduler = scheduler;
     this.steps = scheduler.dispatcher;
     this.id = spec.name();
     this.spec = spec;
+    this.retryDelay = retryDelay;
     this.task = task;
     this.source = source;
   }
@@ -70,8 +72,14 @@ final class CodeJob implements JobTimer {
   }
 
   private synchronized void declare() {
-    job = scheduler.guards.job(spec, Objects.requireNonNull(entered)::election, this);
     Instant now = scheduler.platform.wall();
+    // J7: an outage may keep every leader from creating the record before the first firing.
+    JobSpec owing =
+        spec.schedule() instanceof JobSchedule.Cron cron
+            ? spec.withSchedule(
+                new JobSchedule.Cron(cron.text(), cron.next(), now, cron.maxDelay()))
+            : spec;
+    job = scheduler.guards.job(owing, retryDelay, Objects.requireNonNull(entered)::election, this);
     plan(spec.schedule().countsFromStart() ? now : spec.schedule().after(now));
   }
 
@@ -221,6 +229,11 @@ final class CodeJob implements JobTimer {
   @Override
   public Object method() {
     return List.of(this, spec);
+  }
+
+  @Override
+  public Optional<String> threadsKey() {
+    return scheduler.host.threadsKey();
   }
 
   @Override

@@ -27,6 +27,7 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
   private String election = "";
   private Duration catchUp = JobSpec.USUAL_CATCH_UP;
   private int retries;
+  private @Nullable Duration retryDelay;
   private boolean overlap;
   private boolean runOnLeadership;
 
@@ -131,6 +132,12 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
   }
 
   @Override
+  public CodeJobBuilder retryDelay(Duration delay) {
+    retryDelay = Objects.requireNonNull(delay, "delay");
+    return this;
+  }
+
+  @Override
   public CodeJobBuilder overlap() {
     overlap = true;
     return this;
@@ -164,10 +171,12 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
             overlap,
             true,
             runOnLeadership);
+    Duration delay = retryDelay;
     CodeJob job =
         new CodeJob(
             scheduler,
             spec,
+            delay == null ? Duration.ZERO : checked("", () -> JobDeclaration.retryDelay(delay, retries)),
             scheduler.host.inContextOfCaller(task),
             refresh == null ? null : new CodeJob.Source(() -> schedule.apply(in), refresh));
     if (!checked("", () -> scheduler.add(id, job))) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class JobDeclaration {
 
   private static final int MOST_RETRIES = 100;
+  private static final Duration LONGEST_RETRY_DELAY = Duration.ofDays(365);
 
   private JobDeclaration() {}
 
@@ -41,6 +42,7 @@ public final class JobDeclaration {
     }
     try {
       String id = NameTemplate.expandText(options.id(), keys).strip();
+      retryDelay(options, keys);
       Duration catchUp = window(NameTemplate.expandText(options.catchUp(), keys).strip());
       return new JobSpec(
           method,
@@ -57,6 +59,32 @@ public final class JobDeclaration {
       throw new StartRefusedException(
           wrong, "@JobOptions on %s cannot be used: %s", method, wrong.getMessage());
     }
+  }
+
+  /** Returns the delay of options that {@link #of} has accepted; zero if there is none. */
+  public static Duration retryDelay(
+      @Nullable JobOptions options, Function<String, Optional<String>> keys) {
+    String text = options == null ? "" : NameTemplate.expandText(options.retryDelay(), keys).strip();
+    if (options == null || text.isEmpty()) {
+      return Duration.ZERO;
+    }
+    Duration delay;
+    try {
+      delay = DurationFormat.parseAnyLength(text);
+    } catch (IllegalArgumentException wrong) {
+      throw new IllegalArgumentException(
+          "retryDelay = '" + text + "' is no duration like 30s, 5m or 1h", wrong);
+    }
+    return retryDelay(delay, options.retries());
+  }
+
+  static Duration retryDelay(Duration delay, int retries) {
+    if (delay.compareTo(Duration.ofMillis(1)) < 0 || delay.compareTo(LONGEST_RETRY_DELAY) > 0) {
+      throw new IllegalArgumentException("retryDelay = " + delay + " is not from 1 ms to 365 days");
+    } else if (retries == 0) {
+      throw new IllegalArgumentException("retryDelay repeats nothing, since retries is 0");
+    }
+    return delay;
   }
 
   /** Returns the line that refuses options on a method that is no job. */

@@ -67,13 +67,20 @@ public final class JobGuards implements AutoCloseable {
     }
   }
 
+  /** Guards a schedule whose failed runs are not repeated. */
+  public ScheduledJob job(JobSpec declared, Supplier<Election> election, JobTimer timer) {
+    return job(declared, Duration.ZERO, election, timer);
+  }
+
   /**
    * Guards one schedule.
    *
+   * @param retryDelay the first wait after a failure; zero if failed runs are not repeated
    * @param election is not asked before {@link #start} or the first firing
    * @throws StartRefusedException if the id is taken, or the timer cannot follow an option
    */
-  public ScheduledJob job(JobSpec declared, Supplier<Election> election, JobTimer timer) {
+  public ScheduledJob job(
+      JobSpec declared, Duration retryDelay, Supplier<Election> election, JobTimer timer) {
     if ((declared.retries() > 0 || declared.runsOnLeadership()) && !declared.firesOnDemand()) {
       throw new StartRefusedException(
           "@JobOptions on %s cannot be used: its timer cannot fire on demand, so remove %s",
@@ -95,8 +102,16 @@ public final class JobGuards implements AutoCloseable {
                   + declared.schedule().text()
                   + "'; it limits only the firings of a cron job");
     }
+    if (declared.schedule().isFrequent() && !retryDelay.isZero()) {
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              "retryDelay of "
+                  + declared.method()
+                  + " has no effect, since the job fires more than once a second");
+    }
     JobCounters counter = counter(declared.method());
-    ScheduledJob job = jobs.add(declared, election, timer, counter::count);
+    ScheduledJob job = jobs.add(declared, retryDelay, election, timer, counter::count);
     counter.jobs.add(job);
     return job;
   }

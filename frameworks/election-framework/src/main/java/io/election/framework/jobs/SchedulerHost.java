@@ -32,6 +32,11 @@ public interface SchedulerHost {
     return false;
   }
 
+  /** Returns the framework's key for the number of its threads. */
+  default Optional<String> threadsKey() {
+    return Optional.empty();
+  }
+
   /** Returns the cause and the remedy if scheduling is switched off. */
   default Optional<String> whyOff() {
     return Optional.empty();

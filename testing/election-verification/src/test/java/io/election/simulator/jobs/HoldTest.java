@@ -110,7 +110,7 @@ class HoldTest extends JobStage {
     replica.cutOff(2 * JobWorld.TTL, false);
     pass(3 * JobWorld.TTL);
 
-    assertThat(world.holder).isEqualTo(replica);
+    assertThat(world.shop.holder).isEqualTo(replica);
   }
 
   @Test
@@ -122,7 +122,7 @@ class HoldTest extends JobStage {
     assertThat(answered(other, CallPlan.plain(2 * JobWorld.TTL)).call.leads()).isTrue();
     pass(3 * JobWorld.TTL);
 
-    assertThat(world.holder).isNull();
+    assertThat(world.shop.holder).isNull();
   }
 
   @Test

@@ -34,8 +34,8 @@ final class JobDisturbances {
             if (world.now >= calmUntil) {
               inject(
                   any(faults),
-                  world.replicas.contains(world.holder) && random.nextInt(3) > 0
-                      ? world.holder
+                  world.replicas.contains(world.shop.holder) && random.nextInt(3) > 0
+                      ? world.shop.holder
                       : any(world.replicas),
                   random.nextLong(500, 30_000));
             }

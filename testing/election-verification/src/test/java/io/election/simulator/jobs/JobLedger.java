@@ -27,6 +27,9 @@ final class JobLedger {
   final List<JobEvent> reports = new ArrayList<>();
   int writes;
 
+  /** The replica that has written the first record. */
+  JobReplica creator;
+
   /** Whether all replicas allow the same retries, and nothing erases the record. */
   boolean expectsRetries;
 
@@ -91,7 +94,9 @@ final class JobLedger {
   }
 
   void fencedWorkBegins(JobRun run) {
+    // The fences of two elections know nothing of each other.
     running.stream()
+        .filter(other -> other.replica.enters.equals(run.replica.enters))
         .filter(other -> other.began < run.began && !run.lease.equals(other.lease))
         .forEach(other -> other.isAbandoned = true);
   }
@@ -205,6 +210,7 @@ final class JobLedger {
 
   /** The writer is null for an operator. */
   void stored(JobRecord before, JobRecord record, JobReplica writer) {
+    creator = writes == 0 ? writer : creator;
     writes++;
     if (record.schedule().startsWith("replaced")) {
       return;
@@ -236,14 +242,21 @@ final class JobLedger {
     } else {
       running.stream()
           .filter(run -> !run.plan.isRunOnce() && !run.replica.equals(writer))
+          .filter(run -> run.replica.enters.equals(writer.enters))
           .forEach(run -> run.isAbandoned = true);
       if (record.result() != null
           && before.claim().equals(record.claim())
-          && (record.result().outcome() != Outcome.ABANDONED
-              || !record.result().error().isEmpty())) {
+          && !mayBeRepeated(record.result())) {
         finished.add(record.claim().due().toEpochMilli());
       }
     }
+  }
+
+  private boolean mayBeRepeated(JobRecord.Result result) {
+    return result.outcome() == Outcome.ABANDONED
+        ? result.error().isEmpty()
+        : result.outcome() == Outcome.FAILED
+            && runs.stream().anyMatch(run -> !run.plan.retryDelay().isZero());
   }
 
   /** Nothing is owed from a pause or a reset until the next plan. */
@@ -281,11 +294,19 @@ final class JobLedger {
 
   void requireAccounted(long period, long first, long last) {
     for (long next = JobPlan.after(first, period); next <= last; next += period) {
-      long due = next;
-      if (!ran.contains(due)
-          && explained.stream().noneMatch(range -> range[0] <= due && due <= range[1])) {
-        world.require(false, "Accounted: a firing is lost in silence, that of " + due);
-      }
+      requireAccounted(next, explained);
+    }
+  }
+
+  /** Here the time before the record explains nothing. */
+  void requireAccounted(long due) {
+    requireAccounted(due, explained.stream().filter(range -> range[0] > 0).toList());
+  }
+
+  private void requireAccounted(long due, List<long[]> reasons) {
+    if (!ran.contains(due)
+        && reasons.stream().noneMatch(range -> range[0] <= due && due <= range[1])) {
+      world.require(false, "Accounted: a firing is lost in silence, that of " + due);
     }
   }
 }

@@ -11,8 +11,14 @@ import java.util.Optional;
  *
  * @param ledger names the job as its user thinks of it, whatever its id is
  * @param period of its timer, in milliseconds
+ * @param retryDelay zero if failed runs are not repeated
+ * @param isInCode whether it is owed from its declaration
  */
-record JobPlan(String ledger, JobSpec spec, long period) {
+record JobPlan(String ledger, JobSpec spec, long period, Duration retryDelay, boolean isInCode) {
+
+  JobPlan(String ledger, JobSpec spec, long period) {
+    this(ledger, spec, period, Duration.ZERO, false);
+  }
 
   static JobPlan of(String name, JobSchedule schedule, long period) {
     return new JobPlan(
@@ -63,6 +69,22 @@ record JobPlan(String ledger, JobSpec spec, long period) {
 
   JobPlan retrying() {
     return with(spec.catchUp(), 1, spec.mayOverlap());
+  }
+
+  /** It must follow the other options. */
+  JobPlan retryingFailures(int retries, long delay) {
+    JobSpec retrying = with(spec.catchUp(), retries, spec.mayOverlap()).spec();
+    return new JobPlan(ledger, retrying, period, Duration.ofMillis(delay), isInCode);
+  }
+
+  JobPlan inCode() {
+    return new JobPlan(ledger, spec, period, retryDelay, true);
+  }
+
+  JobSpec declaredAt(Instant now) {
+    return isInCode && spec.schedule() instanceof JobSchedule.Cron cron
+        ? spec.withSchedule(new JobSchedule.Cron(cron.text(), cron.next(), now))
+        : spec;
   }
 
   /** Makes it a schedule or a bean of a method. */

@@ -19,6 +19,10 @@ import java.util.function.Consumer;
 final class JobReplica {
 
   final JobWorld world;
+
+  /** The election of all its jobs. */
+  final IdealElection enters;
+
   final SimulatedProcess process;
   final SimulatedElection election;
   final JobDriver driver;
@@ -27,6 +31,8 @@ final class JobReplica {
 
   /** Without records it follows rules J1 to J3 and has no mark, like a replica of 0.2.0. */
   final boolean hasRecords;
+
+  final long startedAt;
 
   int freeThreads = 1_000;
 
@@ -57,7 +63,13 @@ final class JobReplica {
   private final Queue<Consumer<Runnable>> tasks = new ArrayDeque<>();
 
   JobReplica(JobWorld world, boolean hasRecords, long skew, long nanosPerMilli) {
+    this(world, world.shop, hasRecords, skew, nanosPerMilli);
+  }
+
+  JobReplica(
+      JobWorld world, IdealElection enters, boolean hasRecords, long skew, long nanosPerMilli) {
     this.world = world;
+    this.enters = enters;
     this.hasRecords = hasRecords;
     name = "replica-" + world.now + "-" + world.replicas.size();
     process = new SimulatedProcess(world, name);
@@ -82,6 +94,7 @@ final class JobReplica {
             any -> records,
             () -> Optional.of(world.fences));
     jobs.start();
+    startedAt = world.now;
     steadySince = world.now;
     world.replicas.add(this);
   }

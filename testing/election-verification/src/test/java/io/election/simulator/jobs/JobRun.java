@@ -112,7 +112,7 @@ final class JobRun {
     try {
       fence =
           isFenced && lease != null
-              ? call.raise(world.fences, plan.isRunOnce() ? null : "shop")
+              ? call.raise(world.fences, plan.isRunOnce() ? null : replica.enters.name)
               : null;
       if (fence != null) {
         ledger.fencedWorkBegins(this);

@@ -39,12 +39,18 @@ enum JobScenario {
   CHANGES,
   /** Each replica has its own id for the job. */
   RENAMES,
+  /** Like FAULTS, with pauses. Each replica has the job in the default or a named election. */
+  MOVES,
+  /** Like OPERATORS without hanging runs, for a job that often fails and repeats its failures. */
+  FAILURES,
+  /** Common outages and crashes, and jobs in code that are added at any time. */
+  ADDITIONS,
   /** A cron job and an interval job share one or two threads, under the faults of all others. */
   EVERYTHING;
 
   boolean hasFaultsOfMachines() {
     return EnumSet.of(
-            FAULTS, FREQUENT, OPERATORS, RESTORES, SIBLINGS, RUN_ONCE, CHANGES, EVERYTHING)
+            FAULTS, FREQUENT, OPERATORS, RESTORES, SIBLINGS, RUN_ONCE, CHANGES, MOVES, FAILURES, EVERYTHING)
         .contains(this);
   }
 
@@ -56,9 +62,10 @@ enum JobScenario {
           case DEPLOYMENTS, FAULTS, SIBLINGS -> Set.of();
           case OUTAGES -> Set.of(JobFault.OUTAGE);
           case MIXED, INTERVAL, SLOW -> Set.of(JobFault.CRASH, JobFault.TRANSFER);
+          case ADDITIONS -> Set.of(JobFault.OUTAGE, JobFault.CRASH);
           case STARVED -> Set.of(JobFault.BUSY_THREAD);
-          case FREQUENT, CHANGES, RENAMES -> Set.of(JobFault.PAUSE);
-          case OPERATORS -> Set.of(JobFault.PAUSE, JobFault.RUN_NOW, JobFault.ABANDON);
+          case FREQUENT, CHANGES, RENAMES, MOVES -> Set.of(JobFault.PAUSE);
+          case OPERATORS, FAILURES -> Set.of(JobFault.PAUSE, JobFault.RUN_NOW, JobFault.ABANDON);
           case RUN_ONCE -> Set.of(JobFault.PAUSE, JobFault.ABANDON);
           case RESTORES -> Set.of(JobFault.RESTORE);
           case REFUSALS -> Set.of(JobFault.REFUSAL, JobFault.PAUSE, JobFault.CRASH);

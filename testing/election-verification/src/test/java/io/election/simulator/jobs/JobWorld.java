@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Virtual milliseconds, an ideal election with marks and reservations, a store, and the replicas.
+ * Virtual milliseconds, ideal elections, a store, and the replicas.
  */
 final class JobWorld {
 
@@ -25,12 +25,13 @@ final class JobWorld {
   final Map<String, JobLedger> ledgers = new LinkedHashMap<>();
   final List<String> log = new ArrayList<>();
 
+  /** The default election, and a named one to which jobs can move. */
+  final IdealElection shop = new IdealElection(this, "shop");
+
+  final IdealElection billing = new IdealElection(this, "billing");
+
   final CallLedger calls = new CallLedger(this);
   long now;
-  long token;
-  JobReplica holder;
-  long unmarkedUntil = -1;
-  long reservedUntil;
   Consumer<JobReplica> onExit = replica -> {};
   Consumer<JobRun> onRun = run -> {};
 
@@ -44,11 +45,10 @@ final class JobWorld {
                   : Long.compare(one.order, other.order));
   private final boolean traces = Boolean.getBoolean("jobs.trace");
   private long order;
-  long renewedAt;
 
   JobWorld(long seed) {
     random = new SplittableRandom(seed);
-    every(ELECTION_TICK, this::elect);
+    every(ELECTION_TICK, () -> List.of(shop, billing).forEach(IdealElection::elect));
   }
 
   void after(long delay, Runnable action) {
@@ -78,38 +78,6 @@ final class JobWorld {
   /** A job keeps its ledger when its id changes. */
   JobLedger ledger(String job) {
     return ledgers.computeIfAbsent(job, name -> new JobLedger(this));
-  }
-
-  private void elect() {
-    if (holder != null && !holder.hasRecords) {
-      unmarkedUntil = now;
-    }
-    List<JobReplica> asking =
-        replicas.stream().filter(each -> each.election.campaign.stands()).toList();
-    if (holder == null && !asking.isEmpty()) {
-      JobReplica candidate = asking.get(random.nextInt(asking.size()));
-      if (candidate.isConnected()
-          && !candidate.isClosing
-          && (candidate.hasRecords || now >= reservedUntil)) {
-        token++;
-        reservedUntil = 0;
-        renewedAt = now;
-        grant(candidate);
-      }
-    } else if (holder != null && holder.isConnected()) {
-      renewedAt = now;
-    } else if (holder != null && now - renewedAt >= TTL) {
-      grant(null);
-    }
-  }
-
-  void grant(JobReplica next) {
-    if (holder != null && !holder.hasRecords) {
-      unmarkedUntil = now;
-    }
-    holder = next;
-    trace(() -> next + " leads with " + token);
-    replicas.forEach(replica -> replica.election.changed());
   }
 
   void trace(Supplier<String> line) {

@@ -1,5 +1,7 @@
 package io.election.simulator.jobs;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSchedule;
@@ -9,7 +11,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 
 /**
- * Runs jobs on three replicas, with the product's machine, driver, call and fence (rules J1 to J19,
+ * Runs jobs on three replicas, with the product's machine, driver, call and fence (rules J1 to J21,
  * X4). The faults end after a while, and each job must then run again. {@link JobLedger} judges as
  * a user would.
  */
@@ -40,6 +42,9 @@ public final class JobsTrial {
   private final long longestRun;
   private final List<JobPlan> plans;
 
+  /** The jobs that were added while the trial ran, each with that time. */
+  private final Map<JobPlan, Long> added = new LinkedHashMap<>();
+
   JobsTrial(JobScenario scenario, Demand demand, boolean haveRecords, long seed) {
     this.demand = demand;
     this.scenario = scenario;
@@ -56,8 +61,9 @@ public final class JobsTrial {
     JobPlan cron = JobPlan.cron("job", period);
     plans =
         switch (scenario) {
-          case DEPLOYMENTS, OUTAGES, MIXED, STARVED, REFUSALS, RENAMES -> List.of(cron);
-          case FAULTS, OPERATORS, RESTORES -> List.of(withOptions(cron));
+          case DEPLOYMENTS, OUTAGES, MIXED, STARVED, REFUSALS, RENAMES, ADDITIONS -> List.of(cron);
+          case FAILURES -> List.of(withOptions(cron).retryingFailures(random.nextInt(1, 4), 500));
+          case FAULTS, OPERATORS, RESTORES, MOVES -> List.of(withOptions(cron));
           case CHANGES -> List.of(JobPlan.cron("job", 2 * period));
           case INTERVAL, FREQUENT -> List.of(JobPlan.rate("job", period));
           case SLOW -> List.of(cron, JobPlan.cron("second", period), JobPlan.cron("third", period));
@@ -79,9 +85,11 @@ public final class JobsTrial {
   private JobReplica start() {
     boolean isDisturbed = world.now > 0 && world.now < FAULTS_END;
     boolean drifts = scenario.hasFaultsOfMachines();
+    boolean moves = scenario == JobScenario.MOVES && world.now > 0 && random.nextInt(3) > 0;
     JobReplica replica =
         new JobReplica(
             world,
+            moves ? world.billing : world.shop,
             haveRecords && !(scenario == JobScenario.MIXED && isDisturbed && random.nextBoolean()),
             drifts || scenario == JobScenario.MIXED ? random.nextLong(JobWorld.MAX_SKEW) : 0,
             drifts ? random.nextLong(976_000, 1_024_000) : 1_000_000);
@@ -106,7 +114,9 @@ public final class JobsTrial {
     } else if (scenario == JobScenario.RENAMES && random.nextBoolean()) {
       return replica.declare(plans.get(0).as("job", "eu"));
     }
-    return replica.declare(plans.toArray(JobPlan[]::new));
+    return replica
+        .declare(plans.toArray(JobPlan[]::new))
+        .declare(added.keySet().toArray(JobPlan[]::new));
   }
 
   void run() {
@@ -127,6 +137,9 @@ public final class JobsTrial {
     world.every(500, this::watch);
     if (hasCalls()) {
       world.every(1_700, this::callDirectly);
+    }
+    if (scenario == JobScenario.ADDITIONS) {
+      world.every(37_000, this::addJob);
     }
     world.runUntil(FAULTS_END);
 
@@ -160,6 +173,7 @@ public final class JobsTrial {
                           || report instanceof JobEvent.Abandoned),
           "a deployment loses a firing");
     }
+    added.forEach(this::requireOwedFromItsAddition);
     for (JobPlan plan : plans) {
       JobLedger ledger = world.ledger(plan.ledger());
       if (plan.spec().schedule().isShared() && !plan.isRunOnce()) {
@@ -174,8 +188,25 @@ public final class JobsTrial {
     }
   }
 
+  private void addJob() {
+    if (world.now < FAULTS_END) {
+      JobPlan plan = JobPlan.cron("added-" + world.now, 60_000, world.now + 3_000).inCode();
+      added.put(plan, world.now);
+      world.replicas.forEach(replica -> replica.declare(plan));
+    }
+  }
+
+  /** Only the replicas that have scheduled a job know that time, until it has a record. */
+  private void requireOwedFromItsAddition(JobPlan plan, long at) {
+    JobLedger ledger = world.ledger(plan.ledger());
+    if (ledger.creator.startedAt <= at) {
+      ledger.requireAccounted(at + 3_000);
+    }
+  }
+
   private boolean hasCalls() {
-    return demand == Demand.CALLS || demand == Demand.SOME;
+    // The calls of two names would not exclude each other.
+    return (demand == Demand.CALLS || demand == Demand.SOME) && scenario != JobScenario.MOVES;
   }
 
   private void callDirectly() {
@@ -192,7 +223,7 @@ public final class JobsTrial {
       run.asksMayWork = random.nextInt(4) == 0;
       run.callsInnerMethod = random.nextInt(8) == 0;
       run.isFenced = random.nextBoolean();
-      run.fails = random.nextInt(20) == 0;
+      run.fails = random.nextInt(scenario == JobScenario.FAILURES ? 2 : 20) == 0;
       run.endsInInnerCall = hasCalls() && !run.fails && random.nextInt(4) == 0;
     }
     if (scenario == JobScenario.OPERATORS && world.now < FAULTS_END && random.nextInt(15) == 0) {
@@ -257,7 +288,7 @@ public final class JobsTrial {
     // On demand, a firing also waits for the calls, and for another holder of the name.
     boolean waits =
         leader.isOnDemand()
-            && (world.calls.isAtWork() || (world.holder != null && !leader.election.holds()));
+            && (world.calls.isAtWork() || (world.shop.holder != null && !leader.election.holds()));
     if (waits
         || !leader.isConnected()
         || record == null

@@ -34,10 +34,10 @@ class OnDemandTest extends JobStage {
     onDemand(EACH_MINUTE);
     JobRun first = nextRun(100);
     pass(2_000);
-    long token = world.token;
-    assertThat(world.holder).isNull();
+    long token = world.shop.token;
+    assertThat(world.shop.holder).isNull();
     pass(56_000);
-    assertThat(world.token).isEqualTo(token);
+    assertThat(world.shop.token).isEqualTo(token);
 
     first.replica.kill();
 
@@ -106,7 +106,7 @@ class OnDemandTest extends JobStage {
 
     assertThat(job.runs).isEmpty();
     assertThat(job.reports).hasAtLeastOneElementOfType(JobEvent.Missed.class);
-    assertThat(world.holder).isNull();
+    assertThat(world.shop.holder).isNull();
   }
 
   @Test
@@ -116,7 +116,7 @@ class OnDemandTest extends JobStage {
     abandon();
     pass(3_000);
 
-    assertThat(world.holder).isNull();
+    assertThat(world.shop.holder).isNull();
     assertThat(answered(runner, 1).call.leads()).isTrue();
   }
 
@@ -152,7 +152,7 @@ class OnDemandTest extends JobStage {
 
     assertThat(dueTimes())
         .containsExactly(30_000L, 60_000L, 120_000L, 150_000L, 180_000L, 270_000L);
-    assertThat(world.token).isLessThan(12);
+    assertThat(world.shop.token).isLessThan(12);
     assertThat(world.log).noneMatch(line -> line.contains("overdue"));
   }
 
@@ -162,7 +162,7 @@ class OnDemandTest extends JobStage {
     pass(5_000);
     store.edit(ID, JobActions::pause);
     pass(2 * MINUTE);
-    assertThat(world.holder).isNull();
+    assertThat(world.shop.holder).isNull();
 
     store.edit(ID, record -> JobActions.resume(record, null, Instant.ofEpochMilli(world.now)));
     assertThat(nextRun(1).due).isEqualTo(3 * MINUTE);
@@ -176,11 +176,11 @@ class OnDemandTest extends JobStage {
             .toArray(JobPlan[]::new);
     onDemand(tenants);
     pass(50_000);
-    long token = world.token;
+    long token = world.shop.token;
     pass(30_000);
 
     assertThat(tenants).allMatch(tenant -> world.ledger(tenant.ledger()).runs.size() == 1);
-    assertThat(world.token).isEqualTo(token + 1);
+    assertThat(world.shop.token).isEqualTo(token + 1);
   }
 
   @Test

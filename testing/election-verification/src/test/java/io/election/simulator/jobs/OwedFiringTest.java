@@ -128,7 +128,7 @@ class OwedFiringTest extends JobStage {
     store.leastLatency = 5;
     store.mostLatency = 6;
     first.isStopping = true;
-    world.grant(null);
+    world.shop.grant(null);
     // The successor's thread goes to the second schedule.
     JobReplica successor = replica(second, HOURLY);
     successor.freeThreads = 1;
@@ -193,6 +193,42 @@ class OwedFiringTest extends JobStage {
   }
 
   @Test
+  void jobInCodeIsOwedFromItsDeclarationThroughAnOutage() {
+    JobReplica only = replica();
+    pass(1_000);
+    only.cutOff(40_000, true);
+    only.declare(HOURLY.inCode());
+    pass(MINUTE);
+    assertThat(dueTimes()).containsExactly(10_000L);
+    assertThat(world.log).noneMatch(line -> line.contains("does not run until"));
+  }
+
+  @Test
+  void jobInCodeStartsAfreshWhenItsRecordIsDeleted() {
+    JobPlan plan = JobPlan.cron("job", HOUR, MINUTE).inCode();
+    JobReplica first = replica(plan);
+    pass(1_000);
+    JobReplica second = replica(plan);
+    pass(10_000);
+    first.kill();
+    second.cutOff(2 * MINUTE, true);
+    store.delete(ID);
+    pass(3 * MINUTE);
+    assertThat(job.runs).isEmpty();
+  }
+
+  @Test
+  void jobInCodeOwesNothingForTheTimeOfALeaderThatLackedIt() {
+    JobReplica old = replica();
+    pass(1_000);
+    replica(HOURLY.inCode());
+    pass(MINUTE);
+    old.stop();
+    pass(MINUTE);
+    assertThat(job.runs).isEmpty();
+  }
+
+  @Test
   void newBeanInheritsNothingFromItsNeighbours() {
     JobPlan plan = JobPlan.rate("job", HOUR);
     replica(plan.as("job", "eu"));
@@ -209,7 +245,7 @@ class OwedFiringTest extends JobStage {
     first.election.drainsBeforeNextHold = true;
     JobRun next = nextRun(5_000);
     pass(4_000);
-    assertThat(world.token).isEqualTo(2).isEqualTo(next.call.token());
+    assertThat(world.shop.token).isEqualTo(2).isEqualTo(next.call.token());
   }
 
   @Test

@@ -32,7 +32,7 @@ final class SimulatedCampaign implements NameCampaign {
     this.replica = replica;
     this.lock =
         new NameLock(
-            "shop",
+            replica.enters.name,
             this,
             new Container() {
               @Override
@@ -82,7 +82,7 @@ final class SimulatedCampaign implements NameCampaign {
       // The question waits for a silent server.
       return;
     }
-    String version = showsRenewals ? Long.toString(world.renewedAt / 1_000) : "";
+    String version = showsRenewals ? Long.toString(replica.enters.renewedAt / 1_000) : "";
     seen =
         replica
             .election

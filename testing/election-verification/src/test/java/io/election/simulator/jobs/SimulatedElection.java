@@ -44,6 +44,7 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
 
   private final JobWorld world;
   private final JobReplica replica;
+  private final IdealElection server;
   private final LeaderCalls calls = new LeaderCalls();
   private final List<Consumer<? super ElectionEvent>> listeners = new ArrayList<>();
   private long drainingToken;
@@ -54,28 +55,29 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
       new LeadershipView() {
         @Override
         public LeadershipView.Glance glance() {
-          return new LeadershipView.Glance(world.token, 1, isLeader(), 0);
+          return new LeadershipView.Glance(server.token, 1, isLeader(), 0);
         }
 
         @Override
         public boolean covers(long term) {
-          return holds() && world.token == term && term != withdrawnToken;
+          return holds() && server.token == term && term != withdrawnToken;
         }
       };
 
   SimulatedElection(JobWorld world, JobReplica replica) {
     this.world = world;
     this.replica = replica;
+    this.server = replica.enters;
     this.campaign = new SimulatedCampaign(world, replica);
   }
 
   boolean holds() {
-    return replica.equals(world.holder);
+    return replica.equals(server.holder);
   }
 
   @Override
   public boolean isLeader() {
-    return holds() && drainingToken != world.token;
+    return holds() && drainingToken != server.token;
   }
 
   @Override
@@ -85,9 +87,9 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
 
   @Override
   public Optional<Leader> leader() {
-    return world.holder == null || (holds() && !isLeader())
+    return server.holder == null || (holds() && !isLeader())
         ? Optional.empty()
-        : Optional.of(new Leader(world.holder.toString(), "", world.token, Instant.EPOCH));
+        : Optional.of(new Leader(server.holder.toString(), "", server.token, Instant.EPOCH));
   }
 
   @Override
@@ -107,7 +109,7 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   /** The lease ends here at once, and at the server a moment later. */
   void withdraw() {
     if (holds()) {
-      long token = world.token;
+      long token = server.token;
       drainingToken = token;
       withdrawnToken = token;
       withdrawnTokens.add(token);
@@ -116,20 +118,20 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   }
 
   private void release(long token) {
-    if (holds() && world.token == token && replica.isConnected()) {
-      world.reservedUntil = reservedUntil;
-      world.grant(null);
-    } else if (holds() && world.token == token) {
+    if (holds() && server.token == token && replica.isConnected()) {
+      server.reservedUntil = reservedUntil;
+      server.grant(null);
+    } else if (holds() && server.token == token) {
       replica.process.later(100, () -> release(token));
     }
   }
 
   void handOver() {
     if (isLeader()) {
-      drainingToken = world.token;
-      givenUpToken = world.token;
+      drainingToken = server.token;
+      givenUpToken = server.token;
       changed();
-      awaitDrain(world.token, calls.ended(), world.now + DRAIN_TIMEOUT);
+      awaitDrain(server.token, calls.ended(), world.now + DRAIN_TIMEOUT);
     }
   }
 
@@ -138,8 +140,8 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
       return;
     } else if ((drained.isDone() || world.now >= deadline) && replica.isConnected()) {
       drainedToken = drained.isDone() ? token : drainedToken;
-      world.reservedUntil = reservedUntil;
-      world.grant(null);
+      server.reservedUntil = reservedUntil;
+      server.grant(null);
     } else {
       replica.process.later(50, () -> awaitDrain(token, drained, deadline));
     }
@@ -159,7 +161,7 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
                     listener ->
                         listener.accept(
                             new LeaderChanged(
-                                0, leader(), world.token, Role.FOLLOWER, "", Instant.EPOCH))));
+                                0, leader(), server.token, Role.FOLLOWER, "", Instant.EPOCH))));
   }
 
   @Override
@@ -171,9 +173,9 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
 
   @Override
   public Optional<Duration> sinceUnmarkedLeader(String name) {
-    return world.unmarkedUntil < 0
+    return server.unmarkedUntil < 0
         ? Optional.empty()
-        : Optional.of(Duration.ofMillis(world.now - world.unmarkedUntil));
+        : Optional.of(Duration.ofMillis(world.now - server.unmarkedUntil));
   }
 
   @Override

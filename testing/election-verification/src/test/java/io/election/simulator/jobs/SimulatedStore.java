@@ -27,6 +27,9 @@ final class SimulatedStore {
   /** If it is set, reads return this earlier state, as those of a lagging replica do. */
   Map<String, JobStore.Found> lagging;
 
+  /** Whether a replica writes for an operator just now. */
+  boolean isOperated;
+
   int concurrency = 8;
   int requests;
   long leastLatency = 5;
@@ -71,6 +74,14 @@ final class SimulatedStore {
     before.forEach((id, found) -> owners.get(id).restored(found.record(), record(id)));
   }
 
+  void insert(JobRecord record) {
+    records.put(record.id(), new JobStore.Found(record, Long.toString(++versions)));
+  }
+
+  void delete(String id) {
+    records.remove(id);
+  }
+
   void edit(String id, UnaryOperator<JobRecord> action) {
     store(action.apply(record(id)), records.get(id).version(), null);
   }
@@ -92,7 +103,11 @@ final class SimulatedStore {
     if (!isRenewal) {
       world.trace(() -> (writer == null ? "an operator" : writer) + " stores " + record);
     }
-    owners.get(record.id()).stored(before == null ? null : before.record(), record, writer);
+    // The ledger follows the record that decides, and not its copy (rule J21).
+    if (!record.id().startsWith("billing/")
+        || !records.containsKey(record.id().replace("billing/", "shop/"))) {
+      owners.get(record.id()).stored(before == null ? null : before.record(), record, writer);
+    }
     return Optional.of(next);
   }
 
@@ -110,7 +125,7 @@ final class SimulatedStore {
       @Override
       public Optional<String> write(JobRecord record, String version) throws LeaseException {
         reach(replica, List.of(record.id()), () -> store(record, version, replica));
-        return store(record, version, replica);
+        return store(record, version, isOperated ? null : replica);
       }
 
       @Override
@@ -132,7 +147,7 @@ final class SimulatedStore {
     if (world.now < replica.cutUntil || world.now < awayUntil) {
       delay = world.random.nextLong(1_000);
     } else if (world.now < replica.refusedUntil || !Collections.disjoint(refused, ids)) {
-      replica.refusedUnder = world.token;
+      replica.refusedUnder = replica.enters.token;
       throw LeaseException.permanent("a role refuses it", null);
     } else if (!Collections.disjoint(timingOut, ids)) {
       delay = JobWorld.TTL / 2;

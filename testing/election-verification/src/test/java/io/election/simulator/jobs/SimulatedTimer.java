@@ -37,11 +37,14 @@ final class SimulatedTimer implements JobTimer {
     this.plan = plan;
     ledger = replica.world.ledger(plan.ledger());
     replica.world.store.owners.put(plan.id(), ledger);
+    replica.world.store.owners.put(plan.spec().idIn(replica.enters.name), ledger);
+    boolean isNamed = replica.isOnDemand() || !replica.enters.equals(replica.world.shop);
     job =
         plan.isRunOnce()
             ? null
             : replica.jobs.add(
-                plan.spec().in(replica.isOnDemand() ? "shop" : ""),
+                plan.declaredAt(process.wall()).in(isNamed ? replica.enters.name : ""),
+                plan.retryDelay(),
                 () -> replica.election,
                 this,
                 this::hear);

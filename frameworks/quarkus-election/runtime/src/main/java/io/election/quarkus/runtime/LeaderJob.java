@@ -1,5 +1,6 @@
 package io.election.quarkus.runtime;
 
+import java.time.Duration;
 import io.election.api.Election;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.jobs.JobGuards;
@@ -76,6 +77,7 @@ final class LeaderJob implements JobTimer {
       String id,
       Scheduled schedule,
       JobSpec declaration,
+      Duration retryDelay,
       Supplier<Election> election,
       Supplier<Scheduler> scheduler,
       Method declared,
@@ -88,7 +90,7 @@ final class LeaderJob implements JobTimer {
     this.declared = declared;
     this.unwanted = unwanted;
     this.method = method;
-    this.job = shared.guards().job(declaration, election, this);
+    this.job = shared.guards().job(declaration, retryDelay, election, this);
     if (!schedule.cron().isEmpty()) {
       delay(QuarkusSchedules.initialDelay(schedule).toMillis());
     }
@@ -125,6 +127,11 @@ final class LeaderJob implements JobTimer {
     return method.isBlocking()
         ? CompletableFuture.completedFuture(firing.awaitClaim(description))
         : firing.claim(description);
+  }
+
+  @Override
+  public Optional<String> threadsKey() {
+    return Optional.of(QuarkusSchedulerHost.THREADS_KEY);
   }
 
   @Override

@@ -110,6 +110,7 @@ public class LeaderJobs {
                     id,
                     schedule,
                     declaration(declared, name, number, schedule, overlapping),
+                    JobDeclaration.retryDelay(declared.getAnnotation(JobOptions.class), this::key),
                     () -> election(name),
                     () -> scheduler(schedulers, schedule),
                     declared,
@@ -134,7 +135,7 @@ public class LeaderJobs {
             number == 1 ? "" : Integer.toString(number),
             QuarkusSchedules.read(schedule, context.getCronType()),
             method.getAnnotation(JobOptions.class),
-            key -> config.getOptionalValue(key, String.class));
+            this::key);
     if (job.mayOverlap() && schedule.concurrentExecution() == ConcurrentExecution.SKIP) {
       throw new StartRefusedException(
           "@JobOptions on %s cannot be used: overlap contradicts concurrentExecution = SKIP",
@@ -143,6 +144,10 @@ public class LeaderJobs {
     return overlapping.writtenIdentities().contains(schedule.identity())
         ? job.withTimer(true, true)
         : job;
+  }
+
+  private Optional<String> key(String name) {
+    return config.getOptionalValue(name, String.class);
   }
 
   /** Quarkus refuses two scheduled methods of one name. */

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Offers the {@link LeaderScheduler}, whose jobs run on the worker pool. It is no API. */
 public class QuarkusSchedulerHost implements SchedulerHost {
 
+  static final String THREADS_KEY = "quarkus.thread-pool.max-threads";
+
   private final Config config;
   private final SchedulerContext context;
   private final ElectionBeans beans;
@@ -86,6 +88,11 @@ public class QuarkusSchedulerHost implements SchedulerHost {
     if (scheduler != null) {
       scheduler.stop();
     }
+  }
+
+  @Override
+  public Optional<String> threadsKey() {
+    return Optional.of(THREADS_KEY);
   }
 
   @Override

@@ -1,0 +1,40 @@
+package io.election.api.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Released replicas write and compare these texts. */
+class StoredTextsTest {
+
+  private static final Map<String, String> RELEASED =
+      Map.of(
+          "MARKED_INSTANCE", "jobs-",
+          "RESERVED_FOR_MARKED", "(keeps job records)",
+          "SHARED_RUN", "shared-",
+          "EARLIER_RUNS", "-earlier",
+          "NOT_REPEATED", "the run was abandoned, and its firing is not repeated",
+          "REPLACED", "replaced: ",
+          "CLAIMED_FOR", " for the election ");
+
+  @Test
+  void eachTextIsAsReleased() throws IllegalAccessException {
+    Map<String, Object> present = new HashMap<>();
+    for (Field field : StoredTexts.class.getFields()) {
+      present.put(field.getName(), field.get(null));
+    }
+    assertThat(present).isEqualTo(RELEASED);
+  }
+
+  @Test
+  void manualListsEachText() {
+    assertThat(Path.of("../docs/reference/versions.md"))
+        .content(StandardCharsets.UTF_8)
+        .contains(RELEASED.values());
+  }
+}

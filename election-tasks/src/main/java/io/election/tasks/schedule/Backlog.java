@@ -1,0 +1,61 @@
+package io.election.tasks.schedule;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a queue of firings that moves from one that has stopped (rule J12). It judges by the claims
+ * in the records, so all replicas come to the same result. Safe for use by any thread.
+ */
+public final class Backlog {
+
+  private static final Duration BETWEEN_REPORTS = Duration.ofMinutes(10);
+
+  /**
+   * For each due time, until when a claim of it explains the wait of later firings. Both rise from
+   * one entry to the next.
+   */
+  private final NavigableMap<Instant, Long> explainsUntilNanos = new TreeMap<>();
+
+  private @Nullable Long reportedNanos;
+
+  /**
+   * Notes a new claim.
+   *
+   * @param patience how long the next claim may take
+   */
+  synchronized void claimed(Instant due, Duration patience, JobTime now) {
+    long until = now.nanos() + patience.toNanos();
+    Map.Entry<Instant, Long> earlier = explainsUntilNanos.floorEntry(due);
+    if (earlier == null || until - earlier.getValue() > 0) {
+      explainsUntilNanos.put(due, until);
+      removeUpTo(explainsUntilNanos.tailMap(due, false), until);
+    }
+    removeUpTo(explainsUntilNanos, now.nanos());
+  }
+
+  private static void removeUpTo(NavigableMap<Instant, Long> entries, long nanos) {
+    while (!entries.isEmpty() && entries.firstEntry().getValue() - nanos <= 0) {
+      entries.pollFirstEntry();
+    }
+  }
+
+  /** Returns whether firings that were due no later than this one are still being claimed. */
+  synchronized boolean movesTowards(Instant due, JobTime now) {
+    Map.Entry<Instant, Long> ahead = explainsUntilNanos.floorEntry(due.plus(FiringPlan.ON_TIME));
+    return ahead != null && ahead.getValue() - now.nanos() > 0;
+  }
+
+  /** Returns true for the one job that is to report the queue. */
+  synchronized boolean takeReport(JobTime now) {
+    if (reportedNanos != null && !now.hasPassed(BETWEEN_REPORTS, reportedNanos)) {
+      return false;
+    }
+    reportedNanos = now.nanos();
+    return true;
+  }
+}

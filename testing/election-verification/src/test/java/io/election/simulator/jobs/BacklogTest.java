@@ -1,0 +1,79 @@
+package io.election.simulator.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Jobs that are due together share one thread (rule J12). */
+class BacklogTest extends JobStage {
+
+  private JobReplica tenants(Function<String, JobPlan> plan) {
+    world.onRun = run -> run.length = 1_000;
+    JobReplica replica =
+        replica(
+            IntStream.range(0, 60)
+                .mapToObj(number -> plan.apply("tenant-" + number))
+                .toArray(JobPlan[]::new));
+    replica.freeThreads = 1;
+    return replica;
+  }
+
+  private static JobPlan hourly(String name) {
+    return JobPlan.cron(name, HOUR, 10_000);
+  }
+
+  private List<String> overdue() {
+    return world.log.stream().filter(line -> line.contains("is overdue")).toList();
+  }
+
+  @Test
+  void queueThatMovesIsOneLineOnEachReplica() {
+    tenants(BacklogTest::hourly);
+    tenants(BacklogTest::hourly);
+    pass(2 * MINUTE);
+    assertThat(world.ledger("tenant-59").runs).hasSize(1);
+    assertThat(world.log).hasSize(2).allMatch(line -> line.contains("wait in turn for a thread"));
+  }
+
+  @Test
+  void intervalJobsQueueAlike() {
+    tenants(name -> JobPlan.rate(name, HOUR));
+    pass(2 * MINUTE);
+    assertThat(world.log).singleElement().asString().contains("wait in turn for a thread");
+  }
+
+  @Test
+  void queueThatStopsIsOverdue() {
+    tenants(BacklogTest::hourly);
+    pass(40_000);
+    nextRun(10 * MINUTE);
+    pass(10_000);
+    assertThat(overdue()).isEmpty();
+    pass(10_000);
+    assertThat(overdue()).hasSizeGreaterThan(20);
+  }
+
+  @Test
+  void firingThatLaterOnesOvertakeIsOverdue() {
+    JobPlan often = JobPlan.cron("often", 2_000);
+    replica(HOURLY, often);
+    pass(5_000);
+    deploy(often);
+    pass(1_000);
+    replica(HOURLY, often);
+    pass(MINUTE);
+    assertThat(overdue()).singleElement().asString().contains("shop/job");
+  }
+
+  @Test
+  void firingIsOverdueWhenItsNextOneIsDue() {
+    tenants(name -> JobPlan.cron(name, 40_000));
+    pass(79_000);
+    assertThat(overdue()).isEmpty();
+    pass(5_000);
+    assertThat(overdue()).isNotEmpty();
+  }
+}
