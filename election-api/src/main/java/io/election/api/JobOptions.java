@@ -39,9 +39,9 @@ public @interface JobOptions {
    * the wait before the second attempt, and it doubles with each further one. It may be from 1 ms
    * to 365 days; by default, a failed run is not repeated.
    *
-   * <p>The wait holds no thread and no name, and survives a deployment. A pause postpones the retry.
-   * The next firing replaces it, and covers its time. An EJB server no longer retries the timeout by
-   * itself.
+   * <p>The wait holds no thread and no name, and survives a deployment. A pause postpones the
+   * retry. The next firing replaces it, and covers its time. An EJB server no longer retries the
+   * timeout by itself.
    */
   String retryDelay() default "";
 

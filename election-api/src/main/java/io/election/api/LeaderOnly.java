@@ -31,8 +31,8 @@ import java.lang.annotation.Target;
  * on a follower.
  *
  * <p>A call inside another call of the same election shares its lease. It is never skipped, and
- * throws {@link NotLeaderException} once that lease has ended, unless a listener is handling
- * a message.
+ * throws {@link NotLeaderException} once that lease has ended, unless a listener is handling a
+ * message.
  *
  * <p>A call goes on when its leadership ends, so long work should ask {@link LeaderCall#mayWork},
  * and its writes should be {@link Fenced}. A hand-over waits for running calls, for up to {@code

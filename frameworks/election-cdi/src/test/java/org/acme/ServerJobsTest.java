@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.JobOptions;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderScheduler;
 import io.election.fixtures.LogLines;
@@ -18,8 +20,10 @@ import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Singleton;
 import jakarta.transaction.Status;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.naming.Context;
@@ -89,6 +93,39 @@ class ServerJobsTest {
                           .forEach(open -> open.afterCompletion(Status.STATUS_ROLLEDBACK)));
           return hasRun.get();
         });
+  }
+
+  @Singleton
+  @LocalBean
+  static class Delayed {
+    @Schedule(second = "*", minute = "*", hour = "*", persistent = false)
+    @LeaderOnly("delayed")
+    @JobOptions(retries = 1, retryDelay = "1h")
+    public void failing() {}
+  }
+
+  @Test
+  void retryDelaySwitchesTheRetryOfTheServerOff() {
+    Timer timer = timer();
+    SeContainer replica = deploy(Delayed.class);
+    List<Instant> dueTimes = new CopyOnWriteArrayList<>();
+
+    await(
+        () -> {
+          Throwable unused =
+              catchThrowable(
+                  () ->
+                      EjbServer.timeOut(
+                              replica.getBeanManager(),
+                              replica.select(Delayed.class).get(),
+                              Delayed.class.getDeclaredMethod("failing"),
+                              timer,
+                              () -> dueTimes.add(LeaderCall.current().due().orElseThrow()))
+                          .forEach(open -> open.afterCompletion(Status.STATUS_ROLLEDBACK)));
+          return dueTimes.size() >= 2;
+        });
+
+    assertThat(dueTimes).doesNotHaveDuplicates();
   }
 
   @Singleton

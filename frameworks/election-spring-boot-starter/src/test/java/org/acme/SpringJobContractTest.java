@@ -37,7 +37,7 @@ class SpringJobContractTest extends DemandedJobContract {
 
     @Scheduled(fixedRateString = "24h")
     @LeaderOnly(DAILY)
-    @JobOptions(id = ID, retries = 1)
+    @JobOptions(id = ID, retries = 1, retryDelay = "100ms")
     void daily() {
       onRun(DAILY);
     }

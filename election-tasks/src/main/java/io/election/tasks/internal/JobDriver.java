@@ -1,11 +1,11 @@
 package io.election.tasks.internal;
 
-import io.election.tasks.schedule.Backlog;
 import io.election.api.internal.FenceStore;
 import io.election.api.internal.LeaderMarks;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.ExpectedJobs;
+import io.election.tasks.schedule.Backlog;
 import io.election.tasks.schedule.JobCall;
 import io.election.tasks.schedule.JobMachine;
 import io.election.tasks.schedule.JobRunner;

@@ -1,10 +1,10 @@
 package io.election.tasks.internal;
 
-import java.util.Locale;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package io.election.tasks.internal;
 
-import java.time.Duration;
 import io.election.api.Election;
 import io.election.api.internal.FenceStore;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSettings;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -79,7 +79,11 @@ public final class JobSet {
    * @param listener hears each event; it must not block
    */
   public ScheduledJob add(
-      JobSpec spec, Duration retryDelay, Supplier<Election> election, JobTimer timer, Consumer<JobEvent> listener) {
+      JobSpec spec,
+      Duration retryDelay,
+      Supplier<Election> election,
+      JobTimer timer,
+      Consumer<JobEvent> listener) {
     ScheduledJob job;
     synchronized (this) {
       List<ScheduledJob> siblings =

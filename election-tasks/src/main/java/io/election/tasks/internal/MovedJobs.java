@@ -47,7 +47,8 @@ final class MovedJobs implements JobStore {
   /** By the present id. A move ends for good when its former record is missing. */
   private final Map<String, Move> moves = new ConcurrentHashMap<>();
 
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final AtomicBoolean hasWarnedOfSharing = new AtomicBoolean();
+  private final AtomicBoolean hasWarnedOfSchedule = new AtomicBoolean();
 
   MovedJobs(JobStore store, JobPlatform platform) {
     this.store = store;
@@ -125,21 +126,35 @@ final class MovedJobs implements JobStore {
     JobStore.Found own = copy instanceof JobStore.Found found ? found : null;
     SharedRecord records =
         new SharedRecord(move.job(), own == null ? null : own.record(), former.record());
+    if (copy == null && !records.hasSameSchedule()) {
+      warnOnce(
+          hasWarnedOfSchedule,
+          move,
+          "takes neither the last run nor a pause from the record %s, which has another schedule");
+    }
     if (copy instanceof JobStore.Damaged || !records.applies()) {
       return Optional.empty();
-    } else if (!hasWarned.getAndSet(true)) {
+    }
+    warnOnce(
+        hasWarnedOfSharing,
+        move,
+        "shares its firings and its pause with its former record %s, so that none runs twice;"
+            + " delete that record when no replica has the job in the default election any more");
+    return Optional.of(
+        new Both(records, own == null ? NO_VERSION : own.version(), former.version()));
+  }
+
+  private void warnOnce(AtomicBoolean hasWarned, Move move, String text) {
+    if (!hasWarned.getAndSet(true)) {
       platform.log(
           Level.WARNING,
           "job "
               + move.job().id()
-              + " shares its firings and its pause with its former record "
-              + move.formerId()
-              + ", so that none runs twice; delete that record when no replica has the job in the"
-              + " default election any more. Further such jobs are not logged",
+              + " "
+              + text.replace("%s", move.formerId())
+              + ". Further such jobs are not logged",
           null);
     }
-    return Optional.of(
-        new Both(records, own == null ? NO_VERSION : own.version(), former.version()));
   }
 
   /** If only the first of two writes succeeds, that is like a write whose answer was lost. */

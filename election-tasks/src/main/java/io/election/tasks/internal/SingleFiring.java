@@ -40,7 +40,8 @@ public final class SingleFiring implements JobTimer {
             Optional::empty);
     JobSpec spec =
         new JobSpec(id, "", id, "", JobSchedule.Stated.RUN_ONCE, JobSpec.ALWAYS, 0, false, false);
-    ScheduledJob job = new ScheduledJob(alone, spec, Duration.ZERO, null, new SingleFiring(), listener, null);
+    ScheduledJob job =
+        new ScheduledJob(alone, spec, Duration.ZERO, null, new SingleFiring(), listener, null);
     job.connect(driver, "");
     return job;
   }

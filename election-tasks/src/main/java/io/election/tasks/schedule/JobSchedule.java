@@ -60,8 +60,8 @@ public sealed interface JobSchedule {
    * Times of day, computed by the framework's own classes.
    *
    * @param next returns the first firing after an instant; it must not block
-   * @param owedFrom the time from which the job's first record owes firings: that of a job in
-   *     code, or the first firing of a job that is declared only when it fires
+   * @param owedFrom the time from which the job's first record owes firings: that of a job in code,
+   *     or the first firing of a job that is declared only when it fires
    */
   record Cron(
       String text, Function<Instant, Optional<Instant>> next, Instant owedFrom, Duration maxDelay)

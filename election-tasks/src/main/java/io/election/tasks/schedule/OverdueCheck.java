@@ -1,11 +1,11 @@
 package io.election.tasks.schedule;
 
-import java.util.function.Consumer;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.election.tasks.schedule;
 
-import java.util.Optional;
 import io.election.api.internal.StoredTexts;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
@@ -9,6 +8,7 @@ import io.election.api.lease.JobRecord.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,9 @@ final class Retries {
   }
 
   static boolean isUndecided(@Nullable Result result) {
-    return result != null && isAbandoned(result) && !result.error().equals(StoredTexts.NOT_REPEATED);
+    return result != null
+        && isAbandoned(result)
+        && !result.error().equals(StoredTexts.NOT_REPEATED);
   }
 
   static boolean precedes(Claim one, Claim other) {
@@ -70,7 +72,8 @@ final class Retries {
     return record
         .withRun(record.claim(), null)
         .withResult(
-            new Result(Outcome.ABANDONED, Duration.ZERO, hasEnded ? StoredTexts.NOT_REPEATED : ""), now);
+            new Result(Outcome.ABANDONED, Duration.ZERO, hasEnded ? StoredTexts.NOT_REPEATED : ""),
+            now);
   }
 
   /** Remembers a record if its firing has ended for good. */

@@ -24,11 +24,16 @@ public record SharedRecord(JobSpec job, @Nullable JobRecord own, JobRecord forme
     Claim claim = former.claim();
     boolean isOfThirdElection =
         claim != null && claim.replica().contains(StoredTexts.CLAIMED_FOR) && !isMarked(claim);
-    return former.schedule().equals(job.scheduleText())
+    return hasSameSchedule()
         && !isOfThirdElection
         && (own == null
             || (own.schedule().equals(former.schedule())
                 && !FiringPlan.lastDue(own).isAfter(FiringPlan.lastDue(former))));
+  }
+
+  /** Two leaders with different schedules would replace each other's plan without end. */
+  public boolean hasSameSchedule() {
+    return former.schedule().equals(job.scheduleText());
   }
 
   /**

@@ -78,7 +78,9 @@ final class ServerJob implements JobTimer {
     this.owner = owner;
     this.container = container;
     this.businessCall = businessCall;
-    this.job = guards.job(declaration.withTimer(false, businessCall != null), retryDelay, () -> election, this);
+    this.job =
+        guards.job(
+            declaration.withTimer(false, businessCall != null), retryDelay, () -> election, this);
   }
 
   /**

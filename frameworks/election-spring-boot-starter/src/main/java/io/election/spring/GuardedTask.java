@@ -247,11 +247,11 @@ final class GuardedTask implements SchedulingAwareRunnable {
     private volatile boolean hasBegun;
 
     @Override
-  public Optional<String> threadsKey() {
-    return Optional.of(SpringSchedulerHost.THREADS_KEY);
-  }
+    public Optional<String> threadsKey() {
+      return Optional.of(SpringSchedulerHost.THREADS_KEY);
+    }
 
-  @Override
+    @Override
     public String bean() {
       return Objects.requireNonNull(method).bean();
     }

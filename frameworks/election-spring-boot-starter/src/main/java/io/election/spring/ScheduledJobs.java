@@ -139,7 +139,11 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     }
     Election election = advisor.election(use);
     ScheduledJob job =
-        guards.job(methods.declaration(use, qualifier, schedule), methods.retryDelay(use), () -> election, timer);
+        guards.job(
+            methods.declaration(use, qualifier, schedule),
+            methods.retryDelay(use),
+            () -> election,
+            timer);
     application.declaredJob(use.jobName());
     return job;
   }

@@ -50,6 +50,19 @@ public abstract class DemandedJobContract extends JobContract {
     assertThat(awaitRun(DAILY).due()).hasValue(due);
   }
 
+  /** Rule J20. */
+  @Test
+  public void failedRunOfAnotherReplicaIsRepeated() {
+    await(() -> record(DAILY).lastSuccess() != null);
+    Instant due = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    JobRecord.Result failure = new JobRecord.Result(JobRecord.Outcome.FAILED, Duration.ZERO, "no");
+
+    takeOver(DAILY, record -> record.withRun(claimOfOther(due), null).withResult(failure, due));
+
+    assertThat(awaitRun(DAILY).attempt()).isEqualTo(2);
+    assertThat(awaitRun(DAILY).due()).hasValue(due);
+  }
+
   /** Rule J15. */
   @Test
   public void operatorRunsAJob() {

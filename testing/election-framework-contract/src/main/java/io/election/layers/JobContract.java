@@ -305,6 +305,53 @@ public abstract class JobContract {
     assertThat(scheduler.cancel("failing")).isFalse();
   }
 
+  /** Rule J20. */
+  @Test
+  public void failedJobInCodeIsRepeatedAfterItsDelay() {
+    LeaderScheduler scheduler = bean(LeaderScheduler.class);
+    scheduler
+        .job("flaky")
+        .election(SECOND)
+        .fixedRate(Duration.ofDays(1))
+        .retryDelay(Duration.ofMillis(50))
+        .retries(5)
+        .schedule(
+            () -> {
+              runs("flaky").add(LeaderCall.current());
+              if (LeaderCall.current().attempt() < 3) {
+                throw new IllegalStateException("not yet");
+              }
+            });
+
+    await(() -> bean(JobBackend.class).record(SECOND + "/flaky").lastSuccess() != null);
+    assertThat(runs("flaky")).map(LeaderCall::attempt).containsExactly(1, 2, 3);
+    assertThat(runs("flaky")).map(LeaderCall::due).containsOnly(awaitRun("flaky").due());
+    assertThat(scheduler.cancel("flaky")).isTrue();
+  }
+
+  /** Rule J21. */
+  @Test
+  public void jobKeepsItsLastRunAndItsPauseInANewElection() {
+    LeaderScheduler scheduler = bean(LeaderScheduler.class);
+    JobBackend backend = bean(JobBackend.class);
+    Runnable task = () -> runs("moving").add(LeaderCall.current());
+    scheduler.job("moving").fixedRate(Duration.ofDays(1)).schedule(task);
+    String former = awaitRun("moving").job().orElseThrow();
+    await(() -> backend.record(former).lastSuccess() != null);
+    bean(ElectionAdmin.class).pause(former);
+    scheduler.cancel("moving");
+
+    scheduler.job("moving").election(SECOND).fixedRate(Duration.ofDays(1)).schedule(task);
+
+    String id = SECOND + "/moving";
+    assertThat(backend.record(id).paused()).isTrue();
+    bean(ElectionAdmin.class).resume(id);
+    await(() -> backend.record(id).nextDue() != null && !backend.record(former).paused());
+    backend.awaitCalls();
+    assertThat(runs("moving")).hasSize(1);
+    assertThat(scheduler.cancel("moving")).isTrue();
+  }
+
   @Test
   public void wrongJobInCodeIsRefused() {
     LeaderScheduler scheduler = bean(LeaderScheduler.class);
@@ -320,6 +367,8 @@ public abstract class JobContract {
             "not after",
                 () -> scheduler.job("wrong").trigger("constant", after -> Optional.of(newYear(-1))),
             "retries = -1", () -> scheduler.job("wrong").retries(-1),
+            "since retries is 0",
+                () -> scheduler.job("wrong").cron("0 0 0 1 1 *").retryDelay(Duration.ofDays(1)),
             "the same job id",
                 () -> scheduler.job(JobWork.ID).election(YEARLY).cron("0 0 0 1 1 *"));
 

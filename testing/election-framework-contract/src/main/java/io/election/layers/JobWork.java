@@ -26,7 +26,10 @@ public abstract class JobWork {
    */
   public static final String YEARLY = "yearly";
 
-  /** An interval job of 24 hours with {@code retries = 1}; only for {@link DemandedJobContract}. */
+  /**
+   * An interval job of 24 hours with {@code retries = 1} and {@code retryDelay = "100ms"}; only for
+   * {@link DemandedJobContract}.
+   */
   public static final String DAILY = "daily";
 
   private final Map<String, List<LeaderCall>> runs = new ConcurrentHashMap<>();

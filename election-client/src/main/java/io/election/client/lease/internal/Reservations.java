@@ -1,7 +1,7 @@
 package io.election.client.lease.internal;
 
-import io.election.api.internal.StoredTexts;
 import io.election.api.internal.LeaderMarks;
+import io.election.api.internal.StoredTexts;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;

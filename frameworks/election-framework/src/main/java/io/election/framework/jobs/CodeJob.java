@@ -44,7 +44,12 @@ final class CodeJob implements JobTimer {
   private long nextNanos;
   private boolean isCancelled;
 
-  CodeJob(CodeScheduler scheduler, JobSpec spec, Duration retryDelay, Runnable task, @Nullable Source source) {
+  CodeJob(
+      CodeScheduler scheduler,
+      JobSpec spec,
+      Duration retryDelay,
+      Runnable task,
+      @Nullable Source source) {
     this.scheduler = scheduler;
     this.steps = scheduler.dispatcher;
     this.id = spec.name();

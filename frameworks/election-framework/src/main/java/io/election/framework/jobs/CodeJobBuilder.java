@@ -176,7 +176,9 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
         new CodeJob(
             scheduler,
             spec,
-            delay == null ? Duration.ZERO : checked("", () -> JobDeclaration.retryDelay(delay, retries)),
+            delay == null
+                ? Duration.ZERO
+                : checked("", () -> JobDeclaration.retryDelay(delay, retries)),
             scheduler.host.inContextOfCaller(task),
             refresh == null ? null : new CodeJob.Source(() -> schedule.apply(in), refresh));
     if (!checked("", () -> scheduler.add(id, job))) {

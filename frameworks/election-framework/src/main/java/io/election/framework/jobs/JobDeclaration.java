@@ -64,7 +64,8 @@ public final class JobDeclaration {
   /** Returns the delay of options that {@link #of} has accepted; zero if there is none. */
   public static Duration retryDelay(
       @Nullable JobOptions options, Function<String, Optional<String>> keys) {
-    String text = options == null ? "" : NameTemplate.expandText(options.retryDelay(), keys).strip();
+    String text =
+        options == null ? "" : NameTemplate.expandText(options.retryDelay(), keys).strip();
     if (options == null || text.isEmpty()) {
       return Duration.ZERO;
     }

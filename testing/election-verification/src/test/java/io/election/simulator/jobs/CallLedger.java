@@ -146,6 +146,7 @@ final class CallLedger {
   private boolean hasLease(SimulatedCall call) {
     SimulatedElection election = call.replica.election;
     long token = call.call.token();
-    return election.withdrawnTokens.contains(token) || (election.holds() && world.shop.token == token);
+    return election.withdrawnTokens.contains(token)
+        || (election.holds() && world.shop.token == token);
   }
 }

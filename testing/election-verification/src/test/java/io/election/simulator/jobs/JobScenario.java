@@ -50,7 +50,16 @@ enum JobScenario {
 
   boolean hasFaultsOfMachines() {
     return EnumSet.of(
-            FAULTS, FREQUENT, OPERATORS, RESTORES, SIBLINGS, RUN_ONCE, CHANGES, MOVES, FAILURES, EVERYTHING)
+            FAULTS,
+            FREQUENT,
+            OPERATORS,
+            RESTORES,
+            SIBLINGS,
+            RUN_ONCE,
+            CHANGES,
+            MOVES,
+            FAILURES,
+            EVERYTHING)
         .contains(this);
   }
 

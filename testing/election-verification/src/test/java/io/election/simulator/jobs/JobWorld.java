@@ -9,9 +9,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Virtual milliseconds, ideal elections, a store, and the replicas.
- */
+/** Virtual milliseconds, ideal elections, a store, and the replicas. */
 final class JobWorld {
 
   static final long TTL = 5_000;

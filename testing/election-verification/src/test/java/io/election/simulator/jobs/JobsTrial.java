@@ -1,12 +1,12 @@
 package io.election.simulator.jobs;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 

@@ -118,5 +118,6 @@ class MovedJobTest extends JobStage {
     pass(20_000);
     assertThat(world.ledger("other").runs).hasSize(4);
     assertThat(store.record(ID).claim()).isEqualTo(paused.claim());
+    assertLogged("takes neither the last run nor a pause from the record shop/job");
   }
 }

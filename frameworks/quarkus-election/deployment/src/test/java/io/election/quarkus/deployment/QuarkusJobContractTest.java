@@ -64,7 +64,7 @@ class QuarkusJobContractTest extends DemandedJobContract {
 
     @Scheduled(every = "24h")
     @LeaderOnly(DAILY)
-    @JobOptions(id = ID, retries = 1)
+    @JobOptions(id = ID, retries = 1, retryDelay = "100ms")
     void daily() {
       onRun(DAILY);
     }

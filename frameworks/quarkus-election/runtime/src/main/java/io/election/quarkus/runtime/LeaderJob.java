@@ -1,6 +1,5 @@
 package io.election.quarkus.runtime;
 
-import java.time.Duration;
 import io.election.api.Election;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.jobs.JobGuards;
@@ -29,6 +28,7 @@ import io.quarkus.scheduler.spi.JobInstrumenter;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Event;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
