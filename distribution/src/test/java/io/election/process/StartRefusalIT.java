@@ -221,14 +221,12 @@ class StartRefusalIT {
         .satisfies(StartRefusalIT::assertDocumented);
   }
 
-  /** The reference shows every refusal as it is printed, or the form that it shares with others. */
+  /** The reference shows every refusal as it is printed. */
   private static void assertDocumented(String line) {
     if (line.startsWith(COULD_NOT_START)) {
       String example =
           line.substring(COULD_NOT_START.length())
               .replaceFirst("^127.0.0.1:\\d+ is in use", "127.0.0.1:PORT is in use")
-              .replaceFirst("^\\S+='.*' cannot be used: .+", "KEY='VALUE' cannot be used: REMEDY")
-              .replaceFirst("^(the timings break the rule) .+: .+", "$1 RULE: VALUES")
               .replaceFirst("damaged \\(.*\\), so", "damaged (CAUSE), so")
               .replace("election.mv.db", "election.record");
       assertThat(REFERENCE).content().contains("| `" + example + "` |");
