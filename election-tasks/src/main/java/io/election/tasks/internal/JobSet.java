@@ -6,6 +6,7 @@ import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobSettings;
 import io.election.tasks.schedule.JobSpec;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -73,17 +74,22 @@ public final class JobSet {
   /**
    * Adds one schedule.
    *
+   * @param retryDelay the first wait after a failure; zero if failed runs are not repeated
    * @param election is not asked before {@link #start} or the first firing
    * @param listener hears each event; it must not block
    */
   public ScheduledJob add(
-      JobSpec spec, Supplier<Election> election, JobTimer timer, Consumer<JobEvent> listener) {
+      JobSpec spec,
+      Duration retryDelay,
+      Supplier<Election> election,
+      JobTimer timer,
+      Consumer<JobEvent> listener) {
     ScheduledJob job;
     synchronized (this) {
       List<ScheduledJob> siblings =
           byMethod.computeIfAbsent(timer.method(), method -> new ArrayList<>());
       ScheduledJob sibling = siblings.isEmpty() ? null : siblings.get(0);
-      job = new ScheduledJob(this, spec, election, timer, listener, sibling);
+      job = new ScheduledJob(this, spec, retryDelay, election, timer, listener, sibling);
       siblings.add(job);
       jobs.add(job);
     }

@@ -28,6 +28,7 @@ import io.quarkus.scheduler.spi.JobInstrumenter;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Event;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,6 +77,7 @@ final class LeaderJob implements JobTimer {
       String id,
       Scheduled schedule,
       JobSpec declaration,
+      Duration retryDelay,
       Supplier<Election> election,
       Supplier<Scheduler> scheduler,
       Method declared,
@@ -88,7 +90,7 @@ final class LeaderJob implements JobTimer {
     this.declared = declared;
     this.unwanted = unwanted;
     this.method = method;
-    this.job = shared.guards().job(declaration, election, this);
+    this.job = shared.guards().job(declaration, retryDelay, election, this);
     if (!schedule.cron().isEmpty()) {
       delay(QuarkusSchedules.initialDelay(schedule).toMillis());
     }
@@ -125,6 +127,11 @@ final class LeaderJob implements JobTimer {
     return method.isBlocking()
         ? CompletableFuture.completedFuture(firing.awaitClaim(description))
         : firing.claim(description);
+  }
+
+  @Override
+  public Optional<String> threadsKey() {
+    return Optional.of(QuarkusSchedulerHost.THREADS_KEY);
   }
 
   @Override
