@@ -145,7 +145,8 @@ public class FenceCases {
     try {
       call.run();
       return "returns";
-    } catch (RuntimeException failure) {
+    } catch (Exception failure) {
+      // WildFly's interceptor throws a checked RollbackException.
       Throwable cause = failure;
       while (cause.getCause() != null) {
         cause = cause.getCause();
@@ -161,7 +162,7 @@ public class FenceCases {
           transaction.begin();
           try {
             work.run();
-          } catch (RuntimeException failure) {
+          } catch (Exception failure) {
             transaction.rollback();
             throw failure;
           }
