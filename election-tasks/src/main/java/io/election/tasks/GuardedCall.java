@@ -64,6 +64,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   private volatile @Nullable BooleanSupplier fence;
   private volatile boolean hadTransaction;
   private volatile @Nullable Outcome outcome;
+  private volatile @Nullable RunIdentity identity;
 
   /** The nearest call around it that it is no part of. */
   private volatile @Nullable GuardedCall outer;
@@ -467,6 +468,23 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     return run != null ? run.claim.attempt() : 1;
   }
 
+  /** Makes it a run of a job for logs and traces. To be called before it is entered. */
+  public void identify(RunIdentity named) {
+    identity = named;
+  }
+
+  /** Returns the run that it carries out or is a part of; empty for a direct call. */
+  public Optional<RunIdentity> identity() {
+    return Optional.ofNullable(outermost.identity);
+  }
+
+  @Override
+  public <T extends @Nullable Object> T include(Callable<T> work) throws Exception {
+    try (Registration marked = identity().map(RunIdentity::markLog).orElse(() -> {})) {
+      return LeaderCall.super.include(work);
+    }
+  }
+
   /** Runs the part of the call that belongs to the calling thread. The call may go on elsewhere. */
   public <T extends @Nullable Object> T proceed(Callable<T> part) throws Exception {
     try (Registration entered = enter()) {
@@ -494,11 +512,13 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
       // A run begins on the driver's thread, and runOnce may stand inside another call.
       outer = entered.stream().filter(call -> !call.equals(this)).findFirst().orElse(null);
     }
+    Registration marked = identity().map(RunIdentity::enter).orElse(() -> {});
     stop.enter(entered.size());
     CallScope scope = CallScope.enter(this);
     return () -> {
       scope.close();
       stop.leave();
+      marked.close();
     };
   }
 
@@ -619,6 +639,15 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   public String error() {
     Throwable thrown = failure;
     return outcome() == Outcome.FAILED && thrown != null ? FailureText.of(thrown) : "";
+  }
+
+  /** The same with the application's first frames and the trace id, for the history. */
+  public String locatedError() {
+    Throwable thrown = failure;
+    RunIdentity named = identity;
+    return outcome() == Outcome.FAILED && thrown != null && named != null
+        ? named.locate(thrown)
+        : error();
   }
 
   /** Notes that its subscriber has cancelled it. Its work may go on, so it ends after a delay. */

@@ -141,7 +141,7 @@ class JobHistoryTest {
             "FAILED",
             "alice RUN_REQUESTED",
             "MISSED");
-    assertThat(events.get(3).get("detail").text()).isEqualTo(ERROR);
+    assertThat(events.get(3).get("detail").text()).startsWith(ERROR + "; at JobHistoryTest$");
     assertThat(events.get(5).get("firstDue").text()).isEqualTo("2024-02-29T00:00:00Z");
     assertThat(job().get("lastFailure")).isEqualTo(events.get(3).get("time"));
     assertThat(flags()).containsExactly("missed", "paused", "mayForget");
@@ -211,7 +211,9 @@ class JobHistoryTest {
     assertThat(history.note()).contains("only what this replica has seen", cause);
     assertThat(history.events())
         .map(event -> event.replica() + " " + event.detail())
-        .containsExactly("first " + ERROR);
+        .singleElement()
+        .asString()
+        .startsWith("first " + ERROR + "; at JobHistoryTest$");
     assertThat(admin.overview().problems()).isEmpty();
   }
 }

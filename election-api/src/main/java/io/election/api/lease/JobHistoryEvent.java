@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param replica the one that ran the job, noticed the miss, or received the action
  * @param attempt 1 or more for a run; otherwise 0
  * @param duration the mean of its runs; null if no run was seen to end
- * @param detail the exception with its root cause, or the cause of a miss or an abandonment;
- *     otherwise empty
+ * @param detail the exception with its root cause, the application's first frames and the trace id,
+ *     or the cause of a miss or an abandonment; otherwise empty
  * @param login the operator of an action; empty if unknown
  */
 public record JobHistoryEvent(

@@ -1,5 +1,7 @@
 package io.election.member.metrics;
 
+import java.util.function.Consumer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -16,6 +18,16 @@ public interface JobMetrics {
 
   /** Shows the results of a job's runs. */
   default void showRuns(String job, Runs runs) {}
+
+  /** Returns the timer for the time from a firing's due time to the beginning of its run. */
+  default Consumer<Duration> showLateness(String job) {
+    return time -> {};
+  }
+
+  /** Returns the timer for the length of a job's runs. */
+  default Consumer<Duration> showDuration(String job) {
+    return time -> {};
+  }
 
   /** Removes the meters of a job that was cancelled. */
   default void hideJob(String job) {}

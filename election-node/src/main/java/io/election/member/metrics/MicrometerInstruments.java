@@ -1,5 +1,7 @@
 package io.election.member.metrics;
 
+import java.util.function.Consumer;
+import java.time.Duration;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
@@ -91,9 +93,27 @@ public class MicrometerInstruments implements Instruments {
       }
 
       @Override
+      public Consumer<Duration> showLateness(String job) {
+        return Timer.builder("election.schedule.lateness")
+                .description("From the due time of a firing to the beginning of its run")
+                .tag("method", job)
+                .register(registry)
+            ::record;
+      }
+
+      @Override
+      public Consumer<Duration> showDuration(String job) {
+        return Timer.builder("election.schedule.duration")
+                .description("The runs on this replica, those that fail too")
+                .tag("method", job)
+                .register(registry)
+            ::record;
+      }
+
+      @Override
       public void hideJob(String job) {
         for (String name :
-            List.of("overdue", "missed", "failed", "abandoned", "paused", "last.success")) {
+            List.of("overdue", "missed", "failed", "abandoned", "paused", "last.success", "lateness", "duration")) {
           // Only the name and the tags identify a meter.
           registry.removeByPreFilterId(
               new Meter.Id(

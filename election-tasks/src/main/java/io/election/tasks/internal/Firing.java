@@ -134,6 +134,7 @@ public final class Firing {
   }
 
   private void begin(GuardedCall call) {
+    job.observeRun(call);
     call.onOver(() -> job.change(machine -> {}));
     if (!answer.complete(Optional.of(call))) {
       call.end();
@@ -153,7 +154,7 @@ public final class Firing {
       job.history().ended(request, Outcome.ABANDONED, "");
       machine.end(request, Outcome.ABANDONED, "");
     } else if (call.isOver()) {
-      job.history().ended(request, call.outcome(), call.error());
+      job.history().ended(request, call.outcome(), call.locatedError());
       machine.end(request, call.outcome(), call.error());
     } else {
       return false;

@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.tasks.schedule.JobSpec;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.schedule.JobRunner;
@@ -30,6 +31,11 @@ public interface JobTimer {
   /** Returns the name that the id has while the class has several beans (rule J18). */
   default String bean() {
     return "";
+  }
+
+  /** Returns the name of a class of the application, which tells its frames from others. */
+  default String owner(JobSpec job) {
+    return job.method().substring(0, Math.max(0, job.method().indexOf('#')));
   }
 
   /** Hears once that the job runs without a record. */

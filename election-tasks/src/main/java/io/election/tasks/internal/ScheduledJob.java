@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.tasks.RunIdentity;
 import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.api.Registration;
@@ -73,6 +74,8 @@ public final class ScheduledJob implements AutoCloseable {
   private volatile @Nullable FenceStore usedFences;
   private volatile JobSpec spec;
   private volatile String id;
+  private volatile Consumer<Duration> lateness = time -> {};
+  private volatile Consumer<Duration> duration = time -> {};
 
   // Guarded by the lock.
   private final JobMachine machine;
@@ -357,6 +360,26 @@ public final class ScheduledJob implements AutoCloseable {
           return true;
         });
     wakeDriver();
+  }
+
+  /** Reports how late each firing begins, and how long each run lasts. Neither may block. */
+  public void timeRuns(Consumer<Duration> latenessMeter, Consumer<Duration> durationMeter) {
+    lateness = latenessMeter;
+    duration = durationMeter;
+  }
+
+  /** Names and times a run that begins. */
+  void observeRun(GuardedCall call) {
+    Instant due = call.due().orElseThrow();
+    call.identify(new RunIdentity(id, due, call.attempt(), timer.owner(declared)));
+    if (call.leads()) {
+      long began = set.platform.nanos();
+      call.onOver(() -> duration.accept(Duration.ofNanos(set.platform.nanos() - began)));
+      if (call.attempt() == 1) {
+        Duration late = Duration.between(due, set.platform.wall());
+        lateness.accept(late.isNegative() ? Duration.ZERO : late);
+      }
+    }
   }
 
   ClaimedRun run(JobEvent.Started started) {

@@ -20,7 +20,16 @@ public final class SingleFiring implements JobTimer {
 
   private static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
 
-  private SingleFiring() {}
+  private final String owner;
+
+  private SingleFiring(String owner) {
+    this.owner = owner;
+  }
+
+  @Override
+  public String owner(JobSpec job) {
+    return owner;
+  }
 
   @Override
   public @Nullable Instant nextFiring() {
@@ -32,6 +41,11 @@ public final class SingleFiring implements JobTimer {
 
   /** Returns a job without an election, for one firing. It has to be closed. */
   public static ScheduledJob open(JobDriver driver, String id, Consumer<JobEvent> listener) {
+    return open(driver, id, listener, "");
+  }
+
+  private static ScheduledJob open(
+      JobDriver driver, String id, Consumer<JobEvent> listener, String owner) {
     JobSet alone =
         new JobSet(
             driver.platform,
@@ -40,7 +54,7 @@ public final class SingleFiring implements JobTimer {
             Optional::empty);
     JobSpec spec =
         new JobSpec(id, "", id, "", JobSchedule.Stated.RUN_ONCE, JobSpec.ALWAYS, 0, false, false);
-    ScheduledJob job = new ScheduledJob(alone, spec, null, new SingleFiring(), listener, null);
+    ScheduledJob job = new ScheduledJob(alone, spec, null, new SingleFiring(owner), listener, null);
     job.connect(driver, "");
     return job;
   }
@@ -52,7 +66,7 @@ public final class SingleFiring implements JobTimer {
       throw new IllegalArgumentException(
           "runOnce needs an id that is not blank, and a due time from 1970 to 9999");
     }
-    ScheduledJob job = open(driver, id, event -> {});
+    ScheduledJob job = open(driver, id, event -> {}, task.getClass().getName());
     try (job) {
       GuardedCall call = job.fire(due, null).flatMap(firing -> firing.awaitClaim(id)).orElse(null);
       if (call != null) {

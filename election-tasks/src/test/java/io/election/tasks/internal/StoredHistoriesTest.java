@@ -285,7 +285,8 @@ class StoredHistoriesTest {
     }
     driver.close(Duration.ZERO);
     assertThat(store.events())
-        .map(event -> event.detail().replace("java.lang.", "").replaceAll("x{100,}", "x"))
+        .map(event -> event.detail().replaceFirst("; at .*", ""))
+        .map(error -> error.replace("java.lang.", "").replaceAll("x{50,}", "x"))
         .containsExactly(
             "RuntimeException: outer; root cause: ArithmeticException: by zero",
             "RuntimeException: x...; root cause: ArithmeticException: by zero",

@@ -104,6 +104,11 @@ final class ServerJob implements JobTimer {
   }
 
   void timeoutRuns(Instant due, GuardedCall call) {
+    Timeout last = latest;
+    if (last != null && call.identity().isEmpty()) {
+      // The server's own retry has no claim, and belongs to the run that has failed.
+      last.call().identity().ifPresent(call::identify);
+    }
     latest = new Timeout(due, call);
   }
 

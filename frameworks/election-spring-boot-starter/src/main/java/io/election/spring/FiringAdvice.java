@@ -173,6 +173,7 @@ final class FiringAdvice implements MethodInterceptor {
     }
     LeaderOnlyMethod guard = advisor.guard(advisor.use(call));
     Optional<GuardedCall> run = claimer.claim(guard);
+    run.ifPresent(RunObservations::name);
     ((ProxyMethodInvocation) call).setUserAttribute(RUN, run.orElse(null));
     return run.isPresent()
         ? guard.call(run.get(), () -> LeaderOnlyAdvisor.proceed(call))

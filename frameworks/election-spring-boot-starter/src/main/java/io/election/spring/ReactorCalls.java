@@ -68,13 +68,14 @@ final class ReactorCalls {
       return result;
     }
     Flux<?> runs =
-        Flux.defer(
-            () -> {
+        Flux.deferContextual(
+            context -> {
               FiringAdvice.Claimer claimer = offered.get();
               GuardedCall run = claimer == null ? null : claimer.claim(guard).orElse(null);
               if (run == null) {
                 return claimer == null ? Flux.<Object>from(work) : Flux.empty();
               }
+              RunObservations.name(run, context.getOrDefault(RunObservations.REACTOR_KEY, null));
               return follow(work, work instanceof Mono, guard, run, drainTimeout);
             });
     return work instanceof Mono ? Mono.fromDirect(runs) : runs;

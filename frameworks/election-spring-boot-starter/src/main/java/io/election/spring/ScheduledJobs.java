@@ -71,7 +71,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     if (scheduler != null) {
       registrar.setTaskScheduler(new GuardingScheduler(scheduler, this));
       guards.start();
-      host.use(scheduler);
+      host.use(scheduler, registrar::getObservationRegistry);
       inCode.start();
     }
   }

@@ -1,5 +1,8 @@
 package io.election.spring;
 
+import java.util.function.Supplier;
+import io.micrometer.observation.ObservationRegistry;
+import io.election.tasks.RunIdentity;
 import io.election.api.Election;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.tasks.schedule.JobSchedule;
@@ -20,12 +23,14 @@ final class SpringSchedulerHost implements SchedulerHost {
 
   private final ConfigurableListableBeanFactory beans;
   private volatile @Nullable TaskScheduler scheduler;
+  private volatile Supplier<@Nullable ObservationRegistry> observations = () -> null;
 
   SpringSchedulerHost(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
   }
 
-  void use(TaskScheduler chosen) {
+  void use(TaskScheduler chosen, Supplier<@Nullable ObservationRegistry> registry) {
+    observations = registry;
     scheduler = chosen;
   }
 
@@ -47,8 +52,13 @@ final class SpringSchedulerHost implements SchedulerHost {
   }
 
   @Override
-  public boolean reportsFailures() {
-    return true;
+  public void observe(RunIdentity identity, Runnable run) {
+    RunObservations.observe(observations.get(), identity, run);
+  }
+
+  @Override
+  public boolean handlesFailures() {
+    return !TaskInspection.onlyLogsFailures(Objects.requireNonNull(scheduler));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.election.spring;
 
+import org.springframework.util.ErrorHandler;
+import org.springframework.scheduling.config.TaskSchedulerRouter;
 import io.election.api.internal.LibraryMismatch;
 import io.election.tasks.schedule.JobSchedule;
 import java.io.IOException;
@@ -77,6 +79,18 @@ final class TaskInspection {
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns whether it is one of Spring's schedulers, and certainly has no error handler. */
+  static boolean onlyLogsFailures(Object scheduler) {
+    Class<?> type = scheduler.getClass();
+    if (type == TaskSchedulerRouter.class) {
+      List<?> targets = fields(scheduler, Supplier.class).stream().map(Supplier::get).toList();
+      return targets.size() == 1 && onlyLogsFailures(targets.get(0));
+    }
+    return type.getName().startsWith(SCHEDULING + "concurrent.")
+        && ReflectionUtils.findField(type, null, ErrorHandler.class) != null
+        && fields(scheduler, ErrorHandler.class).isEmpty();
   }
 
   private static <T> List<T> fields(Object holder, Class<T> type) {

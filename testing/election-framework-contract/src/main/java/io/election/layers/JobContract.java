@@ -142,7 +142,7 @@ public abstract class JobContract {
                     event ->
                         event
                             .detail()
-                            .endsWith("root cause: java.lang.ArithmeticException: no rate")));
+                            .contains("root cause: java.lang.ArithmeticException: no rate; at ")));
     assertThat(admin.history(id).isStored()).isFalse();
     assertThat(admin.history(id).note()).endsWith("the job store keeps no history");
   }

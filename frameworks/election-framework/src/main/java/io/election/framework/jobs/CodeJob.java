@@ -1,5 +1,6 @@
 package io.election.framework.jobs;
 
+import io.election.tasks.RunIdentity;
 import io.election.api.Registration;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.internal.Firing;
@@ -27,6 +28,7 @@ final class CodeJob implements JobTimer {
   private final JobDispatcher steps;
   private final String id;
   private final Runnable task;
+  private final String owner;
   private final @Nullable Source source;
   private final JobDispatcher.Step onTime = () -> claim(fire());
   private final JobDispatcher.Step onDemand =
@@ -43,12 +45,13 @@ final class CodeJob implements JobTimer {
   private long nextNanos;
   private boolean isCancelled;
 
-  CodeJob(CodeScheduler scheduler, JobSpec spec, Runnable task, @Nullable Source source) {
+  CodeJob(CodeScheduler scheduler, JobSpec spec, Runnable task, String owner, @Nullable Source source) {
     this.scheduler = scheduler;
     this.steps = scheduler.dispatcher;
     this.id = spec.name();
     this.spec = spec;
     this.task = task;
+    this.owner = owner;
     this.source = source;
   }
 
@@ -119,14 +122,17 @@ final class CodeJob implements JobTimer {
       return;
     }
     call.forbidInnerSkips();
-    try (Registration inCall = call.enter()) {
-      task.run();
+    RunIdentity identity = call.identity().orElseThrow();
+    try {
+      scheduler.host.observe(identity, () -> runTask(call));
     } catch (Throwable failure) {
       call.fail(failure);
-      if (scheduler.host.reportsFailures()) {
+      if (scheduler.host.handlesFailures()) {
+        // The handler decides about the stack trace, but cannot know the job.
+        scheduler.platform.log(Level.WARNING, identity.failed(), null);
         throw failure;
       }
-      scheduler.platform.log(Level.ERROR, "a run of job " + id + " failed", failure);
+      scheduler.platform.log(Level.ERROR, identity.failed(), failure);
     } finally {
       if (excludes) {
         scheduler.unrecordedRuns.remove(id);
@@ -135,6 +141,12 @@ final class CodeJob implements JobTimer {
       if (spec.schedule() instanceof JobSchedule.Interval interval && interval.countsFromEnd()) {
         plan(scheduler.platform.wall().plus(interval.period()));
       }
+    }
+  }
+
+  private void runTask(GuardedCall call) {
+    try (Registration inCall = call.enter()) {
+      task.run();
     }
   }
 
@@ -221,6 +233,11 @@ final class CodeJob implements JobTimer {
   @Override
   public Object method() {
     return List.of(this, spec);
+  }
+
+  @Override
+  public String owner(JobSpec declared) {
+    return owner;
   }
 
   @Override

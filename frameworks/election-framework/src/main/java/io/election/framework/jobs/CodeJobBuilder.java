@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Checks the description of a job that is scheduled in code. */
 final class CodeJobBuilder implements LeaderScheduler.Builder {
 
+  private static final StackWalker CALLERS =
+      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
   private final String id;
   private final CodeScheduler scheduler;
   private @Nullable Function<ZoneId, JobSchedule> times;
@@ -169,6 +172,8 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
             scheduler,
             spec,
             scheduler.host.inContextOfCaller(task),
+            // The task may be a library's wrapper.
+            CALLERS.getCallerClass().getName(),
             refresh == null ? null : new CodeJob.Source(() -> schedule.apply(in), refresh));
     if (!checked("", () -> scheduler.add(id, job))) {
       throw refusal("its id is taken; cancel that job first, or choose another id");

@@ -1,5 +1,7 @@
 package io.election.framework.jobs;
 
+import java.util.function.Consumer;
+import java.time.Duration;
 import io.election.api.lease.JobRecord;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.internal.ScheduledJob;
@@ -18,6 +20,9 @@ final class JobCounters implements JobMetrics.Runs {
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong abandoned = new AtomicLong();
   final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
+
+  volatile Consumer<Duration> lateness = time -> {};
+  volatile Consumer<Duration> duration = time -> {};
 
   private Stream<JobRecord> records() {
     return jobs.stream().flatMap(job -> job.record().stream());

@@ -97,6 +97,7 @@ public final class JobGuards implements AutoCloseable {
     }
     JobCounters counter = counter(declared.method());
     ScheduledJob job = jobs.add(declared, election, timer, counter::count);
+    job.timeRuns(counter.lateness, counter.duration);
     counter.jobs.add(job);
     return job;
   }
@@ -114,6 +115,8 @@ public final class JobGuards implements AutoCloseable {
     metrics.get().showMissedFirings(method, counter.missed::get);
     metrics.get().showRuns(method, counter);
     metrics.get().showOverdue(method, counter::isOverdue);
+    counter.lateness = metrics.get().showLateness(method);
+    counter.duration = metrics.get().showDuration(method);
     return counter;
   }
 

@@ -1,5 +1,6 @@
 package io.election.framework.jobs;
 
+import io.election.tasks.RunIdentity;
 import io.election.api.Election;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.ZoneId;
@@ -27,8 +28,13 @@ public interface SchedulerHost {
     return task;
   }
 
-  /** Returns whether the framework reports the exception of a task. */
-  default boolean reportsFailures() {
+  /** Carries out a run on this thread, in the span that the framework gives to scheduled methods. */
+  default void observe(RunIdentity identity, Runnable run) {
+    run.run();
+  }
+
+  /** Returns whether the application may have its own handler for the exception of a task. */
+  default boolean handlesFailures() {
     return false;
   }
 

@@ -1,5 +1,7 @@
 package io.election.quarkus.metrics;
 
+import java.util.function.Consumer;
+import java.time.Duration;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
@@ -65,6 +67,20 @@ class MicrometerMeasures implements Measures.Factory {
     if (registries.isResolvable()) {
       MicrometerInstruments.factory(registries.get()).showRuns(job, runs);
     }
+  }
+
+  @Override
+  public Consumer<Duration> showLateness(String job) {
+    return registries.isResolvable()
+        ? MicrometerInstruments.factory(registries.get()).showLateness(job)
+        : NONE.showLateness(job);
+  }
+
+  @Override
+  public Consumer<Duration> showDuration(String job) {
+    return registries.isResolvable()
+        ? MicrometerInstruments.factory(registries.get()).showDuration(job)
+        : NONE.showDuration(job);
   }
 
   @Override

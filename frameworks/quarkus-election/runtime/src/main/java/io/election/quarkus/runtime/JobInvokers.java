@@ -1,5 +1,7 @@
 package io.election.quarkus.runtime;
 
+import io.smallrye.common.vertx.VertxContext;
+import io.election.tasks.RunIdentity;
 import io.election.api.Registration;
 import io.election.api.thread.CallScope;
 import io.election.framework.jobs.UnrecordedCalls;
@@ -101,6 +103,11 @@ public class JobInvokers {
             () ->
                 new IllegalStateException(
                     "the firing could not be claimed, so it did not run here"));
+    if (VertxContext.isOnDuplicatedContext()) {
+      // This execution has the context to itself, and the MDC is in it. So the marks can stay, for
+      // the later steps of an asynchronous method and the scheduler's line about a failure.
+      call.identity().ifPresent(RunIdentity::markLog);
+    }
     try (Registration entered = call.enter()) {
       ScheduledExecution execution =
           call.isOfRun()

@@ -78,8 +78,6 @@ public class LeaderJobs {
     this.beans = beans;
     Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
     this.guards = StartRefused.translate(() -> beans.jobs(KeyValues.settings(config), meters));
-    boolean traces =
-        config.getOptionalValue("quarkus.scheduler.tracing.enabled", Boolean.class).orElse(false);
     LeaderJob.Shared shared =
         new LeaderJob.Shared(
             guards,
@@ -87,7 +85,7 @@ public class LeaderJobs {
             events,
             vertx,
             executor,
-            traces && tracing.isResolvable() ? Optional.of(tracing.get()) : Optional.empty(),
+            JobSpans.instrumenter(config, tracing),
             config.getOptionalValue("quarkus.quartz.clustered", Boolean.class).orElse(false));
     RefusedMethods refusals = new RefusedMethods();
     for (ScheduledMethod method : context.getScheduledMethods()) {

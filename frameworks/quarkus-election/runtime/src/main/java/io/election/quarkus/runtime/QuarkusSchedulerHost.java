@@ -1,5 +1,7 @@
 package io.election.quarkus.runtime;
 
+import io.quarkus.scheduler.spi.JobInstrumenter;
+import io.election.tasks.RunIdentity;
 import io.election.api.Election;
 import io.election.api.LeaderScheduler;
 import io.election.engine.loop.Container;
@@ -37,6 +39,7 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   private final ElectionBeans beans;
   private final ScheduledExecutorService workers;
   private final Container container;
+  private volatile Optional<JobInstrumenter> tracing = Optional.empty();
 
   // Guarded by this. An application that never asks for the scheduler has neither.
   private @Nullable JobGuards guards;
@@ -59,7 +62,8 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   @Produces
   @DefaultBean
   @Singleton
-  synchronized LeaderScheduler scheduler(Instance<Measures.Factory> measures) {
+  synchronized LeaderScheduler scheduler(Instance<Measures.Factory> measures, Instance<JobInstrumenter> instrumenters) {
+    tracing = JobSpans.instrumenter(config, instrumenters);
     Settings settings = KeyValues.unchecked(config);
     Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
     guards = StartRefused.translate(() -> beans.jobs(settings, meters));
@@ -96,6 +100,11 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   @Override
   public Future<?> submit(Runnable task) {
     return workers.submit(() -> container.run(task));
+  }
+
+  @Override
+  public void observe(RunIdentity identity, Runnable run) {
+    tracing.ifPresentOrElse(spans -> JobSpans.run(spans, identity.job(), run), run);
   }
 
   @Override
