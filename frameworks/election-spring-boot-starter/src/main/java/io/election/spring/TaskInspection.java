@@ -85,8 +85,8 @@ final class TaskInspection {
   static boolean onlyLogsFailures(Object scheduler) {
     Class<?> type = scheduler.getClass();
     if (type == TaskSchedulerRouter.class) {
-      List<?> targets = fields(scheduler, Supplier.class).stream().map(Supplier::get).toList();
-      return targets.size() == 1 && onlyLogsFailures(targets.get(0));
+      List<?> targets = fields(scheduler, Supplier.class);
+      return targets.size() == 1 && onlyLogsFailures(((Supplier<?>) targets.get(0)).get());
     }
     return type.getName().startsWith(SCHEDULING + "concurrent.")
         && ReflectionUtils.findField(type, null, ErrorHandler.class) != null
