@@ -18,6 +18,7 @@ public final class Benchmarks {
         database     statements and row versions on PostgreSQL, and outages of all replicas
         jobs         a cron job under faults, beside ShedLock, db-scheduler and Quartz
         job-costs    statements for idle jobs, and writes for a run
+        many-jobs    empty jobs that are due together, beside db-scheduler and Quartz
         calls        direct calls on free and busy names, beside ShedLock
       BENCHMARK --help lists its options with their defaults.
       """;
@@ -43,6 +44,7 @@ public final class Benchmarks {
         case "database" -> new DatabaseBenchmark(options).run();
         case "jobs" -> new JobsBenchmark(options).run();
         case "job-costs" -> new JobCostsBenchmark(options).run();
+        case "many-jobs" -> new ManyJobsBenchmark(options).run();
         case "calls" -> new CallsBenchmark(options).run();
         default -> throw new BenchmarkOptions.Unusable(USAGE.strip());
       }

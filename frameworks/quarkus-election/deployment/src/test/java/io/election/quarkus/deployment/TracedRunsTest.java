@@ -3,6 +3,8 @@ package io.election.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
 import io.election.api.Elections;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
@@ -144,6 +146,9 @@ class TracedRunsTest {
   @Test
   void threadGetsItsMdcBackAndAnIncludedThreadSharesTheMarks() {
     await().atMost(PATIENCE).until(() -> jobs.logged.containsKey("blocking"));
+    ExecutorService pool = Executors.newSingleThreadExecutor();
+    // In Quarkus, a thread that began during the run would inherit its MDC.
+    pool.execute(() -> {});
     Map<String, String> before = Map.of("election.job", "outer", "user", "alice");
     before.forEach(MDC::put);
     try {
@@ -156,7 +161,8 @@ class TracedRunsTest {
                     () -> {
                       call.run(() -> assertThat(MDC.get("election.job")).isEqualTo("once"));
                       assertThat(MDC.get("election.job")).isNull();
-                    })
+                    },
+                    pool)
                 .join();
           };
 
@@ -165,6 +171,7 @@ class TracedRunsTest {
       assertThat(MDC.getCopyOfContextMap()).isEqualTo(before);
     } finally {
       MDC.clear();
+      pool.shutdown();
     }
   }
 }

@@ -6,8 +6,10 @@ import com.github.kagkarlsson.scheduler.task.schedule.Schedules;
 import org.acme.journal.Work;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Profile;
 
 @Configuration
+@Profile("!tenants")
 class OnDbScheduler {
 
   @Bean
