@@ -38,6 +38,11 @@ public interface JobTimer {
     return job.method().substring(0, Math.max(0, job.method().indexOf('#')));
   }
 
+  /** Returns the framework's key for the number of threads that run the job. */
+  default Optional<String> threadsKey() {
+    return Optional.empty();
+  }
+
   /** Hears once that the job runs without a record. */
   default void lacksRecord() {}
 

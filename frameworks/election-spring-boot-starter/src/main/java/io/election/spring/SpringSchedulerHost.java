@@ -21,6 +21,8 @@ import org.springframework.scheduling.support.CronExpression;
  */
 final class SpringSchedulerHost implements SchedulerHost {
 
+  static final String THREADS_KEY = "spring.task.scheduling.pool.size";
+
   private final ConfigurableListableBeanFactory beans;
   private volatile @Nullable TaskScheduler scheduler;
   private volatile Supplier<@Nullable ObservationRegistry> observations = () -> null;
@@ -32,6 +34,11 @@ final class SpringSchedulerHost implements SchedulerHost {
   void use(TaskScheduler chosen, Supplier<@Nullable ObservationRegistry> registry) {
     observations = registry;
     scheduler = chosen;
+  }
+
+  @Override
+  public Optional<String> threadsKey() {
+    return Optional.of(THREADS_KEY);
   }
 
   @Override
