@@ -14,7 +14,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,6 +87,8 @@ public final class JobDriver {
   private final List<Sent> underWay = new ArrayList<>(MOST_CALLS + 1);
   private final Set<ScheduledJob> running = new LinkedHashSet<>();
   private final Set<ScheduledJob> others = new LinkedHashSet<>();
+  private final Set<ScheduledJob> busy = new LinkedHashSet<>();
+  private final JobSweep<ScheduledJob> sweep;
   private Instant nextDue = Instant.MAX;
   private long nextTickNanos;
   private long ticks;
@@ -106,6 +107,7 @@ public final class JobDriver {
     this.tickNanos = runner.pollInterval().toNanos() / TICKS_PER_POLL;
     this.recovery = new StoreRecovery(platform);
     this.reads = new JobReads(moves, marks, runner, platform);
+    this.sweep = new JobSweep<>(jobs, platform::nanos);
     this.nextTickNanos = platform.nanos();
     this.quietUntilNanos = nextTickNanos;
     this.outageCountsUntilNanos = nextTickNanos;
@@ -230,7 +232,7 @@ public final class JobDriver {
     }
   }
 
-  /** Each tick looks at all jobs anew, so a step that fails halfway loses nothing. */
+  /** Each tick has all jobs looked at anew, so a step that fails halfway loses nothing. */
   private long step() {
     for (Sent sent : List.copyOf(underWay)) {
       if (sent.answer().isDone()) {
@@ -250,30 +252,33 @@ public final class JobDriver {
       }
       ticks++;
     }
-    Collection<ScheduledJob> due = takeChanged();
+    Set<ScheduledJob> due = takeChanged();
+    if (isTick) {
+      // A renewal must not wait for the sweep.
+      due.addAll(busy);
+    }
     if (isTick || !nextDue.isAfter(platform.wall())) {
       nextDue = Instant.MAX;
-      due = jobs;
+      sweep.request(poll);
     }
-    for (ScheduledJob job : due) {
-      if (isOver(job)) {
-        remove(job);
-        reads.forget(job);
-      } else if (job.isDrivenBy(this)) {
-        look(
-            job, poll == JobMachine.Poll.ACTIVE && reads.isCrowded() ? JobMachine.Poll.NONE : poll);
-      }
-    }
+    sweep.advance(
+        (job, ofSweep) -> {
+          due.remove(job);
+          visit(job, ofSweep);
+        });
+    due.forEach(job -> visit(job, JobMachine.Poll.NONE));
     // Renewals come first, and claims leave one call free for them.
     sendCalls(running, limit);
     sendRead(Kind.READ);
     sendRead(Kind.READ_AFTER_FAILURE);
     sendCalls(others, Math.max(1, limit - 1));
     if (jobs.isEmpty()) {
+      sweep.end();
+      busy.clear();
       return JobPlatform.UNTIL_WOKEN;
     }
     Instant wall = platform.wall();
-    long nanos = nextTickNanos - platform.nanos();
+    long nanos = Math.min(nextTickNanos - platform.nanos(), sweep.nanosUntilSlice());
     return Math.max(
         0,
         nextDue.isBefore(wall.plusNanos(nanos))
@@ -281,7 +286,17 @@ public final class JobDriver {
             : nanos);
   }
 
-  private synchronized Collection<ScheduledJob> takeChanged() {
+  private void visit(ScheduledJob job, JobMachine.Poll poll) {
+    busy.remove(job);
+    if (isOver(job)) {
+      remove(job);
+      reads.forget(job);
+    } else if (job.isDrivenBy(this)) {
+      look(job, poll == JobMachine.Poll.ACTIVE && reads.isCrowded() ? JobMachine.Poll.NONE : poll);
+    }
+  }
+
+  private synchronized Set<ScheduledJob> takeChanged() {
     Set<ScheduledJob> taken = changed;
     changed = new LinkedHashSet<>();
     return taken;
@@ -316,6 +331,9 @@ public final class JobDriver {
     machine.reviewNeed();
     if (machine.wantsRead(poll) && !isUnderWay(job, false)) {
       reads.want(job);
+    }
+    if (machine.isBusy()) {
+      busy.add(job);
     }
     if (machine.leads() || machine.isBusy()) {
       (machine.isRunning() ? running : others).add(job);

@@ -33,7 +33,7 @@ public final class JobSet {
   static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Each job may wake the loop, which looks at all. A rest in between keeps that work linear. */
-  private static final int JOBS_PER_MILLI_OF_REST = 10;
+  static final int JOBS_PER_MILLI_OF_REST = 10;
 
   final JobPlatform platform;
   final JobSettings settings;
