@@ -1,5 +1,6 @@
 package io.election.tasks;
 
+import java.util.concurrent.Executor;
 import io.election.api.Registration;
 import io.election.api.internal.LibraryMismatch;
 import java.lang.reflect.Method;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Reaches the MDC of SLF4J and the current span of OpenTelemetry, if the application has them.
  * Neither is a dependency, and no failure of theirs affects a run.
  */
-final class Diagnostics {
+public final class Diagnostics {
 
   private static final Pattern TRACE_ID = Pattern.compile("(?!0+$)\\p{XDigit}{16,32}");
 
@@ -20,8 +21,11 @@ final class Diagnostics {
 
   private record Spans(Method current, Method setAttribute, Method context, Method traceId) {}
 
+  private record Contexts(Method current, Method wrap) {}
+
   private static final @Nullable Mdc MDC = findMdc();
   private static final @Nullable Spans SPANS = findSpans();
+  private static final @Nullable Contexts CONTEXTS = findContexts();
 
   private Diagnostics() {}
 
@@ -48,6 +52,26 @@ final class Diagnostics {
     } catch (ReflectiveOperationException | LinkageError missing) {
       return null;
     }
+  }
+
+  private static @Nullable Contexts findContexts() {
+    try {
+      Class<?> context = Class.forName("io.opentelemetry.context.Context");
+      return new Contexts(context.getMethod("current"), context.getMethod("wrap", Executor.class));
+    } catch (ReflectiveOperationException | LinkageError missing) {
+      return null;
+    }
+  }
+
+  /** Returns an executor whose tasks run in the span that is current now. */
+  public static Executor inPresentSpan(Executor executor) {
+    Contexts contexts = CONTEXTS;
+    Object context = contexts == null ? null : call(contexts.current(), null);
+    return contexts != null
+            && context != null
+            && call(contexts.wrap(), context, executor) instanceof Executor wrapped
+        ? wrapped
+        : executor;
   }
 
   /** Closing the result restores the earlier values of these keys, and touches no other. */

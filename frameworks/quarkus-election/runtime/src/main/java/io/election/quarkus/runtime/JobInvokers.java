@@ -1,5 +1,6 @@
 package io.election.quarkus.runtime;
 
+import io.election.tasks.Diagnostics;
 import io.smallrye.common.vertx.VertxContext;
 import io.election.tasks.RunIdentity;
 import io.election.api.Registration;
@@ -91,8 +92,10 @@ public class JobInvokers {
       return run(method, execution, claim.join());
     }
     Context loop = Vertx.currentContext();
+    // The scheduler's span is current only until this method returns.
     return claim.thenComposeAsync(
-        call -> run(method, execution, call), work -> loop.runOnContext(now -> work.run()));
+        call -> run(method, execution, call),
+        Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run())));
   }
 
   private static CompletionStage<Void> run(
