@@ -1,11 +1,11 @@
 package io.election.tasks;
 
-import java.util.concurrent.Executor;
 import io.election.api.Registration;
 import io.election.api.internal.LibraryMismatch;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package io.election.tasks;
 
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.List;
-import java.util.ArrayList;
 import io.election.api.lease.JobRecord;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Describes an exception with its root cause, so that both fit into a job's record or history. */
 final class FailureText {

@@ -82,6 +82,7 @@ class FailureTextTest {
             frame("Main", "run", 3));
 
     assertThat(FailureText.located(thrown, "Main", "")).endsWith("; at Main.run(Main.java:3)");
-    assertThat(FailureText.located(thrown, "shop.Jobs", "")).endsWith("; at Mail.send(Mail.java:2)");
+    assertThat(FailureText.located(thrown, "shop.Jobs", ""))
+        .endsWith("; at Mail.send(Mail.java:2)");
   }
 }

@@ -1,10 +1,10 @@
 package io.election.member.metrics;
 
-import java.util.function.Consumer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Shows the meters of scheduled jobs. The job is the value of the tag {@code method}. */

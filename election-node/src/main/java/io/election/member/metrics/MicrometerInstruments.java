@@ -1,7 +1,5 @@
 package io.election.member.metrics;
 
-import java.util.function.Consumer;
-import java.time.Duration;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
@@ -17,10 +15,12 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +113,15 @@ public class MicrometerInstruments implements Instruments {
       @Override
       public void hideJob(String job) {
         for (String name :
-            List.of("overdue", "missed", "failed", "abandoned", "paused", "last.success", "lateness", "duration")) {
+            List.of(
+                "overdue",
+                "missed",
+                "failed",
+                "abandoned",
+                "paused",
+                "last.success",
+                "lateness",
+                "duration")) {
           // Only the name and the tags identify a meter.
           registry.removeByPreFilterId(
               new Meter.Id(

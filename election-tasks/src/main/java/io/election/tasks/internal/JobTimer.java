@@ -1,9 +1,9 @@
 package io.election.tasks.internal;
 
-import io.election.tasks.schedule.JobSpec;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.schedule.JobRunner;
+import io.election.tasks.schedule.JobSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

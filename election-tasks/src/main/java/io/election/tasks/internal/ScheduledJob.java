@@ -1,6 +1,5 @@
 package io.election.tasks.internal;
 
-import io.election.tasks.RunIdentity;
 import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.api.Registration;
@@ -11,6 +10,7 @@ import io.election.tasks.ClaimedRun;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
+import io.election.tasks.RunIdentity;
 import io.election.tasks.schedule.CronJob;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;

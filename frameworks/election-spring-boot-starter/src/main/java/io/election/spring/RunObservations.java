@@ -25,7 +25,9 @@ final class RunObservations {
 
   private static final Method RUN = ClassUtils.getMethod(Runnable.class, "run");
 
-  /** Stands for all jobs in code in the tags, since Spring never removes a cancelled job's timer. */
+  /**
+   * Stands for all jobs in code in the tags, since Spring never removes a cancelled job's timer.
+   */
   private record JobInCode() {}
 
   private RunObservations() {}
@@ -37,7 +39,8 @@ final class RunObservations {
 
   static void name(GuardedCall run, @Nullable Object observed) {
     if (observed instanceof Observation observation) {
-      run.identity().ifPresent(named -> named.fields().forEach(observation::highCardinalityKeyValue));
+      run.identity()
+          .ifPresent(named -> named.fields().forEach(observation::highCardinalityKeyValue));
     }
   }
 

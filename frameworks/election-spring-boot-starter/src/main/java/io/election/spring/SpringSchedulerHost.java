@@ -1,16 +1,16 @@
 package io.election.spring;
 
-import java.util.function.Supplier;
-import io.micrometer.observation.ObservationRegistry;
-import io.election.tasks.RunIdentity;
 import io.election.api.Election;
 import io.election.framework.jobs.SchedulerHost;
+import io.election.tasks.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
+import io.micrometer.observation.ObservationRegistry;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;

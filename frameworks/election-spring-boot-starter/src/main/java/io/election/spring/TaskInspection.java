@@ -1,7 +1,5 @@
 package io.election.spring;
 
-import org.springframework.util.ErrorHandler;
-import org.springframework.scheduling.config.TaskSchedulerRouter;
 import io.election.api.internal.LibraryMismatch;
 import io.election.tasks.schedule.JobSchedule;
 import java.io.IOException;
@@ -32,10 +30,12 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.config.TaskSchedulerRouter;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ErrorHandler;
 import org.springframework.util.ReflectionUtils;
 
 /** Finds the method of a task and the zone of a trigger, for which Spring has no accessors. */

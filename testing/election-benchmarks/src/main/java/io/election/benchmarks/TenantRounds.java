@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.election.engines.JobReplica;
 import io.election.engines.JobReplicas;
-import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

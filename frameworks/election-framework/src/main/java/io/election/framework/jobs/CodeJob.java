@@ -1,8 +1,8 @@
 package io.election.framework.jobs;
 
-import io.election.tasks.RunIdentity;
 import io.election.api.Registration;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.RunIdentity;
 import io.election.tasks.internal.Firing;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.ScheduledJob;

@@ -1,16 +1,16 @@
 package io.election.framework.jobs;
 
-import java.util.function.Consumer;
-import java.time.Duration;
 import io.election.api.lease.JobRecord;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobEvent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The figures of one method, over all its schedules and overloads. */

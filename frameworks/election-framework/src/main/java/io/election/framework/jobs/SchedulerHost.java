@@ -1,7 +1,7 @@
 package io.election.framework.jobs;
 
-import io.election.tasks.RunIdentity;
 import io.election.api.Election;
+import io.election.tasks.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -28,7 +28,9 @@ public interface SchedulerHost {
     return task;
   }
 
-  /** Carries out a run on this thread, in the span that the framework gives to scheduled methods. */
+  /**
+   * Carries out a run on this thread, in the span that the framework gives to scheduled methods.
+   */
   default void observe(RunIdentity identity, Runnable run) {
     run.run();
   }

@@ -1,7 +1,5 @@
 package io.election.quarkus.metrics;
 
-import java.util.function.Consumer;
-import java.time.Duration;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
@@ -13,10 +11,12 @@ import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Measures into the application's registry, if it has one. */

@@ -3,8 +3,6 @@ package io.election.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
 import io.election.api.Elections;
 import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
@@ -32,6 +30,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.MDC;
@@ -46,7 +46,8 @@ class TracedRunsTest {
   static final QuarkusUnitTest APPLICATION =
       new QuarkusUnitTest()
           .withApplicationRoot(
-              classes -> classes.addClasses(RecordedJobsTest.Backend.class, Jobs.class, Spans.class))
+              classes ->
+                  classes.addClasses(RecordedJobsTest.Backend.class, Jobs.class, Spans.class))
           .overrideConfigKey("quarkus.http.test-port", "0")
           .overrideConfigKey("quarkus.application.name", "orders")
           .overrideConfigKey("quarkus.scheduler.tracing.enabled", "true")
@@ -133,7 +134,12 @@ class TracedRunsTest {
       JobHistoryEvent run = admin.history(id).events().get(0);
       Map<String, String> identity =
           Map.of(
-              "election.job", id, "election.due", String.valueOf(run.due()), "election.attempt", "1");
+              "election.job",
+              id,
+              "election.due",
+              String.valueOf(run.due()),
+              "election.attempt",
+              "1");
 
       assertThat(jobs.logged.get(job)).containsAllEntriesOf(identity);
       assertThat(spans.byJob.get(id)).isEqualTo(identity);

@@ -1,17 +1,17 @@
 package io.election.quarkus.runtime;
 
-import io.election.tasks.Diagnostics;
-import io.smallrye.common.vertx.VertxContext;
-import io.election.tasks.RunIdentity;
 import io.election.api.Registration;
 import io.election.api.thread.CallScope;
 import io.election.framework.jobs.UnrecordedCalls;
+import io.election.tasks.Diagnostics;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.RunIdentity;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.SkippedExecution;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.smallrye.common.annotation.Identifier;
+import io.smallrye.common.vertx.VertxContext;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.annotation.Priority;

@@ -1,7 +1,5 @@
 package io.election.quarkus.runtime;
 
-import io.quarkus.scheduler.spi.JobInstrumenter;
-import io.election.tasks.RunIdentity;
 import io.election.api.Election;
 import io.election.api.LeaderScheduler;
 import io.election.engine.loop.Container;
@@ -13,11 +11,13 @@ import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.quarkus.metrics.Measures;
+import io.election.tasks.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
+import io.quarkus.scheduler.spi.JobInstrumenter;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
@@ -64,7 +64,8 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   @Produces
   @DefaultBean
   @Singleton
-  synchronized LeaderScheduler scheduler(Instance<Measures.Factory> measures, Instance<JobInstrumenter> instrumenters) {
+  synchronized LeaderScheduler scheduler(
+      Instance<Measures.Factory> measures, Instance<JobInstrumenter> instrumenters) {
     tracing = JobSpans.instrumenter(config, instrumenters);
     Settings settings = KeyValues.unchecked(config);
     Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
