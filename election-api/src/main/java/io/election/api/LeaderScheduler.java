@@ -31,7 +31,7 @@ public interface LeaderScheduler {
 
   /**
    * Ends a job on this replica, and frees its id. A run that has begun goes on. The record keeps
-   * the last run and a pause.
+   * the last run and a pause. After ten seconds, the overview only counts the job.
    *
    * @return false if no job has this id
    */

@@ -4,7 +4,6 @@ import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -76,8 +75,15 @@ public final class ExpectedJobs {
 
   private Map<String, JobStore.Entry> read() throws LeaseException {
     try {
-      List<String> ids = store.ids().stream().filter(id -> id.startsWith(name + "/")).toList();
-      return ids.isEmpty() ? Map.of() : store.read(ids);
+      Map<String, JobStore.Entry> running = new HashMap<>();
+      store.scan(
+          id -> id.startsWith(name + "/"),
+          (id, entry) -> {
+            if (entry instanceof JobStore.Found found && found.record().run() != null) {
+              running.put(id, entry);
+            }
+          });
+      return running;
     } catch (LeaseException failure) {
       if (failure.isPermanent()) {
         // J19: the jobs have no records.

@@ -101,6 +101,14 @@ class JobHistoryTest {
         .toList();
   }
 
+  /** Checks that the overview only counts the job, and asks for it by its id. */
+  private JsonValue retired() {
+    JsonValue overview = JsonValue.parse(routes.overview().body());
+    assertThat(overview.get("jobs").elements()).isEmpty();
+    assertThat(overview.get("retiredJobs")).hasToString("1");
+    return JsonValue.parse(routes.history(JOB).body()).get("state");
+  }
+
   private int act(String action) {
     return routes.act(JsonValue.object("action", action, "name", JOB), "alice\n").status();
   }
@@ -150,9 +158,9 @@ class JobHistoryTest {
     assertThat(admin.histories(Set.of("other/report"))).isEmpty();
 
     assertThat(act("forget")).isEqualTo(200);
-    assertThat(flags()).containsExactly("paused", "forgotten");
+    assertThat(retired().get("paused").scalar()).isEqualTo(true);
     act("resume");
-    assertThat(flags()).containsExactly("forgotten");
+    assertThat(retired().get("paused").scalar()).isEqualTo(false);
   }
 
   @Test
@@ -187,9 +195,9 @@ class JobHistoryTest {
 
     assertThat(act("forget")).isEqualTo(200);
 
-    assertThat(flags()).containsExactly("forgotten");
-    assertThat(admin.overview().jobs().get(0).record())
-        .isEqualTo(before.withPlan(before.schedule(), null));
+    assertThat(retired().get("overdue").scalar()).isEqualTo(false);
+    assertThat(admin.job(JOB).orElseThrow().record())
+        .isEqualTo(before.withPlan("forgotten: " + before.schedule(), null));
     assertThat(sql.queryForList("SELECT table_name FROM information_schema.tables", String.class))
         .contains("ELECTION_JOB")
         .doesNotContain("ELECTION_JOB_HISTORY");

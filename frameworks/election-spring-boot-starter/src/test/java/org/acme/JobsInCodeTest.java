@@ -118,7 +118,11 @@ class JobsInCodeTest {
         IntStream.range(0, 20)
             .mapToObj(
                 tenant -> {
-                  Runnable task = runs::incrementAndGet;
+                  Runnable task =
+                      () -> {
+                        runs.incrementAndGet();
+                        assertThat(tenant).as("one job fails").isNotEqualTo(7);
+                      };
                   scheduler(replica).job("bill-" + tenant).fixedDelay(DAY).schedule(task);
                   return new WeakReference<>(task);
                 })
@@ -138,8 +142,14 @@ class JobsInCodeTest {
       thread.join(before.contains(thread) ? 1 : Contexts.PATIENCE.toMillis());
     }
     await("the threads end", () -> before.containsAll(jobThreads()));
-    await("nothing is due", () -> records(replica).stream().allMatch(job -> job.nextDue() == null));
-    assertThat(records(replica)).hasSize(20).allMatch(job -> job.lastSuccess() != null);
+    await("none is listed, not even the failed one", () -> records(replica).isEmpty());
+    ElectionAdmin admin = replica.getBean(ElectionAdmin.class);
+    assertThat(admin.retiredJobs()).isEqualTo(20);
+    assertThat(admin.job("shop/bill-0").orElseThrow().record())
+        .matches(job -> job.nextDue() == null && job.lastSuccess() != null);
+    await(
+        "the history says so",
+        () -> admin.history("shop/bill-7").events().toString().matches(".*FAILED.*FORGOTTEN.*"));
     await(
         "the tasks are freed",
         () -> {
@@ -148,8 +158,26 @@ class JobsInCodeTest {
         });
 
     scheduler(replica).job("bill-0").fixedDelay(DAY).schedule(runs::incrementAndGet);
-    awaitRecord(replica, job -> job.nextDue() != null);
+    awaitRecord(replica, job -> job.nextDue() != null && job.schedule().startsWith("fixed delay"));
     assertThat(runs).as("the record remembers the last run").hasValue(20);
+  }
+
+  @Test
+  void hugeIdReachesTheMetersInItsStoredForm() {
+    ApplicationContext replica = replica(SchedulingTest.Pool.class);
+    String id = "x".repeat(1 << 20);
+    Supplier<List<Integer>> tagLengths =
+        () ->
+            replica.getBean(MeterRegistry.class).getMeters().stream()
+                .flatMap(meter -> Stream.ofNullable(meter.getId().getTag("method")))
+                .map(String::length)
+                .toList();
+
+    scheduler(replica).job(id).fixedDelay(DAY).schedule(() -> {});
+    assertThat(tagLengths.get()).containsOnly(JobRecord.LONGEST_TEXT);
+
+    scheduler(replica).cancel(id);
+    assertThat(tagLengths.get()).isEmpty();
   }
 
   @Test

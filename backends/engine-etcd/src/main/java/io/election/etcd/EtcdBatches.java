@@ -127,19 +127,6 @@ final class EtcdBatches {
     return new Results<>(found, answers.failure());
   }
 
-  /** Reads all keys with a prefix, by the rest of each key. */
-  Results<KeyValue> list(String prefix) throws LeaseException {
-    RequestOp read = EtcdKeys.under(ByteString.copyFromUtf8(prefix));
-    Results<Answer> answers = run(Map.of(prefix, List.of(read)), false);
-    Map<String, KeyValue> found = new LinkedHashMap<>();
-    for (Answer answer : answers.byName().values()) {
-      for (KeyValue key : answer.operations().get(0).getResponseRange().getKvsList()) {
-        found.put(key.getKey().toStringUtf8().substring(prefix.length()), key);
-      }
-    }
-    return new Results<>(found, answers.failure());
-  }
-
   /** The key that a read has found; null if there is none. */
   static @Nullable KeyValue key(ResponseOp read) {
     RangeResponse range = read.getResponseRange();

@@ -11,6 +11,7 @@ import io.etcd.jetcd.api.RequestOp;
 import io.grpc.Status;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,9 @@ import java.util.Set;
 final class EtcdJobs implements JobStore {
   /** No version watches this prefix, or looks for elections in it. */
   private static final String PREFIX = "/election/job/";
+
+  /** A page of the longest ids stays below the 4 MiB that gRPC accepts. */
+  static final int IDS_A_PAGE = 2_000;
 
   private final EtcdBatches batches;
   private final CompactionCheck compaction;
@@ -49,10 +53,22 @@ final class EtcdJobs implements JobStore {
 
   @Override
   public Set<String> ids() throws LeaseException {
-    EtcdBatches.Results<KeyValue> keys = batches.list(PREFIX);
-    return EtcdFailure.has(keys.failure(), Status.Code.PERMISSION_DENIED)
-        ? Set.of()
-        : keys.all().keySet();
+    Set<String> ids = new HashSet<>();
+    for (String from = ""; ; ) {
+      RequestOp read = EtcdKeys.page(key(""), key(from), IDS_A_PAGE);
+      EtcdBatches.Results<List<KeyValue>> answer = batches.ranges(List.of(PREFIX), name -> read);
+      if (EtcdFailure.has(answer.failure(), Status.Code.PERMISSION_DENIED)) {
+        return Set.of();
+      }
+      List<String> page =
+          answer.all().getOrDefault(PREFIX, List.of()).stream()
+              .map(key -> key.getKey().toStringUtf8().substring(PREFIX.length()))
+              .toList();
+      if (!ids.addAll(page) || page.size() < IDS_A_PAGE) {
+        return ids;
+      }
+      from = page.get(page.size() - 1) + '\0';
+    }
   }
 
   private static JobStore.Entry entry(String id, KeyValue key) {

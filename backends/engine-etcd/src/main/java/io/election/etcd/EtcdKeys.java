@@ -136,6 +136,14 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
         .build();
   }
 
+  /** Reads so many keys with a prefix, from one key on and without their values. */
+  static RequestOp page(ByteString prefix, ByteString from, int limit) {
+    RangeRequest.Builder all = under(prefix).getRequestRange().toBuilder();
+    return RequestOp.newBuilder()
+        .setRequestRange(all.setKey(from).setLimit(limit).setKeysOnly(true))
+        .build();
+  }
+
   /** The name of the election whose leader has this key. */
   static String name(KeyValue key) {
     return key.getKey().substring(LEADERS.size()).toStringUtf8();

@@ -53,6 +53,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
   private final Reservations reservations;
   private final EtcdMarks marks;
   private final EtcdJobs jobs;
+  private final CompactionCheck compaction;
 
   /** The wanted names that another process held, each with the number of outages until then. */
   private final Map<String, Long> heldByOthers = new ConcurrentHashMap<>();
@@ -86,10 +87,11 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
     this.reservations = new Reservations(clock);
     this.holdings = new EtcdHoldings(etcd, batches, reservations);
     this.marks = new EtcdMarks(etcd, clock);
+    this.compaction = new CompactionCheck(etcd);
     this.jobs =
         new EtcdJobs(
             new EtcdBatches(etcd, clock, ttl.multipliedBy(2)),
-            new CompactionCheck(etcd),
+            compaction,
             new EtcdHistories(new EtcdBatches(etcd, clock, ttl.multipliedBy(2))));
     this.restores = new EtcdRestores(clock, ttl);
     this.outages = new Outages(clock);
@@ -166,6 +168,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
                 Grant grant = new Grant(name, owner, ttl, floor.value() + revision);
                 holdings.taken(grant, revision, lease);
                 marks.taken(grant, revision);
+                compaction.taken(revision);
                 heldByOthers.remove(name);
                 restores.saw(grant.token());
                 grants.add(grant);
@@ -217,6 +220,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
   public void release(Collection<Grant> grants) throws LeaseException {
     grants.forEach(marks::released);
     holdings.release(grants);
+    grants.stream().findFirst().ifPresent(grant -> compaction.released(grant.name()));
   }
 
   @Override

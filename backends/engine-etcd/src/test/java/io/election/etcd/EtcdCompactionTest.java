@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
+import io.election.api.lease.Owner;
 import io.election.fixtures.LogLines;
 import io.election.fixtures.servers.EtcdServers;
 import io.etcd.jetcd.api.RequestOp;
@@ -42,6 +43,9 @@ class EtcdCompactionTest {
           .startsWith("WARN")
           .contains("--auto-compaction-retention=1h");
 
+      assertThat(warningsAfterCalls(etcd, 2)).isEmpty();
+      assertThat(warningsAfterCalls(etcd, CompactionCheck.HARMLESS_RELEASES + 3)).hasSize(1);
+
       etcd.withholds = request -> !FaultyEtcd.isChange(request);
       assertThat(warningsOfNewReplica(etcd, "unanswered")).isEmpty();
       etcd.withholds = request -> false;
@@ -50,6 +54,16 @@ class EtcdCompactionTest {
       etcd.rounds.clear();
       assertThat(warningsOfNewReplica(etcd, "compacted")).isEmpty();
       assertThat(etcd.rounds).as("three writes and one check").hasSize(4);
+    }
+  }
+
+  private static List<String> warningsAfterCalls(Etcd etcd, int calls) throws LeaseException {
+    EtcdLeases leases = new EtcdLeases(etcd, TTL);
+    try (LogLines log = LogLines.open()) {
+      for (int call = 0; call < calls; call++) {
+        leases.release(leases.acquire(List.of("billing"), new Owner("ada", "", "1"), TTL));
+      }
+      return log.told().stream().filter(line -> line.contains("compact")).toList();
     }
   }
 

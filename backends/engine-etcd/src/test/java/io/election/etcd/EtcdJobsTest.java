@@ -70,6 +70,23 @@ class EtcdJobsTest extends JobStoreContract {
     }
   }
 
+  @Test
+  void scansMoreRecordsThanOnePageHolds() throws LeaseException {
+    List<String> ids =
+        IntStream.rangeClosed(0, EtcdJobs.IDS_A_PAGE).mapToObj(number -> "shop/" + number).toList();
+    for (int from = 0; from < ids.size(); from += 100) {
+      TxnRequest.Builder puts = TxnRequest.newBuilder();
+      for (String id : ids.subList(from, Math.min(from + 100, ids.size()))) {
+        ByteString key = FIRST.concat(ByteString.copyFromUtf8(id));
+        puts.addSuccess(EtcdKeys.put(key, ByteString.EMPTY, EtcdKeys.NO_LEASE));
+      }
+      etcd.ask(puts.build(), TxnResponse.class);
+    }
+    List<String> visited = new ArrayList<>();
+    newStore().scan(id -> true, (id, entry) -> visited.add(id));
+    assertThat(visited).containsExactlyInAnyOrderElementsOf(ids);
+  }
+
   @AfterEach
   void deleteAll() throws LeaseException {
     send(

@@ -32,9 +32,9 @@ final class HistoryAnnotations implements JobHistoryStore {
   private final Reader reader;
   private volatile @Nullable Backlog backlog;
 
-  /** Returns at least those of these objects that exist, by name. */
+  /** Returns the objects that exist, by the ids of their jobs. */
   interface Reader {
-    Map<String, ObjectNode> fetch(List<String> names) throws LeaseException;
+    Map<String, ObjectNode> fetch(Collection<String> ids) throws LeaseException;
   }
 
   HistoryAnnotations(LeaseRequests requests, Reader reader) {
@@ -44,15 +44,8 @@ final class HistoryAnnotations implements JobHistoryStore {
 
   @Override
   public Map<String, JobHistory> read(Collection<String> ids) throws LeaseException {
-    Map<String, ObjectNode> leases =
-        reader.fetch(ids.stream().map(JobObjects::objectName).toList());
     Map<String, JobHistory> found = new HashMap<>();
-    for (String id : ids) {
-      ObjectNode lease = leases.get(JobObjects.objectName(id));
-      if (lease != null) {
-        found.put(id, JobHistoryJson.read(annotation(lease)));
-      }
-    }
+    reader.fetch(ids).forEach((id, lease) -> found.put(id, JobHistoryJson.read(annotation(lease))));
     return found;
   }
 
@@ -84,7 +77,7 @@ final class HistoryAnnotations implements JobHistoryStore {
   public void append(String id, List<JobHistoryEvent> events) throws LeaseException {
     String name = JobObjects.objectName(id);
     for (int tries = 0; tries < MOST_TRIES; tries++) {
-      ObjectNode lease = reader.fetch(List.of(name)).get(name);
+      ObjectNode lease = reader.fetch(List.of(id)).get(id);
       if (lease == null) {
         return;
       }

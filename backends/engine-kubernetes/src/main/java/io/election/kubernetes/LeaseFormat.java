@@ -72,7 +72,8 @@ final class LeaseFormat {
     return root(prefix).map(root -> ROOT + "=" + root).orElse("");
   }
 
-  private static Optional<String> root(String election) {
+  /** A label value for the text before the first slash. */
+  static Optional<String> root(String election) {
     int slash = election.indexOf('/');
     return slash < 0 ? Optional.empty() : Optional.of(objectName(election.substring(0, slash)));
   }

@@ -91,7 +91,7 @@ public final class LeaseObjects implements LeaseRecords {
   public Map<String, Stored> list(String prefix) throws LeaseException {
     Map<String, Stored> found = new HashMap<>();
     List<ObjectNode> leases = new ArrayList<>();
-    Optional<String> refusal = requests.listAll(LeaseFormat.selector(prefix), leases);
+    Optional<String> refusal = requests.listAll(LeaseFormat.selector(prefix), leases::add);
     if (refusal.isPresent()) {
       throw new LeaseException(refusal.get() + "; partitions also need list", null);
     }

@@ -34,6 +34,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -137,8 +138,8 @@ final class LeaseRequests implements AutoCloseable {
     return sendAll(objects.stream().map(object -> request("/" + object)).toList(), reads);
   }
 
-  /** Adds all Leases with these labels to a list. Returns the refusal if listing is forbidden. */
-  Optional<String> listAll(String selector, List<ObjectNode> found) throws LeaseException {
+  /** Visits all Leases with these labels. Returns the refusal if listing is forbidden. */
+  Optional<String> listAll(String selector, Consumer<ObjectNode> visitor) throws LeaseException {
     String continuation = "";
     do {
       ApiReply reply = list(selector, continuation);
@@ -156,7 +157,7 @@ final class LeaseRequests implements AutoCloseable {
       }
       for (JsonNode item : page.path("items")) {
         if (item instanceof ObjectNode lease) {
-          found.add(lease);
+          visitor.accept(lease);
         }
       }
       continuation = page.path("metadata").path("continue").asText("");

@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -64,6 +66,10 @@ final class ApiServer implements LeaseServer {
   volatile String message = "";
   volatile String retryAfter = "";
   volatile boolean forbidsLists;
+
+  /** How many Leases its lists have returned. */
+  final AtomicInteger listed = new AtomicInteger();
+
   volatile boolean forbidsUpdates;
 
   /** The name of a Lease that may not be written. */
@@ -145,7 +151,12 @@ final class ApiServer implements LeaseServer {
         .matcher(query)
         .results()
         .forEach(pair -> asked.put(pair.group(1), pair.group(2)));
-    String[] label = asked.getOrDefault("labelSelector", "=").split("=", -1);
+    List<String> label =
+        List.of(
+            asked
+                .getOrDefault("labelSelector", "=")
+                .replace(")", "")
+                .split("=|[+ ]in[+ ]\\(|,", -1));
     ObjectNode page = JSON.createObjectNode().put("kind", "LeaseList");
     ArrayNode items = page.putArray("items");
     for (ObjectNode lease :
@@ -154,7 +165,10 @@ final class ApiServer implements LeaseServer {
         page.putObject("metadata").put("continue", lease.at("/metadata/name").asText());
         break;
       }
-      if (lease.at("/metadata/labels").path(label[0]).asText().equals(label[1])) {
+      if (label
+          .subList(1, label.size())
+          .contains(lease.at("/metadata/labels").path(label.get(0)).asText())) {
+        listed.incrementAndGet();
         items.add(lease);
       }
     }

@@ -111,6 +111,28 @@ class JobObjectsTest extends JobStoreContract {
   }
 
   @ParameterizedTest
+  @CsvSource({"0, 10", "3, 7", "10, 30"})
+  void listLeavesOutForeignAndRetiredJobsUnlessManyLackTheLabel(int unlabelled, int listed)
+      throws Exception {
+    JobStore store = newStore();
+    List<String> own =
+        IntStream.range(0, 10).mapToObj(job -> "shop" + job % 2 + "/" + job).toList();
+    for (String id : own) {
+      store.write(JobRecord.of(id, "daily"), NO_VERSION);
+      store.write(JobRecord.of("other-" + id, "daily"), NO_VERSION);
+      store.write(JobRecord.of(id + "-gone", "forgotten: daily"), NO_VERSION);
+    }
+    for (String id : own.subList(0, unlabelled)) {
+      ObjectNode lease = server.lease(JobObjects.objectName(id));
+      lease.withObject("/metadata/labels").remove("election/job-root");
+      server.apply(lease.toString());
+    }
+
+    assertThat(store.read(own)).containsOnlyKeys(own);
+    assertThat(server.listed).hasValue(listed);
+  }
+
+  @ParameterizedTest
   @CsvSource({"400, true", "401, false", "403, true", "422, true", "429, false", "503, false"})
   void onlyARefusalIsPermanent(int status, boolean isPermanent) {
     JobStore store = newStore();

@@ -20,6 +20,19 @@ public interface ElectionAdmin {
   /** Reads the present state. A server that fails is listed in {@link Overview#problems}. */
   Overview overview();
 
+  /**
+   * Returns how many jobs the latest overview has left out, because they were cancelled, forgotten
+   * or replaced in a deployment.
+   */
+  default int retiredJobs() {
+    return 0;
+  }
+
+  /** Reads one job by its id, also a retired one. It is empty if this replica knows no such job. */
+  default Optional<Overview.Job> job(String id) {
+    return overview().jobs().stream().filter(job -> job.id().equals(id)).findFirst();
+  }
+
   /** Returns the members as this replica sees them. The list is empty unless it is one of them. */
   default List<ElectionStatus.MemberStatus> members() {
     return List.of();
@@ -64,7 +77,7 @@ public interface ElectionAdmin {
   void abandon(String job, String run);
 
   /**
-   * Clears the next due time of a job that was removed, so that it is no longer overdue. Its last
+   * Retires a job that was removed, so that the overview only counts it. Its history, its last
    * claim and its pause stay. It is refused during a run, and if this replica declares the job. A
    * leader that still has the job plans it anew, and may drop a firing that is due by then.
    */

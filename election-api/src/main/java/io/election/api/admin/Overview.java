@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param replica the name of the replica that answers
  * @param elections the default election, and then the names that this replica has entered
  * @param partitions the groups that this replica has joined
- * @param jobs this replica's jobs, and the other recorded jobs of those elections, by id
+ * @param jobs this replica's jobs, and the other recorded jobs of those elections, by id. The
+ *     {@linkplain ElectionAdmin#retiredJobs retired} ones are left out
  * @param problems one line for each reason why something could not be read
  */
 public record Overview(

@@ -1,9 +1,12 @@
 package io.election.api.lease;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Stores one record for each scheduled job. Its clock decides nothing. It sends and creates nothing
@@ -59,6 +62,20 @@ public interface JobStore {
    */
   default Set<String> ids() throws LeaseException {
     return Set.of();
+  }
+
+  /**
+   * Passes each listed record with a wanted id to a visitor. It holds only a few hundred records at
+   * a time, and so makes many requests, each within the bound of one call. Like {@link #ids}, it
+   * creates nothing.
+   */
+  default void scan(Predicate<String> isWanted, BiConsumer<String, Entry> visitor)
+      throws LeaseException {
+    List<String> wanted = ids().stream().filter(isWanted).toList();
+    int page = 500;
+    for (int from = 0; from < wanted.size(); from += page) {
+      read(wanted.subList(from, Math.min(from + page, wanted.size()))).forEach(visitor);
+    }
   }
 
   /** Returns how many calls one replica makes at once, for different jobs. At most 16 count. */

@@ -113,6 +113,11 @@ public final class JobDriver {
     return store;
   }
 
+  /** Returns this replica's name in records and histories. */
+  public String replica() {
+    return runner.name();
+  }
+
   /** Returns the reader for jobs of a name that this driver does not drive yet. */
   public ExpectedJobs expecting(String name, BooleanSupplier areExpected) {
     return new ExpectedJobs(name, areExpected, store, platform::nanos, platform::call);

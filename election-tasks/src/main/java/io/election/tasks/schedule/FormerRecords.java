@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import io.election.api.internal.RetiredRecords;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import java.time.Instant;
@@ -26,7 +27,7 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
   public static final FormerRecords NONE = new FormerRecords(List.of(), List.of());
 
   /** Begins the schedule of an unused record. After a rollback, its job inherits in turn. */
-  private static final String REPLACED = "replaced: ";
+  private static final String REPLACED = RetiredRecords.REPLACED;
 
   /** Returns whether the entry under a job's id is missing, or was written for another schedule. */
   public static boolean areNeeded(JobSpec job, JobStore.@Nullable Entry own) {
@@ -121,11 +122,11 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
   }
 
   private static String scheduleOf(JobRecord record) {
-    return record.schedule().substring(isReplaced(record) ? REPLACED.length() : 0);
+    return RetiredRecords.scheduleOf(record);
   }
 
   static JobRecord replace(JobRecord unused) {
-    return unused.withPlan(JobSpec.storable(REPLACED + unused.schedule()), unused.nextDue());
+    return unused.withPlan(JobSpec.storable(REPLACED + scheduleOf(unused)), unused.nextDue());
   }
 
   /** Returns whether the job of a record goes on under another id. */

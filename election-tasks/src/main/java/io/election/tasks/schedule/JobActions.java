@@ -1,6 +1,7 @@
 package io.election.tasks.schedule;
 
 import io.election.api.admin.AdminException;
+import io.election.api.internal.RetiredRecords;
 import io.election.api.lease.JobRecord;
 import java.time.Instant;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public final class JobActions {
   public static Optional<String> obstacleToRun(JobRecord record, @Nullable JobSpec spec) {
     boolean followsItsTimer =
         spec == null
-            ? record.schedule().equals(JobSchedule.Stated.RUN_ONCE.text())
+            ? RetiredRecords.scheduleOf(record).equals(JobSchedule.Stated.RUN_ONCE.text())
             : !spec.firesOnDemand() || spec.schedule() instanceof JobSchedule.Stated;
     if (FormerRecords.isReplaced(record)) {
       return Optional.of(REPLACED);
@@ -77,7 +78,7 @@ public final class JobActions {
   }
 
   /**
-   * Clears the plan of a job that was removed. The claim and the pause stay, since it may return.
+   * Retires a job that was removed or cancelled. The claim and the pause stay, since it may return.
    */
   public static JobRecord forget(JobRecord record, @Nullable JobSpec spec) {
     if (spec != null) {
@@ -85,7 +86,8 @@ public final class JobActions {
     } else if (record.run() != null) {
       throw refusal(record, "has a run; wait for its end, or abandon it first");
     }
-    return record.withPlan(record.schedule(), null);
+    String mark = RetiredRecords.isRetired(record) ? "" : RetiredRecords.FORGOTTEN;
+    return record.withPlan(JobSpec.storable(mark + record.schedule()), null);
   }
 
   private static AdminException refusal(JobRecord record, String reason) {

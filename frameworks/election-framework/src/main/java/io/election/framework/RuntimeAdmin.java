@@ -20,6 +20,7 @@ import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.admin.HistoryAdmin;
 import io.election.framework.admin.JobAdmin;
+import io.election.framework.admin.JobCensus;
 import io.election.framework.admin.LeaderAdmin;
 import io.election.framework.jobs.JobGuards;
 import io.election.tasks.NameLock;
@@ -48,6 +49,7 @@ final class RuntimeAdmin implements ElectionAdmin {
 
   private final Supplier<Optional<Running>> running;
   private final List<JobGuards> guards;
+  private final JobCensus census;
   private final String login;
 
   record Running(
@@ -100,10 +102,12 @@ final class RuntimeAdmin implements ElectionAdmin {
   }
 
   RuntimeAdmin(Supplier<Optional<Running>> running, List<JobGuards> guards) {
-    this(running, guards, "");
+    this(running, guards, new JobCensus(System::nanoTime), "");
   }
 
-  private RuntimeAdmin(Supplier<Optional<Running>> running, List<JobGuards> guards, String login) {
+  private RuntimeAdmin(
+      Supplier<Optional<Running>> running, List<JobGuards> guards, JobCensus census, String login) {
+    this.census = census;
     this.login = login;
     this.running = running;
     this.guards = guards;
@@ -123,7 +127,7 @@ final class RuntimeAdmin implements ElectionAdmin {
     List<String> problems = new ArrayList<>();
     List<Overview.Name> elections = elections(present, problems);
     problems.addAll(present.used().stoppedWork());
-    List<Overview.Job> jobs = jobs().list(problems::add);
+    List<Overview.Job> jobs = jobs().list(census, problems::add);
     return new Overview(
         leaders.defaultName(),
         leaders.replica(),
@@ -132,6 +136,16 @@ final class RuntimeAdmin implements ElectionAdmin {
         present.named().groups().stream().map(RuntimeAdmin::describe).toList(),
         jobs,
         problems);
+  }
+
+  @Override
+  public int retiredJobs() {
+    return census.retired();
+  }
+
+  @Override
+  public Optional<Overview.Job> job(String id) {
+    return jobs().find(id);
   }
 
   @Override
@@ -259,7 +273,7 @@ final class RuntimeAdmin implements ElectionAdmin {
 
   @Override
   public ElectionAdmin withLogin(String name) {
-    return new RuntimeAdmin(running, guards, Objects.requireNonNull(name, "login"));
+    return new RuntimeAdmin(running, guards, census, Objects.requireNonNull(name, "login"));
   }
 
   @Override

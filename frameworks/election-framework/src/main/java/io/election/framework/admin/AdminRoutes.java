@@ -95,6 +95,7 @@ public final class AdminRoutes {
                     admin::isOnDemand,
                     admin.members(),
                     summaries,
+                    admin.retiredJobs(),
                     changeHint,
                     Instant.now()));
         cached = new Cached(answer, System.nanoTime(), done);
@@ -115,11 +116,21 @@ public final class AdminRoutes {
     reading.lock();
     try {
       String id = field(JsonValue.object("history", job), "history");
-      return Answer.of(OverviewJson.history(id, admin.history(id)));
+      return Answer.of(
+          OverviewJson.history(id, admin.history(id)).with(JsonValue.object("state", stateOf(id))));
     } catch (AdminException failure) {
       return Answer.of(failure);
     } finally {
       reading.unlock();
+    }
+  }
+
+  private @Nullable JsonValue stateOf(String id) {
+    try {
+      return admin.job(id).map(OverviewJson::job).orElse(null);
+    } catch (AdminException storeFails) {
+      // The history comes from memory then, and its note names the cause.
+      return null;
     }
   }
 

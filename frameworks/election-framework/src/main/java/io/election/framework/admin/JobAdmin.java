@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the job records of one application, for one request. */
@@ -42,7 +43,7 @@ public final class JobAdmin {
 
   private final @Nullable JobStore store;
   private final Optional<JobDriver> driver;
-  private final List<String> elections;
+  private final Set<String> elections;
   private final String defaultElection;
   private final Map<String, ScheduledJob> local = new HashMap<>();
 
@@ -60,20 +61,30 @@ public final class JobAdmin {
     this.driver = driver;
     this.defaultElection = defaultElection;
     this.store = driver.map(JobDriver::store).orElse(null);
-    this.elections = elections;
+    this.elections = Set.copyOf(elections);
     jobs.forEach(job -> local.put(job.declared().in(defaultElection).id(), job));
   }
 
-  /** Returns all jobs, and reports a store that fails. */
-  public List<Overview.Job> list(Consumer<String> problems) {
+  /** Returns the jobs that are not retired, and reports a store that fails. */
+  public List<Overview.Job> list(JobCensus census, Consumer<String> problems) {
     Set<String> ids = new TreeSet<>(local.keySet());
     Map<String, JobStore.Entry> found = Map.of();
     String ifMissing = NO_RECORD;
     try {
       if (store != null) {
-        store.ids().stream().filter(id -> election(id).isPresent()).forEach(ids::add);
-        List<String> recorded = ids.stream().filter(this::usesStore).toList();
-        found = recorded.isEmpty() ? found : store.read(recorded);
+        JobCensus.Records records =
+            census.read(
+                store,
+                ids.stream().filter(this::usesStore).collect(Collectors.toSet()),
+                id -> !local.containsKey(id) && election(id).isPresent());
+        found = records.listed();
+        ids.addAll(found.keySet());
+        if (records.omitted() > 0) {
+          problems.accept(
+              records.omitted()
+                  + " further jobs are not listed, which have no next run and which this replica"
+                  + " lacks; forget the removed ones, or delete their records");
+        }
       }
     } catch (LeaseException failure) {
       problems.accept("the job store fails: " + failure.getMessage());
@@ -81,13 +92,24 @@ public final class JobAdmin {
     }
     List<Overview.Job> jobs = new ArrayList<>();
     for (String id : ids) {
-      JobStore.Entry entry = found.get(id);
-      jobs.add(
-          entry instanceof JobStore.Found stored
-              ? describe(stored.record())
-              : describeUnrecorded(id, entry, ifMissing));
+      jobs.add(describe(id, found.get(id), ifMissing));
     }
     return jobs;
+  }
+
+  /** Returns one job, also a retired one. */
+  public Optional<Overview.Job> find(String id) {
+    try {
+      return isKnown(id) ? Optional.of(describe(id, entry(id), NO_RECORD)) : Optional.empty();
+    } catch (LeaseException failure) {
+      throw new AdminException(Kind.UNAVAILABLE, "the job store fails: " + failure.getMessage());
+    }
+  }
+
+  private Overview.Job describe(String id, JobStore.@Nullable Entry entry, String ifMissing) {
+    return entry instanceof JobStore.Found stored
+        ? describe(stored.record())
+        : describeUnrecorded(id, entry, ifMissing);
   }
 
   /** Returns the ids of this replica's own jobs. */
@@ -108,13 +130,16 @@ public final class JobAdmin {
   }
 
   Optional<String> election(String id) {
-    return local(id)
-        .map(job -> job.declared().in(defaultElection).election())
-        .or(
-            () ->
-                elections.stream()
-                    .filter(name -> id.startsWith(name + "/"))
-                    .max(String::compareTo));
+    ScheduledJob own = local.get(id);
+    if (own != null) {
+      return Optional.of(own.declared().in(defaultElection).election());
+    }
+    for (int end = id.lastIndexOf('/'); end >= 0; end = id.lastIndexOf('/', end - 1)) {
+      if (elections.contains(id.substring(0, end))) {
+        return Optional.of(id.substring(0, end));
+      }
+    }
+    return Optional.empty();
   }
 
   boolean usesStore(String id) {
@@ -241,26 +266,32 @@ public final class JobAdmin {
         Kind.UNAVAILABLE, "the record of job " + id + " keeps changing; try again");
   }
 
-  void requireKnown(String id) throws LeaseException {
+  private boolean isKnown(String id) throws LeaseException {
     // A read would create a missing table.
-    if (!local.containsKey(id)
-        && (store == null || election(id).isEmpty() || !store.ids().contains(id))) {
+    return local.containsKey(id)
+        || (store != null && election(id).isPresent() && store.ids().contains(id));
+  }
+
+  void requireKnown(String id) throws LeaseException {
+    if (!isKnown(id)) {
       throw new AdminException(Kind.UNKNOWN, "this replica knows no job " + id);
     }
   }
 
+  private JobStore.@Nullable Entry entry(String id) throws LeaseException {
+    return store != null && usesStore(id) ? store.read(List.of(id)).get(id) : null;
+  }
+
   /** Returns the record, unless it is missing or damaged. */
   Optional<JobRecord> record(String id) throws LeaseException {
-    return store != null
-            && usesStore(id)
-            && store.read(List.of(id)).get(id) instanceof JobStore.Found found
+    return entry(id) instanceof JobStore.Found found
         ? Optional.of(found.record())
         : Optional.empty();
   }
 
   private JobStore.Found read(String id) throws LeaseException {
     requireKnown(id);
-    JobStore.Entry entry = store != null && usesStore(id) ? store.read(List.of(id)).get(id) : null;
+    JobStore.Entry entry = entry(id);
     if (entry instanceof JobStore.Found stored) {
       return stored;
     }

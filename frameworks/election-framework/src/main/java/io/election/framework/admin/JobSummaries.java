@@ -2,6 +2,7 @@ package io.election.framework.admin;
 
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
+import io.election.api.internal.RetiredRecords;
 import io.election.api.json.JsonValue;
 import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobHistoryEvent;
@@ -124,9 +125,14 @@ final class JobSummaries {
         isForgotten);
   }
 
-  /** A pause, a custom trigger and {@code runOnce} also leave a record without a next due time. */
+  /**
+   * Version 0.4.0 forgets a job without a mark. A pause, a custom trigger and {@code runOnce} also
+   * leave a record without a next due time.
+   */
   private static boolean isForgotten(JobRecord record, JobHistory history) {
-    if (record.nextDue() != null) {
+    if (RetiredRecords.isRetired(record)) {
+      return true;
+    } else if (record.nextDue() != null) {
       return false;
     } else if (!history.isStored()) {
       return !record.paused() && !UNPLANNED.contains(record.schedule());

@@ -27,6 +27,7 @@ final class OverviewJson {
       Predicate<String> isOnDemand,
       List<MemberStatus> members,
       JobSummaries summaries,
+      int retiredJobs,
       @Nullable String changeHint,
       Instant now) {
     List<JsonValue> elections =
@@ -67,6 +68,8 @@ final class OverviewJson {
         overview.partitions().stream().map(OverviewJson::group).toList(),
         "historyNote",
         summaries.note(),
+        "retiredJobs",
+        retiredJobs,
         "jobs",
         jobs);
   }
@@ -118,7 +121,7 @@ final class OverviewJson {
         "owners", owners);
   }
 
-  private static JsonValue job(Overview.Job job) {
+  static JsonValue job(Overview.Job job) {
     JobRecord record = job.record() == null ? JobRecord.of(job.id(), "") : job.record();
     JobRecord.Run run = record.run();
     return JsonValue.object(

@@ -1,13 +1,16 @@
 package io.election.framework.jobs;
 
 import io.election.api.Election;
+import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.JobRecords;
+import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the next due time from the records of cancelled jobs, so that none stays overdue. Each
- * replica that cancels a job does so, since none may lead then. The claim stays, so no firing is
- * repeated (rule J15). Safe for use by any thread.
+ * {@linkplain JobActions#forget Forgets} cancelled jobs, as an operator would. Each replica that
+ * cancels a job does so, since none may lead then. The claim stays, so no firing is repeated (rule
+ * J15). Safe for use by any thread.
  */
 final class CancelledJobs {
 
@@ -102,14 +105,21 @@ final class CancelledJobs {
         return true;
       }
       JobRecord record = found.record();
-      // The end of a run may plan the next one.
-      return record.run() == null
-          && (record.nextDue() == null
-              || !isWanted()
-              || driver
-                  .store()
-                  .write(record.withPlan(record.schedule(), null), found.version())
-                  .isPresent());
+      if (record.run() != null) {
+        // The end of a run may plan the next one.
+        return false;
+      }
+      JobRecord forgotten = JobActions.forget(record, null);
+      if (forgotten.equals(record) || !isWanted()) {
+        return true;
+      } else if (driver.store().write(forgotten, found.version()).isEmpty()) {
+        return false;
+      }
+      JobHistoryEvent event =
+          JobHistoryEvent.ofAction(
+              JobHistoryEvent.Kind.FORGOTTEN, Instant.now(), driver.replica(), "");
+      driver.histories().ifPresent(all -> all.add(id, event, Duration.ZERO));
+      return true;
     }
   }
 }

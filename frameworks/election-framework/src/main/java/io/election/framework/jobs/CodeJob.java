@@ -46,7 +46,7 @@ final class CodeJob implements JobTimer {
   CodeJob(CodeScheduler scheduler, JobSpec spec, Runnable task, @Nullable Source source) {
     this.scheduler = scheduler;
     this.steps = scheduler.dispatcher;
-    this.id = spec.name();
+    this.id = spec.method();
     this.spec = spec;
     this.task = task;
     this.source = source;
@@ -184,7 +184,7 @@ final class CodeJob implements JobTimer {
     List.of(onTime, onDemand, onRefresh).forEach(steps::cancel);
   }
 
-  /** Also removes its meters, and the next due time from its record. */
+  /** Also removes its meters, and retires its record. */
   synchronized void cancel() {
     ScheduledJob ended = job;
     if (ended != null && ended.usesRecord()) {

@@ -154,7 +154,7 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
     ZoneId in = Objects.requireNonNullElseGet(zone, ZoneId::systemDefault);
     JobSpec spec =
         new JobSpec(
-            id,
+            JobSpec.storableKey(id),
             election,
             id,
             "",
@@ -186,6 +186,7 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
   }
 
   private IllegalArgumentException refusal(String cause) {
-    return new IllegalArgumentException("job '" + id + "' cannot be scheduled: " + cause);
+    return new IllegalArgumentException(
+        "job '" + JobSpec.storableKey(id) + "' cannot be scheduled: " + cause);
   }
 }

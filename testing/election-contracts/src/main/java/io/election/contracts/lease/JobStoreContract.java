@@ -54,12 +54,16 @@ public abstract class JobStoreContract {
   @Test
   public void listsTheIdsOfOtherReplicasAndCreatesNothingForThat() throws Exception {
     JobStore store = newStore();
+    Map<String, JobStore.Entry> scanned = new HashMap<>();
+    store.scan(id -> true, scanned::put);
     assertThat(store.ids()).isEmpty();
     assertThat(hasJobData()).isFalse();
     JobStore other = newStore();
     write(other, NEW, NO_VERSION);
     write(other, JobRecord.of("shop/a.B#ç", ""), NO_VERSION);
     assertThat(store.ids()).containsExactlyInAnyOrder(NEW.id(), "shop/a.B#ç");
+    store.scan(NEW.id()::equals, scanned::put);
+    assertThat(scanned).isEqualTo(store.read(List.of(NEW.id())));
   }
 
   @Test
