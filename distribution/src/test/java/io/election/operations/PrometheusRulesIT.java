@@ -57,6 +57,8 @@ class PrometheusRulesIT {
           "election_schedule_failed_total",
           "election_schedule_abandoned_total",
           "election_schedule_missed_total",
+          "election_schedule_lateness_seconds_(count|sum|max)",
+          "election_schedule_duration_seconds_(count|sum|max)",
           "up");
 
   private static final Pattern METRIC_IN_EXPRESSION = Pattern.compile("\\b(election_\\w+|up)\\b");
