@@ -2,18 +2,24 @@ package io.election.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.cli.application.JobsCommand;
 import io.election.fixtures.nodes.HeardRequest;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNode.Answer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import picocli.CommandLine;
 
 /** The dashboard shows and controls a scripted replica of an application. */
 class ScriptedApplicationIT extends ScriptedDashboard {
@@ -200,6 +206,89 @@ class ScriptedApplicationIT extends ScriptedDashboard {
     awaitText(this::jobs, "All 11");
     assertThat(page.count(".job")).isOne();
     assertThat(page.text(".job")).contains("region77");
+  }
+
+  @Test
+  void pageAndCommandRankSummarizeAndFilterAlike() {
+    show(ScriptedJobs.overview(30).replace("region17\",", "region17\",\"overdue\":true,"));
+    replica.answers("/election/overview", 200, served);
+    assertThat(command()).last().asString().startsWith(page.headline() + ";");
+    assertThat(namesIn(command())).hasSize(35).isEqualTo(namesOnPage());
+
+    browser.findElement(By.cssSelector("#jobs input")).sendKeys("ARCHIVE n1");
+    assertThat(namesIn(command("--filter=ARCHIVE n1"))).hasSize(11).isEqualTo(namesOnPage());
+    browser.findElement(By.xpath("//button[.='Overdue 1']")).click();
+    assertThat(namesIn(command("--filter=ARCHIVE n1", "--state=overdue")))
+        .hasSize(1)
+        .isEqualTo(namesOnPage());
+  }
+
+  private List<String> command(String... options) {
+    List<String> arguments = new ArrayList<>(List.of("--url", replica.url()));
+    arguments.addAll(List.of(options));
+    StringWriter out = new StringWriter();
+    assertThat(
+            new CommandLine(new JobsCommand())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setOut(new PrintWriter(out))
+                .execute(arguments.toArray(String[]::new)))
+        .isZero();
+    return out.toString().lines().toList();
+  }
+
+  private static List<String> namesIn(List<String> lines) {
+    return lines.stream()
+        .filter(line -> line.contains(" web-1 "))
+        .map(line -> line.substring(0, line.indexOf(' ')))
+        .toList();
+  }
+
+  private static List<String> namesOnPage() {
+    return browser.findElements(By.cssSelector(".job th > :first-child")).stream()
+        .map(name -> name.getDomProperty("textContent"))
+        .toList();
+  }
+
+  @Test
+  void oneConfirmedActionReachesAllThatMatchAlsoBeyondTheRows() {
+    page.size(390, 844, 1);
+    show(ScriptedJobs.overview(60));
+    assertThat(jobs()).doesNotContain("Run 6");
+    browser.findElement(By.cssSelector("#jobs input")).sendKeys("archive");
+    assertThat(page.overflowing(390)).isEmpty();
+    assertThat(Axe.violations(page)).isEmpty();
+    press("Pause 60 jobs");
+    page.answer("no");
+    press("Run 60 jobs");
+    assertThat(page.text("#confirm")).contains("Archive#region5 and 55 more");
+    page.answer("yes");
+    awaitText(this::jobs, "Asked for a run of 60 jobs.");
+    assertThat(replica.orders())
+        .hasSize(60)
+        .doesNotHaveDuplicates()
+        .allMatch(order -> order.contains("\"run\"") && order.contains("Archive"));
+
+    replica.answers("/actions", 503, "{\"detail\":\"the store is down\"}");
+    press("Pause 60 jobs");
+    page.answer("yes");
+    awaitText(this::jobs, "Paused 0 of 60 jobs. Archive#region1: the store is down");
+    assertThat(replica.orders()).hasSize(61);
+  }
+
+  @Test
+  void failingLineIntervalsZoneAndRetiredJobsAreInWords() {
+    show(
+        ScriptedJobs.overview(1)
+            .replace("0 0 1 * * *", "fixed delay PT25H1M0.5S")
+            .replace("\"jobs\"", "\"retiredJobs\":40000,\"jobs\""));
+    assertThat(page.text("#jobs .frame")).isEqualTo("at Mailer.connect(Mailer.java:58)");
+    assertThat(jobs())
+        .contains(
+            "from Billing.send(Billing.java:31) · trace 4bf92f",
+            "every day",
+            "1 day 1 hour 1 minute 0.5 seconds after each run",
+            "40000 cancelled, forgotten or replaced jobs are not listed.")
+        .containsPattern("Times are in \\w+");
   }
 
   @Test

@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
 final class ScriptedJobs {
 
   private static final String ERROR =
-      "java.lang.IllegalStateException: invoice 4711 was not sent; root cause: java.net.ConnectException: Connection refused";
+      "java.lang.IllegalStateException: invoice 4711 was not sent; root cause: java.net.ConnectException: Connection refused"
+          + "; at Mailer.connect(Mailer.java:58), Billing.send(Billing.java:31); trace 4bf92f3577b34da6a3ce929d0e0e4736";
 
   static final String HISTORY =
       """
@@ -41,7 +42,8 @@ final class ScriptedJobs {
                 6,
                 "",
                 "'declared':false,'mayForget':true,'location':'the row \\u0027orders/org.acme.Legacy#export\\u0027 of the table election_job',"),
-            job("Stock#count", 5, "AS", "'lastFailure':'2026-03-02T05:00:00Z',"),
+            job("Stock#count", 5, "AS", "'lastFailure':'2026-03-02T05:00:00Z',")
+                .replace("0 0 5 * * *", "fixed rate PT24H"),
             job("Newsletter#mail", 7, "", "'paused':true,")
                 .replaceFirst("'mayRun':true,'nextDue':'.*?',", ""),
             job("Prices#update", 4, "M", "'missed':true,'lastMiss':'2026-03-02T04:00:00Z',")

@@ -104,11 +104,15 @@ public record AskedReplica(NodeClient client, JsonValue overview) {
                     ElectionName.shown(name) + " is not among the " + list + " of this replica"));
   }
 
-  /** Sends an action to this replica only, and returns the line to print. */
-  public String act(JsonValue action, boolean asJson) {
+  void requireMayChange() {
     if (!isSet(overview, "mayChange")) {
       throw new CommandFailure(ExitCode.ERROR, overview.get("changeHint").text());
     }
+  }
+
+  /** Sends an action to this replica only, and returns the line to print. */
+  public String act(JsonValue action, boolean asJson) {
+    requireMayChange();
     try {
       String detail = client.act(action);
       return asJson

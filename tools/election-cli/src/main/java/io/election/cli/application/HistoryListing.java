@@ -54,6 +54,7 @@ record HistoryListing(JsonValue history) {
               ? "-"
               : TimeText.rough(NodeJson.numberOrZero(event, "durationMs")),
           detail(event));
+      ErrorParts.of(event.get("detail").text()).places().forEach(table::addNote);
     }
     table.flush().forEach(out::println);
   }
@@ -75,7 +76,7 @@ record HistoryListing(JsonValue history) {
       parts.add("by " + event.get("login").text());
     }
     if (!event.get("detail").isNull()) {
-      parts.add(event.get("detail").text());
+      parts.add(ErrorParts.of(event.get("detail").text()).message());
     }
     return String.join("; ", parts);
   }

@@ -9,32 +9,64 @@ import io.election.cli.output.TerminalText;
 import io.election.cli.output.TextTable;
 import io.election.cli.output.TextTable.Column;
 import io.election.cli.output.TimeText;
+import io.election.client.NodeException;
 import io.election.client.internal.http.NodeJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The jobs of an application, under the short names that the commands accept. */
 record JobListing(AskedReplica replica) {
 
-  /** Finds a job by its id, or by an end of the id that no other job shares. */
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+  private static final Pattern PACKAGE = Pattern.compile("^[^#]*[/.](?=[\\p{L}\\p{N}_$]+#)");
+
+  /** A job with the keys that order it. */
+  private record Row(JsonValue job, String name, int rank, String order) {}
+
+  /** Finds a job by its id, or a listed one by an end of the id that no other job shares. */
   JsonValue find(String name) {
     List<JsonValue> found = matching(name);
+    if (found.isEmpty() && name.contains("/")) {
+      found = unlisted(name);
+    }
     if (found.size() == 1) {
       return found.get(0);
     }
     throw new CommandFailure(
         ExitCode.USAGE,
         found.isEmpty()
-            ? "this replica has no job " + name + "; see election jobs list"
+            ? "this replica has no job "
+                + name
+                + "; see election jobs list"
+                + (retired() > 0 ? ", or give the whole id of a retired job" : "")
             : name
                 + " matches several jobs: "
                 + String.join(", ", found.stream().map(JobListing::id).toList()));
+  }
+
+  private List<JsonValue> unlisted(String id) {
+    try {
+      JsonValue state = replica.client().history(id).get("state");
+      return state.isNull() ? List.of() : List.of(state);
+    } catch (NodeException failure) {
+      if (failure.problem() == NodeException.Problem.FAILED) {
+        return List.of();
+      }
+      throw CommandFailure.of(failure);
+    }
+  }
+
+  private long retired() {
+    return NodeJson.numberOrZero(replica.overview(), "retiredJobs");
   }
 
   private List<JsonValue> matching(String name) {
@@ -46,11 +78,35 @@ record JobListing(AskedReplica replica) {
         : exact;
   }
 
-  private static String id(JsonValue job) {
+  static String id(JsonValue job) {
     return job.get("id").text();
   }
 
-  List<String> render(Palette palette) {
+  /** Returns these jobs in the page's order: the most urgent first, and then by name and number. */
+  private List<Row> ranked(List<JsonValue> jobs) {
+    Map<String, Long> uses =
+        replica.list("jobs").stream()
+            .collect(Collectors.groupingBy(JobListing::shortName, Collectors.counting()));
+    List<Row> rows = new ArrayList<>();
+    for (JsonValue job : jobs) {
+      String name = uses.getOrDefault(shortName(job), 0L) == 1 ? shortName(job) : id(job);
+      String order =
+          NUMBER
+              .matcher(name.toLowerCase(Locale.ROOT))
+              .replaceAll(
+                  digits -> "0".repeat(Math.max(0, 20 - digits.group().length())) + digits.group());
+      rows.add(new Row(job, name, JobTrouble.rank(job, now()), order));
+    }
+    rows.sort(Comparator.comparingInt(Row::rank).thenComparing(Row::order));
+    return rows;
+  }
+
+  private static String shortName(JsonValue job) {
+    return PACKAGE.matcher(id(job)).replaceFirst("");
+  }
+
+  /** Returns a table of the most urgent of these jobs, their errors, and a summary. */
+  List<String> render(List<JsonValue> jobs, int mostRows, Palette palette) {
     TextTable table =
         new TextTable(
             palette,
@@ -61,9 +117,11 @@ record JobListing(AskedReplica replica) {
             Column.text("RESULT"),
             Column.number("NEXT"));
     List<String> notes = new ArrayList<>();
-    for (JsonValue job : replica.list("jobs")) {
-      String withoutPackage = id(job).replaceFirst("^[^#]*[/.](?=[\\p{L}\\p{N}_$]+#)", "");
-      String name = matching(withoutPackage).equals(List.of(job)) ? withoutPackage : id(job);
+    List<Row> rows = ranked(jobs).subList(0, Math.min(jobs.size(), mostRows));
+    for (Row row : rows) {
+      JsonValue job = row.job();
+      boolean isAccepted = row.name().equals(id(job)) || matching(row.name()).equals(List.of(job));
+      String name = isAccepted ? row.name() : id(job);
       JsonValue run = job.get("lastRun");
       JsonValue result = job.get("result");
       table.add(
@@ -82,26 +140,49 @@ record JobListing(AskedReplica replica) {
             name + " is not declared on this replica; its record is " + job.get("location").text());
       }
       if (!result.get("error").isNull() && !AskedReplica.isSet(job, "forgotten")) {
-        notes.add(name + ": " + result.get("error").text());
+        ErrorParts error = ErrorParts.of(result.get("error").text());
+        notes.add(
+            name
+                + ": "
+                + error.message()
+                + error.places().stream()
+                    .limit(1)
+                    .map(place -> "; " + place)
+                    .collect(Collectors.joining()));
       }
     }
-    return Stream.concat(
-            table.flush().stream(),
-            notes.stream().map(note -> palette.paint(Ink.RED, TerminalText.printable(note))))
-        .toList();
+    List<String> lines = new ArrayList<>(table.flush());
+    notes.forEach(note -> lines.add(palette.paint(Ink.RED, TerminalText.printable(note))));
+    lines.add(summary(jobs, rows.size()));
+    return lines;
+  }
+
+  /** It comes last, where a terminal still shows it. */
+  private String summary(List<JsonValue> jobs, int shown) {
+    List<JsonValue> all = replica.list("jobs");
+    return Stream.of(
+            JobTrouble.summary(all),
+            JobTrouble.count(all.size()) + " in all",
+            retired() > 0 ? retired() + " more cancelled, forgotten or replaced" : "",
+            jobs.size() < all.size() ? jobs.size() + " selected" : "",
+            shown < jobs.size() ? shown + " shown, see election jobs --all" : "")
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("; "));
   }
 
   private static String state(JsonValue job) {
     StringJoiner states =
         new StringJoiner(",")
             .setEmptyValue(AskedReplica.isSet(job, "recorded") ? "idle" : "unrecorded");
-    if (!job.get("running").isNull()) {
-      states.add(
-          Boolean.FALSE.equals(job.get("running").get("alive").scalar()) ? "lost" : "running");
+    Stream.of(JobTrouble.values())
+        .filter(trouble -> trouble.appliesTo(job))
+        .forEach(trouble -> states.add(trouble.key()));
+    if (AskedReplica.isSet(job, "forgotten")) {
+      states.add(AskedReplica.isSet(job, "paused") ? "forgotten,paused" : "forgotten");
     }
-    Stream.of("paused", "overdue", "missed", "forgotten")
-        .filter(flag -> AskedReplica.isSet(job, flag))
-        .forEach(states::add);
+    if (!job.get("running").isNull()) {
+      states.add(JobTrouble.isLost(job) ? "lost" : "running");
+    }
     if (AskedReplica.isSet(job, "runRequested")) {
       states.add("requested");
     }
@@ -118,13 +199,16 @@ record JobListing(AskedReplica replica) {
     };
   }
 
-  /** Uses the replica's clock, which may differ from this machine's. */
+  /** Returns the time by the replica's clock, which may differ from this machine's. */
+  private Instant now() {
+    return Instant.parse(replica.overview().get("now").text());
+  }
+
   private String relative(JsonValue time) {
     if (time.isNull()) {
       return "-";
     }
-    Instant now = Instant.parse(replica.overview().get("now").text());
-    long millis = Duration.between(now, Instant.parse(time.text())).toMillis();
+    long millis = Duration.between(now(), Instant.parse(time.text())).toMillis();
     return millis > 0 ? "in " + TimeText.rough(millis) : TimeText.rough(-millis) + " ago";
   }
 }

@@ -32,6 +32,9 @@ import java.util.function.BinaryOperator;
 /** The output of {@code election status} for the replicas of an application. */
 public final class ReplicaOverviews {
 
+  /** With their errors, more jobs would scroll the leader off a small terminal. */
+  private static final int MOST_JOBS = 5;
+
   private final Palette palette = Palette.ofStandardOutput();
   private final TextTable table =
       new TextTable(palette, Column.text("ADDRESS"), Column.text("REPLICA"), Column.text("ROLE"));
@@ -151,7 +154,9 @@ public final class ReplicaOverviews {
       problems.forEach(problem -> out.println(paint(Ink.RED, problem)));
       if (!latest.list("jobs").isEmpty()) {
         out.println();
-        new JobListing(latest).render(palette).forEach(out::println);
+        new JobListing(latest)
+            .render(latest.list("jobs"), MOST_JOBS, palette)
+            .forEach(out::println);
       }
     }
     out.flush();

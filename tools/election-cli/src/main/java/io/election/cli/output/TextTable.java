@@ -84,6 +84,11 @@ public final class TextTable {
     return lines;
   }
 
+  /** Adds an indented line below the latest row of a table with several columns. It is escaped. */
+  public void addNote(String text) {
+    pending.add(new Row(List.of("    " + TerminalText.printable(text, charset)), null));
+  }
+
   private int[] fitted() {
     int[] widths = wanted.clone();
     int excess = IntStream.of(widths).sum() + GAP.length() * (widths.length - 1) - WIDTH;
@@ -98,6 +103,9 @@ public final class TextTable {
   }
 
   private Stream<String> lines(Row row) {
+    if (row.cells().size() < columns.size()) {
+      return row.cells().stream();
+    }
     List<List<String>> cells =
         IntStream.range(0, printed.length)
             .mapToObj(index -> wrap(row.cells().get(index), printed[index]))

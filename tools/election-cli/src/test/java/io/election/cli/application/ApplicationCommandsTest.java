@@ -6,6 +6,8 @@ import io.election.api.json.JsonValue;
 import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,9 +56,86 @@ class ApplicationCommandsTest {
         .map(line -> line.replaceAll(" {2,}", "|"))
         .containsExactly(
             "JOB|STATE|LAST RUN|ON|RESULT|NEXT",
-            "Billing#send|idle|7 h ago|web-1|failed, 12 ms|in 17 h",
-            "Mail#send|lost,paused|-|-|-|-",
-            "Billing#send: full\\u001b[2J\\u000a");
+            "Billing#send|failed|7 h ago|web-1|failed, 12 ms|in 17 h",
+            "Mail#send|paused,lost|-|-|-|-",
+            "Billing#send: full\\u001b[2J\\u000a",
+            "1 job failed, 1 is paused; 2 jobs in all");
+  }
+
+  /** Every tenth of 300 tenants has failed, and the last of those is paused. */
+  private void showTenants() {
+    String jobs =
+        IntStream.rangeClosed(1, 300)
+            .mapToObj(
+                tenant ->
+                    ("{'id':'orders/bill-%d','recorded':true,'failed':%b,'paused':%b,'mayRun':%b,"
+                            + "'result':{'outcome':%s}}")
+                        .formatted(
+                            tenant,
+                            tenant % 10 == 0,
+                            tenant == 300,
+                            tenant != 300,
+                            tenant % 10 == 0
+                                ? "'FAILED','error':'down; at A.b(A.java:7), A.c(A.java:9); trace 4f'"
+                                : "'SUCCEEDED'"))
+            .collect(Collectors.joining(",", "'retiredJobs':7,'jobs':[", "]}"));
+    shows(OVERVIEW.substring(0, OVERVIEW.indexOf("\"jobs\"")) + jobs.replace('\'', '"'));
+  }
+
+  @Test
+  void failedJobsComeFirstAndStatusKeepsTheLeaderInSight() {
+    showTenants();
+    String summary =
+        "30 jobs failed, 1 is paused; 300 jobs in all; 7 more cancelled, forgotten or replaced";
+    assertThat(run("jobs").out())
+        .containsSubsequence("bill-20 ", "bill-100 ", "bill-300 ", "bill-1 ", "bill-2 ", summary)
+        .contains("orders/bill-10: down; at A.b(A.java:7)" + System.lineSeparator());
+    assertThat(run("jobs --state failed --filter BILL-2 --json").out()).hasLineCount(11);
+    assertThat(run("status").out().lines())
+        .hasSizeLessThan(24)
+        .endsWith(summary + "; 5 shown, see election jobs --all");
+  }
+
+  @Test
+  void oneConfirmedActionReachesEachJobThatMatches() {
+    showTenants();
+    Ran unconfirmed = run("jobs run --state failed");
+    assertThat(unconfirmed.exitCode()).isEqualTo(2);
+    assertThat(unconfirmed.err()).contains("add --yes to run 29 jobs (orders/bill-10, ");
+    assertThat(replica.orders()).isEmpty();
+
+    Ran ran = run("jobs run --state failed --yes");
+    assertThat(ran.exitCode()).isZero();
+    assertThat(ran.err()).contains("run does not apply to 1 of the 30 jobs");
+    assertThat(replica.orders())
+        .hasSize(29)
+        .doesNotHaveDuplicates()
+        .allMatch(order -> order.contains("0\""));
+
+    replica.answers(ACTIONS, 503, "{\"detail\":\"the store is down\"}");
+    Ran failed = run("jobs pause --all --yes");
+    assertThat(failed.exitCode()).isOne();
+    assertThat(failed.err()).contains("the store is down", "done for 0 of 299 jobs");
+    assertThat(replica.orders()).hasSize(29 + 3);
+  }
+
+  @Test
+  void retiredJobIsFoundByItsWholeIdAndItsHistoryShowsTheFailingLine() {
+    JsonValue history =
+        JsonValue.parse(
+            """
+            {"state":{"id":"orders/gone"},"events":[{"kind":"FAILED","time":"2026-01-03T02:00:00Z",
+             "replica":"a","detail":"no; at home; at A.b(A.java:7), A.c\\u001b(A.java:9); trace 4f"}]}
+            """);
+    shows(JsonValue.parse(OVERVIEW).with(history).toString());
+
+    assertThat(run("jobs history orders/gone").out().lines().skip(1))
+        .map(line -> line.replaceAll(" {2,}", "|"))
+        .containsExactly(
+            "2026-01-03T02:00:00Z|failed|a|-|no; at home",
+            "|at A.b(A.java:7)",
+            "|at A.c\\u001b(A.java:9)",
+            "|trace 4f");
   }
 
   @Test
@@ -135,6 +214,10 @@ class ApplicationCommandsTest {
     "pause send, 2, matches several jobs",
     "pause ling#send, 2, has no job",
     "pause, 2, name the job",
+    "pause --filter= --yes, 2, name the job",
+    "pause Mail#send --all --yes, 2, not both",
+    "abandon --all --yes, 2, name the job",
+    "pause orders/typo, 2, has no job",
     "history, 2, name the job",
     "stop send, 2, unknown action",
     "abandon Billing#send, 1, no known run"

@@ -7,6 +7,7 @@ import { getJson } from './http.js';
 import { JobChanges } from './job-changes.js';
 import { HistoryDialog } from './job-history.js';
 import { ranked, troubleOf } from './job-trouble.js';
+import { ZONE } from './job-words.js';
 import { JobsTable } from './jobs.js';
 import { LoginForm } from './login-form.js';
 import { login } from './login.js';
@@ -30,7 +31,10 @@ let timer;
 const search = /** @type {HTMLInputElement} */ (find('#elections input'));
 const actions = new Actions(() => failure !== null, ask);
 const jobHistory = new HistoryDialog();
-const jobs = new JobsTable({ onAct: (action, job, outcome) => actions.onJob(action, job, outcome), onHistory: (job) => jobHistory.open(job) });
+const jobs = new JobsTable(
+  { onAct: (action, job, outcome) => actions.onJob(action, job, outcome), onHistory: (job) => jobHistory.open(job) },
+  (action, title, all, outcome) => actions.onJobs(action, title, all, outcome),
+);
 const names = new ElectionsTable(find('#elections tbody'), (row) => actions.release(row), (row) => actions.transfer(row, overview.replica));
 const grids = new PartitionGrids();
 const history = new HistoryList(find('#history'), find('#history-source'), { all: [] }, async () => []);
@@ -78,13 +82,15 @@ function draw() {
   if (overview === null) {
     return;
   }
-  const { application, engine, engineDescription, mayChange, changeHint, historyNote, partitions } = overview;
+  const { application, engine, engineDescription, mayChange, changeHint, historyNote, partitions, retiredJobs = 0 } = overview;
   write(find('#cluster'), `application ${shown(application)}`);
   write(find('#summary'), summary(text));
   write(find('#about'), `Engine ${engine}: ${engineDescription}.`);
   write(find('#read-only'), mayChange ? '' : sentence(changeHint));
   document.body.dataset.readOnly = String(!mayChange);
-  find('#jobs').hidden = overview.jobs.length === 0;
+  find('#jobs').hidden = overview.jobs.length + retiredJobs === 0;
+  const retired = `${retiredJobs} cancelled, forgotten or replaced ${verb(retiredJobs, 'job is', 'jobs are')} not listed. `;
+  write(find('#jobs [data-part=facts]'), (retiredJobs > 0 ? retired : '') + ZONE);
   find('#jobs').dataset.stale = String(isStale);
   write(find('#jobs [data-part=note]'), historyNote ? sentence(historyNote) : '');
   jobs.show(overview.jobs, Date.parse(overview.now), isStale);

@@ -26,6 +26,10 @@ export class JobFilter {
     }
   }
 
+  get isSet() {
+    return this.#chosen !== undefined || this.#input.value.trim() !== '';
+  }
+
   /** Returns the selected jobs, and shows how many each button would select. */
   apply(jobs) {
     const words = this.#input.value.toLowerCase().split(/\s+/);

@@ -2,6 +2,7 @@ import { fromAddress, toAddress } from './address.js';
 import { time } from './elections-table.js';
 import { element, find } from './elements.js';
 import { getJson } from './http.js';
+import { ERROR_CLASSES, ZONE, errorLines } from './job-words.js';
 import { duration, sentence, shown, write } from './words.js';
 
 const TIMEOUT_MS = 15_000;
@@ -9,7 +10,6 @@ const TIMEOUT_MS = 15_000;
 const LATEST = 20;
 /** About so many events fit on a phone's screen. */
 const IN_SIGHT = 5;
-const ROOT_CAUSE = '; root cause: ';
 const KINDS = new Map([
   ['SUCCEEDED', ['good', 'Succeeded']],
   ['FAILED', ['bad', 'Failed']],
@@ -37,7 +37,7 @@ export class HistoryDialog {
   open({ id, label }) {
     this.#view = { id, isAsking: false, drawn: '' };
     write(find('#job-history h2'), `History of ${label}`);
-    write(find('#job-history [data-part=id]'), label === shown(id) ? '' : shown(id));
+    write(find('#job-history [data-part=id]'), label === shown(id) ? ZONE : `${shown(id)} · ${ZONE}`);
     write(this.#note, 'Asking the replica…');
     this.#list.replaceChildren();
     this.#dialog.showModal();
@@ -73,12 +73,6 @@ export class HistoryDialog {
   }
 }
 
-/** Splits an error into the exception and, if it names one, its root cause. */
-export function errorLines(error) {
-  const at = error.lastIndexOf(ROOT_CAUSE);
-  return at < 0 ? [error, ''] : [error.slice(0, at), `Root cause: ${error.slice(at + ROOT_CAUSE.length)}`];
-}
-
 /** Repeats the latest failure or miss at the top if later events would hide it. */
 function items(events) {
   const section = (title, part) => (part.length === 0 ? [] : [element('li', 'section', title), ...part.map(item)]);
@@ -103,8 +97,8 @@ function item({ kind, time: at, due, firstDue, count, replica, attempt, duration
   const when = element('time', 'muted', time(new Date(at)));
   when.title = at;
   when.setAttribute('datetime', at);
-  const [error, cause] = errorLines(detail ?? '');
+  const errors = errorLines(detail ?? '').map((text, index) => element('p', ERROR_CLASSES[index], text));
   const line = element('li', '');
-  line.append(when, title, element('p', 'muted', facts.filter(Boolean).join(' · ')), element('p', 'error', error), element('p', 'error cause', cause));
+  line.append(when, title, element('p', 'muted', facts.filter(Boolean).join(' · ')), ...errors);
   return line;
 }

@@ -1,6 +1,6 @@
 import { time } from './elections-table.js';
 import { element, writeBreakable } from './elements.js';
-import { errorLines } from './job-history.js';
+import { ERROR_CLASSES, errorLines, scheduleInWords } from './job-words.js';
 import { RunChart } from './run-chart.js';
 import { duration, shown, write } from './words.js';
 
@@ -18,7 +18,7 @@ export class JobRow {
   #next = twoLines('td', '');
   #chart = new RunChart();
   #buttons = Array.from({ length: 3 }, () => element('button', ''));
-  #lines = ['error', 'error cause', 'muted', 'muted'].map((className) => element('p', className));
+  #lines = [...ERROR_CLASSES, 'muted', 'muted'].map((className) => element('p', className));
   #job;
 
   /** @param {Handlers} handlers */
@@ -44,7 +44,7 @@ export class JobRow {
     this.#job = job;
     const { id, label, schedule, lastRun, running, result, nextDue, problem, declared, location } = job;
     const [{ tone, name }, ...further] = states(job);
-    fill(this.#name, label, schedule);
+    fill(this.#name, label, schedule && scheduleInWords(schedule));
     this.#name.title = shown(id);
     fill(this.#state, name, [...further.map((each) => each.name.toLowerCase()), since(job, now)].filter(Boolean).join(', '));
     this.#state.firstElementChild?.setAttribute('data-tone', tone);

@@ -1,4 +1,4 @@
-// Decides which jobs need attention, and in which order jobs are listed.
+// Decides which jobs need attention, and in which order jobs are listed. The command's JobTrouble has the same rules.
 import { naturally } from './names.js';
 import { shown, verb } from './words.js';
 

@@ -1,4 +1,5 @@
 import { find } from './elements.js';
+import { BulkButtons } from './job-bulk.js';
 import { JobFilter } from './job-filter.js';
 import { JobRow } from './job-row.js';
 import { write } from './words.js';
@@ -12,14 +13,19 @@ export class JobsTable {
   #more = find('#jobs [data-part=more]');
   #filter = new JobFilter(() => this.#showFirst(ROWS_AT_ONCE));
   #handlers;
+  #bulk;
   /** @type {Map<string, JobRow>} in the order of the table */
   #rows = new Map();
   #limit = ROWS_AT_ONCE;
   #stillUntil = 0;
   #latest = { jobs: /** @type {any[]} */ ([]), now: 0, isStale: false };
 
-  /** @param {import('./job-row.js').Handlers} handlers */
-  constructor(handlers) {
+  /**
+   * @param {import('./job-row.js').Handlers} handlers
+   * @param {ConstructorParameters<typeof BulkButtons>[0]} onActOnAll
+   */
+  constructor(handlers, onActOnAll) {
+    this.#bulk = new BulkButtons(onActOnAll);
     this.#handlers = handlers;
     for (const type of ['pointermove', 'pointerdown', 'keydown']) {
       this.#body.addEventListener(type, () => (this.#stillUntil = performance.now() + STILL_MS));
@@ -38,7 +44,7 @@ export class JobsTable {
    */
   show(jobs, now, isStale) {
     this.#latest = { jobs, now, isStale };
-    const isBusy = document.querySelector('dialog[open], #jobs .outcome:not(:empty)') !== null;
+    const isBusy = document.querySelector('dialog[open], #jobs tbody .outcome:not(:empty)') !== null;
     this.#draw(this.#rows.size > 0 && (isBusy || performance.now() < this.#stillUntil));
   }
 
@@ -50,13 +56,14 @@ export class JobsTable {
   #draw(keepsOrder) {
     const { jobs, now, isStale } = this.#latest;
     const found = this.#filter.apply(jobs);
+    this.#bulk.show(this.#filter.isSet ? found : [], isStale);
     const byId = new Map(jobs.map((job) => [job.id, job]));
     const ids = keepsOrder ? [...this.#rows.keys()].filter((id) => byId.has(id)) : found.slice(0, this.#limit).map(({ id }) => id);
     this.#arrange(ids);
     this.#rows.forEach((row, id) => row.show(byId.get(id), now, isStale));
     this.#more.hidden = found.length <= this.#limit;
     const part = this.#more.hidden ? '' : `${ids.length} of ${found.length} jobs`;
-    write(find('#jobs [data-part=count]'), ids.length === 0 ? 'No job matches the filter.' : part);
+    write(find('#jobs [data-part=count]'), ids.length === 0 && jobs.length > 0 ? 'No job matches the filter.' : part);
   }
 
   #arrange(ids) {

@@ -1,0 +1,47 @@
+// Puts a job's stored texts into a form for people.
+import { verb } from './words.js';
+
+const ROOT_CAUSE = '; root cause: ';
+const FRAME = String.raw`[^,;()]*\([^,;()]*:\d+\)`;
+const PLACES = new RegExp(String.raw`(?:; at (${FRAME}(?:, ${FRAME})*))?(?:; (trace [-\w]+))?$`);
+const INTERVAL = /^fixed (rate|delay) PT(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?$/;
+
+/** The classes of the lines of an error. The fourth has the frames that called the failing line, and the trace id. */
+export const ERROR_CLASSES = ['error', 'error more cause', 'error more frame', 'error more'];
+
+/**
+ * Splits an error into a text for each of those classes. A part that it lacks is empty.
+ *
+ * @param {string} error
+ */
+export function errorLines(error) {
+  const end = /** @type {RegExpExecArray} */ (PLACES.exec(error));
+  const message = error.slice(0, end.index);
+  const [first, ...callers] = end[1]?.split(', ') ?? [];
+  const at = message.lastIndexOf(ROOT_CAUSE);
+  return [
+    at < 0 ? message : message.slice(0, at),
+    at < 0 ? '' : `Root cause: ${message.slice(at + ROOT_CAUSE.length)}`,
+    first ? `at ${first}` : '',
+    [...callers.map((frame) => `from ${frame}`), end[2]].filter(Boolean).join(' · '),
+  ];
+}
+
+/**
+ * Turns "fixed rate PT1H30M" into "every 1 hour 30 minutes". Other schedules stay as they are.
+ *
+ * @param {string} schedule
+ */
+export function scheduleInWords(schedule) {
+  const [, kind, ...numbers] = INTERVAL.exec(schedule) ?? [];
+  const [hours, minutes, seconds] = numbers.map((number) => Number(number ?? 0));
+  const amounts = { day: Math.floor(hours / 24), hour: hours % 24, minute: minutes, second: seconds };
+  const span = Object.entries(amounts).filter(([, count]) => count > 0).map(([unit, count]) => `${count} ${verb(count, unit, `${unit}s`)}`).join(' ');
+  if (span === '') {
+    return schedule;
+  }
+  return kind === 'rate' ? `every ${span.replace(/^1 (?=\w+$)/, '')}` : `${span} after each run`;
+}
+
+/** Names the zone in which the page shows times. */
+export const ZONE = `Times are in ${new Intl.DateTimeFormat().resolvedOptions().timeZone}.`;

@@ -1,0 +1,45 @@
+package io.election.cli.application;
+
+import io.election.api.json.JsonValue;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that select jobs, as the page's filter does. */
+final class JobSelection {
+
+  private static final Pattern BLANKS = Pattern.compile("\\s+");
+
+  @Option(
+      names = "--state",
+      paramLabel = "STATE",
+      description = "Only failed, missed, overdue or paused jobs.")
+  private @Nullable JobTrouble state;
+
+  @Option(
+      names = "--filter",
+      paramLabel = "WORDS",
+      description = "Only jobs with all words in id or error.")
+  private String words = "";
+
+  @Option(names = "--all", description = "Every job; list then shows more than 50.")
+  private boolean isAll;
+
+  boolean isAll() {
+    return isAll;
+  }
+
+  /** A blank filter selects nothing by itself, since it may come from an unset variable. */
+  boolean isGiven() {
+    return isAll || state != null || !words.isBlank();
+  }
+
+  boolean matches(JsonValue job) {
+    String text =
+        (job.get("id").text() + " " + job.get("result").get("error").text())
+            .toLowerCase(Locale.ROOT);
+    return (state == null || state.appliesTo(job))
+        && BLANKS.splitAsStream(words.toLowerCase(Locale.ROOT)).allMatch(text::contains);
+  }
+}
