@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
@@ -55,8 +56,12 @@ final class JobsPage implements AutoCloseable {
   }
 
   void await(String selector, String... parts) {
+    await(Awaiting.LIMIT, selector, parts);
+  }
+
+  void await(Duration limit, String selector, String... parts) {
     try {
-      Awaiting.await(selector, () -> Stream.of(parts).allMatch(text(selector)::contains));
+      Awaiting.await(selector, limit, () -> Stream.of(parts).allMatch(text(selector)::contains));
     } catch (AssertionError missing) {
       throw new AssertionError(
           selector + " lacks " + String.join(", ", parts) + " in:\n" + text("body"), missing);
@@ -69,7 +74,9 @@ final class JobsPage implements AutoCloseable {
 
   /** Tabs to the control whose label begins so, and presses Enter. */
   void press(String label) {
-    String hasFocus = "return document.activeElement.ariaLabel?.startsWith(arguments[0])";
+    String hasFocus =
+        "const { ariaLabel, tagName, textContent } = document.activeElement;"
+            + " return (ariaLabel ?? (tagName === 'BUTTON' ? textContent : '')).startsWith(arguments[0])";
     for (int tabs = 0; !Boolean.TRUE.equals(browser.executeScript(hasFocus, label)); tabs++) {
       assertThat(tabs).as("tabs to " + label).isLessThan(MOST_TABS);
       type(Keys.TAB);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ class JobsPageIT {
 
   private static final String ROW = "#jobs .job";
   private static final String NOTES = "#jobs .notes";
+  private static final String OUTCOME = "#jobs [data-part=outcome]";
   private static final String HISTORY = "#job-history[open]";
   private static final String CAUSE = "Root cause: java.net.ConnectException: <img src=x> refused";
   private static final String PAUSE = "Paused by \"<i>ada\\u202e\"";
@@ -70,8 +72,81 @@ class JobsPageIT {
       page.await(NOTES, "Not declared on this replica", "election_job");
       page.press("Forget");
       page.confirm();
-      page.await(ROW, "Forgotten");
-      page.assertShows(NOTES, stack + "-forgotten");
+      page.await("#jobs", "All 0", "1 cancelled, forgotten or replaced job is not listed");
+      page.assertShows(OUTCOME, stack + "-forgotten");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BOOT_3", "QUARKUS"})
+  void failedTenantsRecoverByThemselvesOrAfterOneAction(Stack stack) throws IOException {
+    Duration queue = Duration.ofMinutes(6);
+    try (ShopReplicas shop = new ShopReplicas(stack);
+        JobsPage page = new JobsPage(directory)) {
+      Files.createFile(shop.outage());
+      page.open(shop.startWithTenants("web-1", 300));
+      page.await(queue, "#headline", "30 jobs failed");
+      page.await(NOTES, "at Shop$Tenants.charge(Shop.java:", "Connection refused");
+      page.assertShows("#jobs .frame", stack + "-tenants-failed");
+
+      page.leave();
+      String next = shop.startWithTenants("web-2", 300);
+      shop.stopOldest();
+      Files.delete(shop.outage());
+      page.open(next);
+      page.await(queue, "#headline", "15 jobs failed");
+      page.await("#summary", "15 jobs recovered");
+      page.press("Failed 15");
+      page.await(ROW, "shop/bill-10", "every day");
+      page.assertShows("#jobs .bulk", stack + "-tenants-left");
+      page.press("Run 15 jobs");
+      page.assertShows("#confirm", stack + "-tenants-question");
+      page.confirm();
+      page.await(OUTCOME, "Asked for a run of 15 jobs.");
+      page.await("#summary", "30 jobs recovered");
+      page.await("#headline", "web-2 leads");
+
+      page.press("All 302");
+      page.filter("bill-20");
+      page.press("History");
+      page.await(HISTORY, "Succeeded", "on web-2", "attempt", "on web-1", "at Shop$Tenants.charge");
+      assertThat(page.text(HISTORY)).doesNotContain("Run requested");
+      page.assertShows(HISTORY, stack + "-tenants-history");
+      assertThat(shop.log("web-1") + shop.log("web-2")).doesNotContain("is overdue");
+    }
+  }
+
+  @Test
+  void tenJobsBesideFortyThousandCancelledOnesFitASmallHeap() throws Exception {
+    try (ShopReplicas shop = new ShopReplicas(Stack.BOOT_3);
+        JobsPage page = new JobsPage(directory)) {
+      shop.limitHeap(128);
+      page.open(shop.startWithTenants("web-1", 8));
+      page.filter("bill-8");
+      page.await(ROW, "bill-8", "Succeeded");
+      shop.sql(
+          """
+          INSERT INTO election_job (name, schedule, due, replica, outcome, paused, run_requested, version)
+          SELECT 'shop/gone-' || n, 'forgotten: fixed rate PT24H', now(), 'web-0', 'FAILED', FALSE, FALSE, n
+          FROM generate_series(1, 40000) n
+          """);
+
+      page.filter("shop");
+      page.await("#jobs", "All 10", "Failed 0", "40000 cancelled, forgotten or replaced jobs");
+      page.assertShows(ROW, "retired");
+
+      String guide =
+          Files.readString(OutsideBuild.ROOT.resolve("docs/howto/restore-and-clean-up.md"));
+      for (String line : guide.lines().toList()) {
+        if (line.startsWith("DELETE FROM election_job")) {
+          shop.sql(line);
+        }
+      }
+      Awaiting.await(
+          "none is left", Duration.ofMinutes(2), () -> !page.text("#jobs").contains("cancelled"));
+      page.filter("bill-8");
+      page.await(ROW, "bill-8", "Succeeded");
+      assertThat(shop.log("web-1")).doesNotContain("OutOfMemoryError");
     }
   }
 

@@ -7,6 +7,10 @@ import io.election.fixtures.servers.PostgreSql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,6 +27,7 @@ final class ShopReplicas implements AutoCloseable {
   private static final int BATCHES = 10;
   private static final int JOBS_OF_BATCH = 100;
   private static final String LEAP_DAY = "0 0 0 29 2 ?";
+  private static final String OFTEN = "0/2 * * * * ?";
   private static final Set<Stack> BUILT = EnumSet.noneOf(Stack.class);
 
   /** The Boot applications have Spring Security's defaults. */
@@ -38,6 +43,7 @@ final class ShopReplicas implements AutoCloseable {
   private final Path project;
   private final PostgreSql database;
   private final List<LoggedProcess> running = new ArrayList<>();
+  private int heapMegabytes = 300;
 
   ShopReplicas(Stack stack) throws IOException {
     this.stack = stack;
@@ -50,7 +56,7 @@ final class ShopReplicas implements AutoCloseable {
     this.database = PostgreSql.start(PostgreSql.programs().orElseThrow());
   }
 
-  /** The job {@code upload} fails while this file exists. */
+  /** The job {@code upload} and every tenth tenant fail while this file exists. */
   Path outage() {
     return project.resolve("outage");
   }
@@ -66,11 +72,13 @@ final class ShopReplicas implements AutoCloseable {
     List<String> arguments =
         new ArrayList<>(
             List.of(
-                "-Xmx300m",
+                "-Xmx" + heapMegabytes + "m",
                 "-Doutage=" + outage(),
                 "-Delection.engine=jdbc",
                 "-Delection.client.name=" + name,
                 "-Dcron.legacy=" + LEAP_DAY,
+                "-Dcron.often=" + OFTEN,
+                "-Dcron.tenants=" + off(),
                 "-Dserver.port=" + port,
                 "-Dquarkus.http.port=" + port,
                 "-Dspring.datasource.url=" + database.url("postgres"),
@@ -94,6 +102,30 @@ final class ShopReplicas implements AutoCloseable {
     return "http://127.0.0.1:"
         + port
         + (isQuarkus ? "/election/index.html" : "/actuator/election/");
+  }
+
+  /** Starts a replica that has a job in code for each tenant, and no other job that runs. */
+  String startWithTenants(String name, int tenants) throws IOException {
+    return start(name, 0, "cron.often=" + off(), "cron.tenants=" + OFTEN, "tenants=" + tenants);
+  }
+
+  void limitHeap(int megabytes) {
+    heapMegabytes = megabytes;
+  }
+
+  String log(String replica) throws IOException {
+    return Files.readString(project.resolve(replica + ".txt"));
+  }
+
+  void sql(String statement) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(database.url("postgres"));
+        Statement sent = connection.createStatement()) {
+      sent.execute(statement);
+    }
+  }
+
+  void stopOldest() {
+    running.remove(0).stop();
   }
 
   void stopAll() {
