@@ -8,12 +8,6 @@ import io.election.api.lease.JobRecord;
  */
 public final class RetiredRecords {
 
-  /** Begins the schedule of a job that was cancelled or forgotten. */
-  public static final String FORGOTTEN = "forgotten: ";
-
-  /** Begins the schedule of a job that goes on under another id. */
-  public static final String REPLACED = "replaced: ";
-
   private RetiredRecords() {}
 
   /** Returns whether nothing more is expected of a record. A run keeps it in use. */
@@ -24,9 +18,9 @@ public final class RetiredRecords {
   /** Returns the schedule of a record without its mark. */
   public static String scheduleOf(JobRecord record) {
     String schedule = record.schedule();
-    if (schedule.startsWith(FORGOTTEN)) {
-      return schedule.substring(FORGOTTEN.length());
+    if (schedule.startsWith(StoredTexts.FORGOTTEN)) {
+      return schedule.substring(StoredTexts.FORGOTTEN.length());
     }
-    return schedule.startsWith(REPLACED) ? schedule.substring(REPLACED.length()) : schedule;
+    return schedule.startsWith(StoredTexts.REPLACED) ? schedule.substring(StoredTexts.REPLACED.length()) : schedule;
   }
 }

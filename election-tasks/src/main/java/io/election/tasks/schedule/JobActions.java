@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import io.election.api.internal.StoredTexts;
 import io.election.api.admin.AdminException;
 import io.election.api.internal.RetiredRecords;
 import io.election.api.lease.JobRecord;
@@ -86,7 +87,7 @@ public final class JobActions {
     } else if (record.run() != null) {
       throw refusal(record, "has a run; wait for its end, or abandon it first");
     }
-    String mark = RetiredRecords.isRetired(record) ? "" : RetiredRecords.FORGOTTEN;
+    String mark = RetiredRecords.isRetired(record) ? "" : StoredTexts.FORGOTTEN;
     return record.withPlan(JobSpec.storable(mark + record.schedule()), null);
   }
 
