@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.tasks.schedule.JobSpec;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.schedule.JobRunner;
@@ -35,6 +36,11 @@ public interface JobTimer {
   /** Returns the framework's key for the number of threads that run the job. */
   default Optional<String> threadsKey() {
     return Optional.empty();
+  }
+
+  /** Returns the name of a class of the application, which tells its frames from others. */
+  default String owner(JobSpec job) {
+    return job.method().substring(0, Math.max(0, job.method().indexOf('#')));
   }
 
   /** Hears once that the job runs without a record. */

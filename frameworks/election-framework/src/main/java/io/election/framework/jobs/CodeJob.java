@@ -1,5 +1,6 @@
 package io.election.framework.jobs;
 
+import io.election.tasks.RunIdentity;
 import io.election.api.Registration;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.internal.Firing;
@@ -28,6 +29,7 @@ final class CodeJob implements JobTimer {
   private final String id;
   private final Duration retryDelay;
   private final Runnable task;
+  private final String owner;
   private final @Nullable Source source;
   private final JobDispatcher.Step onTime = () -> claim(fire());
   private final JobDispatcher.Step onDemand =
@@ -44,13 +46,14 @@ final class CodeJob implements JobTimer {
   private long nextNanos;
   private boolean isCancelled;
 
-  CodeJob(CodeScheduler scheduler, JobSpec spec, Duration retryDelay, Runnable task, @Nullable Source source) {
+  CodeJob(CodeScheduler scheduler, JobSpec spec, Duration retryDelay, Runnable task, String owner, @Nullable Source source) {
     this.scheduler = scheduler;
     this.steps = scheduler.dispatcher;
     this.id = spec.method();
     this.spec = spec;
     this.retryDelay = retryDelay;
     this.task = task;
+    this.owner = owner;
     this.source = source;
   }
 
@@ -127,14 +130,17 @@ final class CodeJob implements JobTimer {
       return;
     }
     call.forbidInnerSkips();
-    try (Registration inCall = call.enter()) {
-      task.run();
+    RunIdentity identity = call.identity().orElseThrow();
+    try {
+      scheduler.host.observe(identity, () -> runTask(call));
     } catch (Throwable failure) {
       call.fail(failure);
-      if (scheduler.host.reportsFailures()) {
+      if (scheduler.host.handlesFailures()) {
+        // The handler decides about the stack trace, but cannot know the job.
+        scheduler.platform.log(Level.WARNING, identity.failed(), null);
         throw failure;
       }
-      scheduler.platform.log(Level.ERROR, "a run of job " + id + " failed", failure);
+      scheduler.platform.log(Level.ERROR, identity.failed(), failure);
     } finally {
       if (excludes) {
         scheduler.unrecordedRuns.remove(id);
@@ -143,6 +149,12 @@ final class CodeJob implements JobTimer {
       if (spec.schedule() instanceof JobSchedule.Interval interval && interval.countsFromEnd()) {
         plan(scheduler.platform.wall().plus(interval.period()));
       }
+    }
+  }
+
+  private void runTask(GuardedCall call) {
+    try (Registration inCall = call.enter()) {
+      task.run();
     }
   }
 
@@ -234,6 +246,11 @@ final class CodeJob implements JobTimer {
   @Override
   public Optional<String> threadsKey() {
     return scheduler.host.threadsKey();
+  }
+
+  @Override
+  public String owner(JobSpec declared) {
+    return owner;
   }
 
   @Override
