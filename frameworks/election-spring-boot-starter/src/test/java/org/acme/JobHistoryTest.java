@@ -3,6 +3,7 @@ package org.acme;
 import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.admin.ElectionAdmin;
@@ -65,6 +66,16 @@ class JobHistoryTest {
     @JobOptions(id = "report")
     void report() {
       throw new IllegalStateException("export", new IOException("no disk"));
+    }
+  }
+
+  @EnableScheduling
+  static class RetriesInAnHour {
+    @Scheduled(fixedDelayString = "24h")
+    @LeaderOnly
+    @JobOptions(id = "report", retries = 1, retryDelay = "1h")
+    void report() {
+      throw new IllegalStateException("export");
     }
   }
 
@@ -176,6 +187,17 @@ class JobHistoryTest {
     assertThat(admin.history(JOB).events())
         .map(event -> event.replica() + " " + event.kind())
         .containsExactly("first ABANDONED", "second ABANDON_REQUESTED");
+  }
+
+  @Test
+  void overviewShowsTheRetryUnlessAPauseHoldsIt() {
+    replaceReplica("first", RetriesInAnHour.class);
+    await("it awaits its retry", () -> !job().get("nextRetry").isNull());
+    assertThat(Instant.parse(job().get("nextRetry").text()))
+        .isAfter(Instant.now())
+        .isBefore(Instant.parse(job().get("nextDue").text()));
+    act("pause");
+    assertThat(job().get("nextRetry").isNull()).isTrue();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.election.api.admin;
 
+import java.time.Instant;
 import io.election.api.ElectionStatus;
 import io.election.api.lease.JobHistory;
 import java.util.List;
@@ -98,6 +99,11 @@ public interface ElectionAdmin {
   /** Returns the ids of the jobs that this replica schedules. */
   default Set<String> declaredJobs() {
     return overview().jobs().stream().map(Overview.Job::id).collect(Collectors.toSet());
+  }
+
+  /** Returns when those of this replica's jobs that await a retry are to run again, by id. */
+  default Map<String, Instant> nextRetries() {
+    return Map.of();
   }
 
   /** Names the row, key or Lease of a job's record, if its store tells it. */

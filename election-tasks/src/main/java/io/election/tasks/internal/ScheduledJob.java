@@ -183,6 +183,11 @@ public final class ScheduledJob implements AutoCloseable {
     return ask(JobMachine::record);
   }
 
+  /** See {@link JobMachine#nextRetry}. */
+  public Optional<Instant> nextRetry() {
+    return ask(JobMachine::nextRetry);
+  }
+
   /** Returns this replica's part of the job's history. */
   public HistoryRecorder history() {
     return history;

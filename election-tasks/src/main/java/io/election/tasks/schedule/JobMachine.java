@@ -577,6 +577,11 @@ public final class JobMachine {
     return Optional.ofNullable(recorded).map(RecordedPolicy::record);
   }
 
+  /** Returns when a failed firing is to be repeated (rule J20). */
+  public Optional<Instant> nextRetry() {
+    return Optional.ofNullable(recorded).map(RecordedPolicy::nextRetry);
+  }
+
   /** Returns when this replica may have to act next; {@link Instant#MAX} if nothing is ahead. */
   public Instant nextDue() {
     Instant next = method.isOnDemand() ? recorded().onDemand.nextLook(now) : recorded().nextDue();

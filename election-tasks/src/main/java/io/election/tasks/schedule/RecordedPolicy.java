@@ -134,6 +134,11 @@ final class RecordedPolicy {
     return view.record();
   }
 
+  @Nullable Instant nextRetry() {
+    JobRecord record = view.record();
+    return record == null ? null : retries.afterFailure(record, now.since(view.seenNanos()), now);
+  }
+
   boolean isScheduleOf(JobRecord record) {
     return plan.isScheduleOf(record);
   }

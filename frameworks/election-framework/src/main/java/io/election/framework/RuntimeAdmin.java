@@ -267,6 +267,11 @@ final class RuntimeAdmin implements ElectionAdmin {
   }
 
   @Override
+  public Map<String, Instant> nextRetries() {
+    return jobs().nextRetries();
+  }
+
+  @Override
   public Optional<String> location(String job) {
     return require(running.get()).participant().jobs().flatMap(own -> own.store().location(job));
   }

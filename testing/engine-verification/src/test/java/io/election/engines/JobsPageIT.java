@@ -87,6 +87,7 @@ class JobsPageIT {
       page.open(shop.startWithTenants("web-1", 300));
       page.await(queue, "#headline", "30 jobs failed");
       page.await(NOTES, "at Shop$Tenants.charge(Shop.java:", "Connection refused");
+      page.await("#jobs", "retry in ");
       page.assertShows("#jobs .frame", stack + "-tenants-failed");
 
       page.leave();

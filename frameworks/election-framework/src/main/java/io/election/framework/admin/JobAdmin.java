@@ -117,6 +117,13 @@ public final class JobAdmin {
     return Set.copyOf(local.keySet());
   }
 
+  /** Returns when this replica's jobs repeat their failed firings, by id. */
+  public Map<String, Instant> nextRetries() {
+    Map<String, Instant> times = new HashMap<>();
+    local.forEach((id, job) -> job.nextRetry().ifPresent(time -> times.put(id, time)));
+    return times;
+  }
+
   Optional<StoredHistories> histories() {
     return driver.flatMap(JobDriver::histories);
   }

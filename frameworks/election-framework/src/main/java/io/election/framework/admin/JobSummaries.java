@@ -1,5 +1,6 @@
 package io.election.framework.admin;
 
+import java.time.temporal.ChronoUnit;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
 import io.election.api.internal.RetiredRecords;
@@ -50,6 +51,7 @@ final class JobSummaries {
   private final ElectionAdmin admin;
   private final Map<String, Known> known = new LinkedHashMap<>();
   private Set<String> declared = Set.of();
+  private Map<String, Instant> retries = Map.of();
 
   JobSummaries(ElectionAdmin admin) {
     this.admin = admin;
@@ -62,6 +64,7 @@ final class JobSummaries {
 
   void refresh(List<Overview.Job> jobs, long nanos) {
     declared = admin.declaredJobs();
+    retries = admin.nextRetries();
     known.keySet().retainAll(jobs.stream().map(Overview.Job::id).collect(Collectors.toSet()));
     List<Overview.Job> stale = jobs.stream().filter(job -> isStale(job, nanos)).toList();
     Map<String, JobHistory> read =
@@ -113,6 +116,8 @@ final class JobSummaries {
         text(latest(history, Kind.FAILED, Kind.ABANDONED).map(JobHistoryEvent::time)),
         "lastMiss",
         text(miss.map(JobHistoryEvent::due)),
+        "nextRetry",
+        text(nextRetry(job, history)),
         "recent",
         chart(history),
         "declared",
@@ -141,6 +146,18 @@ final class JobSummaries {
     return latest(history, Kind.FORGOTTEN)
         .filter(event -> claim == null || !claim.started().isAfter(event.time()))
         .isPresent();
+  }
+
+  /** A pause holds a retry, and an earlier firing replaces it. The job may lag behind its record. */
+  private Optional<Instant> nextRetry(Overview.Job job, JobHistory history) {
+    JobRecord record = job.record();
+    if (record == null || record.paused() || record.run() != null || !hasFailed(record, history)) {
+      return Optional.empty();
+    }
+    Instant next = Objects.requireNonNullElse(record.nextDue(), Instant.MAX);
+    return Optional.ofNullable(retries.get(job.id()))
+        .filter(next::isAfter)
+        .map(time -> time.truncatedTo(ChronoUnit.MILLIS));
   }
 
   /** The record decides, since a replica of version 0.3.0 adds no events. */

@@ -131,7 +131,7 @@ record JobListing(AskedReplica replica) {
           relative(run.get("started")),
           run.isNull() ? "-" : run.get("replica").text(),
           outcome(result),
-          relative(job.get("nextDue")));
+          job.get("nextRetry").isNull() ? relative(job.get("nextDue")) : "retry " + relative(job.get("nextRetry")));
       if (!job.get("problem").isNull()) {
         notes.add(name + " " + job.get("problem").text());
       }

@@ -62,6 +62,12 @@ class ApplicationCommandsTest {
             "1 job failed, 1 is paused; 2 jobs in all");
   }
 
+  @Test
+  void retryIsTheNextRun() {
+    shows(OVERVIEW.replace("\"nextDue\"", "\"nextRetry\":\"2026-01-01T10:00:00Z\",\"nextDue\""));
+    assertThat(run("jobs").out()).contains("retry in ").doesNotContain("in 17 h");
+  }
+
   /** Every tenth of 300 tenants has failed, and the last of those is paused. */
   private void showTenants() {
     String jobs =

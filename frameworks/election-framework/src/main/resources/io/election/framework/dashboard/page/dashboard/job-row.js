@@ -42,7 +42,7 @@ export class JobRow {
 
   show(job, now, isStale) {
     this.#job = job;
-    const { id, label, schedule, lastRun, running, result, nextDue, problem, declared, location } = job;
+    const { id, label, schedule, lastRun, running, result, nextDue, nextRetry, problem, declared, location } = job;
     const [{ tone, name }, ...further] = states(job);
     fill(this.#name, label, schedule && scheduleInWords(schedule));
     this.#name.title = shown(id);
@@ -51,7 +51,8 @@ export class JobRow {
     this.#chart.show(job);
     const took = result && !running ? `${result.outcome === 'ABANDONED' ? 'abandoned' : duration(result.durationMs)} ` : '';
     fill(this.#last, lastRun && time(new Date(lastRun.started)), lastRun && `${took}on ${shown(lastRun.replica)}`);
-    fill(this.#next, nextDue && time(new Date(nextDue)), nextDue && !isStale ? relative(nextDue, now) : '');
+    const next = nextRetry ?? nextDue;
+    fill(this.#next, next && time(new Date(next)), next && !isStale ? `${nextRetry ? 'retry ' : ''}${relative(next, now)}` : '');
     [
       ...errorLines((job.failed && result?.error) || ''),
       problem ? `This job ${problem}.` : '',
