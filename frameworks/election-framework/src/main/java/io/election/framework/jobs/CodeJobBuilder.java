@@ -179,7 +179,9 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
         new CodeJob(
             scheduler,
             spec,
-            delay == null ? Duration.ZERO : checked("", () -> JobDeclaration.retryDelay(delay, retries)),
+            delay == null
+                ? Duration.ZERO
+                : checked("", () -> JobDeclaration.retryDelay(delay, retries)),
             scheduler.host.inContextOfCaller(task),
             // The task may be a library's wrapper.
             CALLERS.getCallerClass().getName(),
