@@ -190,12 +190,15 @@ class JobHistoryTest {
   }
 
   @Test
-  void overviewShowsTheRetryUnlessAPauseHoldsIt() {
+  void overviewShowsTheFailingLineAndARetryThatNoPauseHolds() {
     replaceReplica("first", RetriesInAnHour.class);
     await("it awaits its retry", () -> !job().get("nextRetry").isNull());
     assertThat(Instant.parse(job().get("nextRetry").text()))
         .isAfter(Instant.now())
         .isBefore(Instant.parse(job().get("nextDue").text()));
+    await(
+        "it has the failing line",
+        () -> job().get("failureDetail").text().contains("report(JobHistoryTest.java:"));
     act("pause");
     assertThat(job().get("nextRetry").isNull()).isTrue();
   }

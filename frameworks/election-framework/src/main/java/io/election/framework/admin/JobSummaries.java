@@ -114,6 +114,8 @@ final class JobSummaries {
         counts && miss.filter(event -> stillCounts(event, record, now)).isPresent(),
         "lastFailure",
         text(latest(history, Kind.FAILED, Kind.ABANDONED).map(JobHistoryEvent::time)),
+        "failureDetail",
+        failureDetail(record, history),
         "lastMiss",
         text(miss.map(JobHistoryEvent::due)),
         "nextRetry",
@@ -158,6 +160,16 @@ final class JobSummaries {
     return Optional.ofNullable(retries.get(job.id()))
         .filter(next::isAfter)
         .map(time -> time.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  /** Only the history has the failing line. Its event may come later than the record, or never. */
+  private static @Nullable String failureDetail(@Nullable JobRecord record, JobHistory history) {
+    JobRecord.Claim ended = record == null || record.run() != null ? null : record.claim();
+    return latest(history, Kind.SUCCEEDED, Kind.FAILED, Kind.ABANDONED)
+        .filter(run -> run.kind() == Kind.FAILED && hasFailed(record, history))
+        .filter(run -> ended == null || !run.time().isBefore(ended.started()))
+        .map(JobHistoryEvent::detail)
+        .orElse(null);
   }
 
   /** The record decides, since a replica of version 0.3.0 adds no events. */

@@ -139,8 +139,10 @@ record JobListing(AskedReplica replica) {
         notes.add(
             name + " is not declared on this replica; its record is " + job.get("location").text());
       }
-      if (!result.get("error").isNull() && !AskedReplica.isSet(job, "forgotten")) {
-        ErrorParts error = ErrorParts.of(result.get("error").text());
+      JsonValue detail = job.get("failureDetail");
+      JsonValue failure = detail.isNull() ? result.get("error") : detail;
+      if (!failure.isNull() && !AskedReplica.isSet(job, "forgotten")) {
+        ErrorParts error = ErrorParts.of(failure.text());
         notes.add(
             name
                 + ": "

@@ -75,15 +75,15 @@ class ApplicationCommandsTest {
             .mapToObj(
                 tenant ->
                     ("{'id':'orders/bill-%d','recorded':true,'failed':%b,'paused':%b,'mayRun':%b,"
-                            + "'result':{'outcome':%s}}")
+                            + "'result':{'outcome':%s}")
                         .formatted(
                             tenant,
                             tenant % 10 == 0,
                             tenant == 300,
                             tenant != 300,
                             tenant % 10 == 0
-                                ? "'FAILED','error':'down; at A.b(A.java:7), A.c(A.java:9); trace 4f'"
-                                : "'SUCCEEDED'"))
+                                ? "'FAILED','error':'down'},'failureDetail':'down; at A.b(A.java:7), A.c(A.java:9); trace 4f'"
+                                : "'SUCCEEDED'}"))
             .collect(Collectors.joining(",", "'retiredJobs':7,'jobs':[", "]}"));
     shows(OVERVIEW.substring(0, OVERVIEW.indexOf("\"jobs\"")) + jobs.replace('\'', '"'));
   }

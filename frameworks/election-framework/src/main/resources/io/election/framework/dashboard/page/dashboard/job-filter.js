@@ -33,7 +33,7 @@ export class JobFilter {
   /** Returns the selected jobs, and shows how many each button would select. */
   apply(jobs) {
     const words = this.#input.value.toLowerCase().split(/\s+/);
-    const found = jobs.filter(({ id, result }) => words.every((word) => `${id} ${result?.error ?? ''}`.toLowerCase().includes(word)));
+    const found = jobs.filter(({ id, result, failureDetail }) => words.every((word) => `${id} ${result?.error ?? ''} ${failureDetail ?? ''}`.toLowerCase().includes(word)));
     for (const { trouble, button } of this.#choices) {
       const count = trouble ? countOf(found, trouble) : found.length;
       write(button, `${trouble?.name ?? 'All'} ${count}`);

@@ -54,7 +54,7 @@ export class JobRow {
     const next = nextRetry ?? nextDue;
     fill(this.#next, next && time(new Date(next)), next && !isStale ? `${nextRetry ? 'retry ' : ''}${relative(next, now)}` : '');
     [
-      ...errorLines((job.failed && result?.error) || ''),
+      ...errorLines((job.failed && (job.failureDetail ?? result?.error)) || ''),
       problem ? `This job ${problem}.` : '',
       declared === false ? `Not declared on this replica.${location ? ` Its record is ${location}.` : ''}` : '',
     ].forEach((text, index) => write(this.#lines[index], text));
