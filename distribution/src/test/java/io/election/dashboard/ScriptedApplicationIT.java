@@ -401,7 +401,7 @@ class ScriptedApplicationIT extends ScriptedDashboard {
     show(ScriptedJobs.overview(1));
     page.screenshot("dashboard-jobs-phone");
     page.prefer(false, true);
-    page.size(1280, 726, 1);
+    page.size(1280, 768, 1);
     page.screenshot("dashboard-jobs");
     page.size(1280, 480, 1);
     press("History: Billing#send");
