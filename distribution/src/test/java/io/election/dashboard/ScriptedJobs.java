@@ -9,6 +9,7 @@ final class ScriptedJobs {
 
   private static final String ERROR =
       "java.lang.IllegalStateException: invoice 4711 was not sent; root cause: java.net.ConnectException: Connection refused";
+  private static final String DETAIL = ERROR + "; at Mailer.connect(Mailer.java:58), Billing.send(Billing.java:31); trace 4bf92f3577b34da6a3ce929d0e0e4736";
 
   static final String HISTORY =
       """
@@ -24,7 +25,7 @@ final class ScriptedJobs {
        {"kind":"SUCCEEDED","time":"2026-02-26T02:00:00Z","due":"2026-02-26T02:00:00Z","count":1,
         "replica":"web-3","attempt":1,"durationMs":38000}]}
       """
-          .formatted(ERROR);
+          .formatted(DETAIL);
 
   private ScriptedJobs() {}
 
@@ -41,12 +42,13 @@ final class ScriptedJobs {
                 6,
                 "",
                 "'declared':false,'mayForget':true,'location':'the row \\u0027orders/org.acme.Legacy#export\\u0027 of the table election_job',"),
-            job("Stock#count", 5, "AS", "'lastFailure':'2026-03-02T05:00:00Z',"),
+            job("Stock#count", 5, "AS", "'lastFailure':'2026-03-02T05:00:00Z',")
+                .replace("0 0 5 * * *", "fixed rate PT24H"),
             job("Newsletter#mail", 7, "", "'paused':true,")
                 .replaceFirst("'mayRun':true,'nextDue':'.*?',", ""),
             job("Prices#update", 4, "M", "'missed':true,'lastMiss':'2026-03-02T04:00:00Z',")
                 .replace("'started':'2026-03-02", "'started':'2026-03-01"),
-            job("Billing#send", 2, "MSF", "'failed':true,'lastSuccess':'2026-03-01T02:00:41Z',")
+            job("Billing#send", 2, "MSF", "'failed':true,'lastSuccess':'2026-03-01T02:00:41Z','failureDetail':'" + DETAIL + "',")
                 .replace(
                     "'SUCCEEDED','durationMs':31000",
                     "'FAILED','durationMs':4200,'error':'" + ERROR + "'"));

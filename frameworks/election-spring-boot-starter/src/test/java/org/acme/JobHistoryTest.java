@@ -3,6 +3,7 @@ package org.acme;
 import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.admin.ElectionAdmin;
@@ -68,6 +69,16 @@ class JobHistoryTest {
     }
   }
 
+  @EnableScheduling
+  static class RetriesInAnHour {
+    @Scheduled(fixedDelayString = "24h")
+    @LeaderOnly
+    @JobOptions(id = "report", retries = 1, retryDelay = "1h")
+    void report() {
+      throw new IllegalStateException("export");
+    }
+  }
+
   static class NoJob {}
 
   private void replaceReplica(String name, Class<?> work, String... keys) {
@@ -99,6 +110,14 @@ class JobHistoryTest {
     return Stream.of("failed", "missed", "overdue", "paused", "declared", "mayForget", "forgotten")
         .filter(flag -> (Boolean) job.get(flag).scalar())
         .toList();
+  }
+
+  /** Checks that the overview only counts the job, and asks for it by its id. */
+  private JsonValue retired() {
+    JsonValue overview = JsonValue.parse(routes.overview().body());
+    assertThat(overview.get("jobs").elements()).isEmpty();
+    assertThat(overview.get("retiredJobs")).hasToString("1");
+    return JsonValue.parse(routes.history(JOB).body()).get("state");
   }
 
   private int act(String action) {
@@ -150,9 +169,9 @@ class JobHistoryTest {
     assertThat(admin.histories(Set.of("other/report"))).isEmpty();
 
     assertThat(act("forget")).isEqualTo(200);
-    assertThat(flags()).containsExactly("paused", "forgotten");
+    assertThat(retired().get("paused").scalar()).isEqualTo(true);
     act("resume");
-    assertThat(flags()).containsExactly("forgotten");
+    assertThat(retired().get("paused").scalar()).isEqualTo(false);
   }
 
   @Test
@@ -168,6 +187,20 @@ class JobHistoryTest {
     assertThat(admin.history(JOB).events())
         .map(event -> event.replica() + " " + event.kind())
         .containsExactly("first ABANDONED", "second ABANDON_REQUESTED");
+  }
+
+  @Test
+  void overviewShowsTheFailingLineAndARetryThatNoPauseHolds() {
+    replaceReplica("first", RetriesInAnHour.class);
+    await("it awaits its retry", () -> !job().get("nextRetry").isNull());
+    assertThat(Instant.parse(job().get("nextRetry").text()))
+        .isAfter(Instant.now())
+        .isBefore(Instant.parse(job().get("nextDue").text()));
+    await(
+        "it has the failing line",
+        () -> job().get("failureDetail").text().contains("report(JobHistoryTest.java:"));
+    act("pause");
+    assertThat(job().get("nextRetry").isNull()).isTrue();
   }
 
   @Test
@@ -187,9 +220,9 @@ class JobHistoryTest {
 
     assertThat(act("forget")).isEqualTo(200);
 
-    assertThat(flags()).containsExactly("forgotten");
-    assertThat(admin.overview().jobs().get(0).record())
-        .isEqualTo(before.withPlan(before.schedule(), null));
+    assertThat(retired().get("overdue").scalar()).isEqualTo(false);
+    assertThat(admin.job(JOB).orElseThrow().record())
+        .isEqualTo(before.withPlan("forgotten: " + before.schedule(), null));
     assertThat(sql.queryForList("SELECT table_name FROM information_schema.tables", String.class))
         .contains("ELECTION_JOB")
         .doesNotContain("ELECTION_JOB_HISTORY");

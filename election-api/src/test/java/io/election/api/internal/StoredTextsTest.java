@@ -20,6 +20,7 @@ class StoredTextsTest {
           "EARLIER_RUNS", "-earlier",
           "NOT_REPEATED", "the run was abandoned, and its firing is not repeated",
           "REPLACED", "replaced: ",
+          "FORGOTTEN", "forgotten: ",
           "CLAIMED_FOR", " for the election ");
 
   @Test

@@ -1,5 +1,7 @@
 package io.election.tasks.internal;
 
+import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
@@ -195,6 +197,12 @@ final class MovedJobs implements JobStore {
   @Override
   public Set<String> ids() throws LeaseException {
     return store.ids();
+  }
+
+  @Override
+  public void scan(Predicate<String> isWanted, BiConsumer<String, JobStore.Entry> visitor)
+      throws LeaseException {
+    store.scan(isWanted, visitor);
   }
 
   @Override

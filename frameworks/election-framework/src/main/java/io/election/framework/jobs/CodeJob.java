@@ -55,7 +55,7 @@ final class CodeJob implements JobTimer {
       @Nullable Source source) {
     this.scheduler = scheduler;
     this.steps = scheduler.dispatcher;
-    this.id = spec.name();
+    this.id = spec.method();
     this.spec = spec;
     this.retryDelay = retryDelay;
     this.task = task;
@@ -210,7 +210,7 @@ final class CodeJob implements JobTimer {
     List.of(onTime, onDemand, onRefresh).forEach(steps::cancel);
   }
 
-  /** Also removes its meters, and the next due time from its record. */
+  /** Also removes its meters, and retires its record. */
   synchronized void cancel() {
     ScheduledJob ended = job;
     if (ended != null && ended.usesRecord()) {
