@@ -1,5 +1,6 @@
 package io.election.tasks;
 
+import java.util.function.BooleanSupplier;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceStore;
@@ -33,6 +34,9 @@ public final class ClaimedRun {
   /** The threads whose latest inner call or transaction was refused. */
   private final Set<Thread> refused = ConcurrentHashMap.newKeySet();
 
+  /** A test may take the lease away. */
+  volatile BooleanSupplier keepsLease = () -> true;
+
   private volatile boolean wasRefused;
   private volatile boolean hasLostPart;
   private volatile boolean isAbandoned;
@@ -58,7 +62,7 @@ public final class ClaimedRun {
   }
 
   boolean isAbandoned() {
-    return isAbandoned || lease.isAbandoned();
+    return isAbandoned || lease.isAbandoned() || !keepsLease.getAsBoolean();
   }
 
   boolean hasLease() {

@@ -68,6 +68,9 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   /** The nearest call around it that it is no part of. */
   private volatile @Nullable GuardedCall outer;
 
+  /** The run that a test has described. Only an outermost call has one. */
+  private volatile @Nullable LeaderCall described;
+
   // Only a call on demand has one of these.
   private volatile @Nullable NameHold hold;
   private volatile @Nullable CallDenial denial;
@@ -418,7 +421,8 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   @Override
   public boolean mayWork() {
-    return run != null ? run.mayWork() : hasLease();
+    LeaderCall fake = outermost.described;
+    return run != null ? run.mayWork() : hasLease() && (fake == null || fake.mayWork());
   }
 
   private boolean hasLease() {
@@ -449,22 +453,36 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   @Override
   public Optional<String> job() {
-    return run != null ? Optional.of(run.job) : Optional.empty();
+    return run != null ? Optional.of(run.job) : described().flatMap(LeaderCall::job);
   }
 
   @Override
   public Optional<Instant> due() {
-    return Optional.ofNullable(due);
+    return described().map(LeaderCall::due).orElse(Optional.ofNullable(due));
   }
 
   @Override
   public Optional<Instant> previousDue() {
-    return run != null ? Optional.ofNullable(run.claim.previousDue()) : Optional.empty();
+    return described()
+        .map(LeaderCall::previousDue)
+        .orElse(Optional.ofNullable(run == null ? null : run.claim.previousDue()));
   }
 
   @Override
   public int attempt() {
-    return run != null ? run.claim.attempt() : 1;
+    return described().map(LeaderCall::attempt).orElse(run != null ? run.claim.attempt() : 1);
+  }
+
+  /** Shows the due times and the attempt of a test's run, and loses the lease with it. */
+  public void describeAs(LeaderCall fake) {
+    described = fake;
+    if (run != null) {
+      run.keepsLease = fake::mayWork;
+    }
+  }
+
+  private Optional<LeaderCall> described() {
+    return Optional.ofNullable(outermost.described);
   }
 
   /** Runs the part of the call that belongs to the calling thread. The call may go on elsewhere. */
@@ -493,6 +511,9 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     if (outer == null && !isInner() && !entered.isEmpty()) {
       // A run begins on the driver's thread, and runOnce may stand inside another call.
       outer = entered.stream().filter(call -> !call.equals(this)).findFirst().orElse(null);
+    }
+    if (due == null && !isInner()) {
+      LeaderCall.find().filter(call -> !(call instanceof GuardedCall)).ifPresent(this::describeAs);
     }
     stop.enter(entered.size());
     CallScope scope = CallScope.enter(this);
@@ -613,6 +634,11 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
       outcome = known;
     }
     return known;
+  }
+
+  /** Returns the exception that the call has ended with. */
+  public Optional<Throwable> failure() {
+    return Optional.ofNullable(failure);
   }
 
   /** Describes the failure of a call that has ended; empty for any other outcome. */

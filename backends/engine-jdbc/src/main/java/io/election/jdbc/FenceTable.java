@@ -1,5 +1,8 @@
 package io.election.jdbc;
 
+import java.sql.ResultSet;
+import java.sql.PreparedStatement;
+import java.util.HashMap;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.Digests;
@@ -118,6 +121,27 @@ final class FenceTable implements FenceStore {
         "a transaction of an abandoned run has locked the fence of "
             + name
             + "; if its replica is frozen, end its process or its database session");
+  }
+
+  @Override
+  public Map<String, Long> tokens() throws SQLException {
+    try {
+      Table table = setup.table();
+      String sql = "SELECT name, token FROM " + table.sql();
+      return call(table, call -> table.dialect().query(call, sql, List.of(), FenceTable::tokens));
+    } catch (LeaseException failure) {
+      throw new SQLException("the fences cannot be read: " + failure.getMessage(), failure);
+    }
+  }
+
+  private static Map<String, Long> tokens(PreparedStatement query) throws SQLException {
+    Map<String, Long> tokens = new HashMap<>();
+    try (ResultSet rows = query.executeQuery()) {
+      while (rows.next()) {
+        tokens.put(rows.getString(1), rows.getLong(2));
+      }
+    }
+    return tokens;
   }
 
   private static SQLException notRaised(String name, LeaseException failure) {

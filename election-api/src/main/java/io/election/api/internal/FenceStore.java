@@ -1,5 +1,6 @@
 package io.election.api.internal;
 
+import java.util.Map;
 import io.election.api.Fence;
 import io.election.api.lease.ApplicationResources;
 import java.sql.SQLException;
@@ -59,6 +60,11 @@ public interface FenceStore {
    * @throws SQLException also if such a transaction has not ended
    */
   void exclude(String name, long token) throws SQLException;
+
+  /** Reads the token of each row, for the fences of tests. */
+  default Map<String, Long> tokens() throws SQLException {
+    return Map.of();
+  }
 
   /** Ends the threads. A later call still works. */
   void close();

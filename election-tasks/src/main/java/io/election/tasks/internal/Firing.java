@@ -134,6 +134,7 @@ public final class Firing {
   }
 
   private void begin(GuardedCall call) {
+    job.runObserver.accept(call);
     call.onOver(() -> job.change(machine -> {}));
     if (!answer.complete(Optional.of(call))) {
       call.end();

@@ -50,6 +50,7 @@ public final class ScheduledJob implements AutoCloseable {
   final Object method;
   final String bean;
   final JobTimer timer;
+  volatile Consumer<GuardedCall> runObserver = call -> {};
 
   private final JobSet set;
   private final JobSpec declared;
@@ -121,12 +122,25 @@ public final class ScheduledJob implements AutoCloseable {
     return spec;
   }
 
-  String id() {
+  /** Returns the id of its record, once {@link #usesRecord} has been true. */
+  public String id() {
     return id;
   }
 
-  @Nullable Election election() {
+  /** Returns its election; null before the start, and for {@code runOnce}. */
+  public @Nullable Election election() {
     return election;
+  }
+
+  /** Shows each run to a test before its code begins. The observer must not block. */
+  public void onRun(Consumer<GuardedCall> observer) {
+    runObserver = observer;
+  }
+
+  /** Has the record read now, since this replica has changed it past the driver. */
+  public void readAgain() {
+    // No run has the empty id, so only the doubt about the record remains.
+    change(job -> job.abandoned(""));
   }
 
   /**

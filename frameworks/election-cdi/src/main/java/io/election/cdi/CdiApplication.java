@@ -1,5 +1,7 @@
 package io.election.cdi;
 
+import jakarta.enterprise.inject.Instance;
+import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -325,6 +327,10 @@ final class CdiApplication {
 
   private synchronized JobGuards jobs() {
     if (jobs == null) {
+      Instance<TestKit.Scheduler> fake = beans.createInstance().select(TestKit.Scheduler.class);
+      if (fake.isResolvable()) {
+        application.steerBy(fake.get());
+      }
       jobs = application.jobs(Settings.of(keys), this::metrics);
     }
     return jobs;

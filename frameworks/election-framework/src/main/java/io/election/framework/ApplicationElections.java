@@ -1,5 +1,7 @@
 package io.election.framework;
 
+import io.election.framework.jobs.StagedFirings;
+import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly.OnFollower;
@@ -43,6 +45,7 @@ public final class ApplicationElections {
 
   private final Supplier<ElectionRuntime.Builder> description;
   private final ApplicationFences fences;
+  private final TestEngine testEngine;
   private final Map<String, Election> declared = new ConcurrentHashMap<>();
   private final List<JobGuards> jobs = new CopyOnWriteArrayList<>();
   private final List<CodeScheduler> schedulers = new CopyOnWriteArrayList<>();
@@ -59,6 +62,7 @@ public final class ApplicationElections {
   /** Asks for the description of the runtime only when that is needed. */
   public ApplicationElections(Supplier<ElectionRuntime.Builder> description) {
     this.description = description;
+    this.testEngine = new TestEngine(description);
     this.fences =
         new ApplicationFences(
             () -> description.get().surroundings(),
@@ -127,7 +131,12 @@ public final class ApplicationElections {
                   + "' is taken literally; only ${key} and ${key:default} are expanded");
     }
     RestartableElection lasting = new RestartableElection(Container.NONE);
-    reenterable.follow(name, lasting::attach);
+    if (all instanceof TestKit.Locks fakes) {
+      fences.serveTest();
+      reenterable.follow(name, fake -> lasting.attach(testEngine.steered(fakes, name, fake)));
+    } else {
+      reenterable.follow(name, lasting::attach);
+    }
     return Objects.requireNonNullElse(declared.putIfAbsent(name, lasting), lasting);
   }
 
@@ -150,6 +159,9 @@ public final class ApplicationElections {
       LeaderOnlyRules rules,
       @Nullable Duration wait) {
     guarding.add(election);
+    if (election instanceof TestKit) {
+      fences.serveTest();
+    }
     Optional<ElectionRuntime> ours = name.isEmpty() ? Optional.empty() : existing();
     return new LeaderOnlyMethod(
         method,
@@ -196,21 +208,35 @@ public final class ApplicationElections {
     }
   }
 
+  /** Leaves all firings to a test's fake. To be called before {@link #jobs}. */
+  public void steerBy(TestKit.Scheduler fake) {
+    fences.serveTest();
+    testEngine.scheduler = fake;
+  }
+
+  private boolean isSteered() {
+    return testEngine.scheduler != null;
+  }
+
   /**
    * Makes the guards of scheduled methods.
    *
    * @param metrics is asked when a job is declared
    */
   public JobGuards jobs(Settings settings, Supplier<JobMetrics> metrics) {
-    JobGuards guards = new JobGuards(settings, metrics, this::jobRecords, fences::store);
+    JobGuards guards = new JobGuards(settings, metrics, this::jobRecords, fences::store, isSteered());
     jobs.add(guards);
     return guards;
   }
 
   /**
-   * An election that the application brings or fakes has no records, nor has one before its start.
+   * An election that the application brings has no records, nor has one before its start. A fake
+   * has them only with a fake scheduler, or as a lock.
    */
   private Optional<JobRecords> jobRecords(Election election) {
+    if (isSteered() || (election instanceof RestartableElection ours && ours.isSteeredLock())) {
+      return Optional.of(testEngine.runtime().jobRecords());
+    }
     return election instanceof RestartableElection && LeaderCalls.of(election) != null
         ? existing().map(ElectionRuntime::jobRecords)
         : Optional.empty();
@@ -232,12 +258,19 @@ public final class ApplicationElections {
             },
             this::jobRecords);
     schedulers.add(scheduler);
+    Optional.ofNullable(testEngine.scheduler)
+        .ifPresent(fake -> fake.steer(scheduler, new StagedFirings(jobs, admin())::fire));
     return scheduler;
   }
 
   /** Returns the operator's interface. It makes no runtime. */
   public ElectionAdmin admin() {
-    return new RuntimeAdmin(() -> existing().flatMap(ElectionRuntime::running), jobs);
+    return new RuntimeAdmin(
+        () ->
+            isSteered()
+                ? testEngine.runtime().running()
+                : existing().flatMap(ElectionRuntime::running),
+        jobs);
   }
 
   /** Returns the scheduled methods that are overdue or cannot run (rule J12). */
@@ -262,6 +295,7 @@ public final class ApplicationElections {
   }
 
   private void start(Consumer<ElectionRuntime> start) {
+    testEngine.start();
     setStart(start).ifPresent(start);
   }
 
@@ -283,6 +317,7 @@ public final class ApplicationElections {
   /** See {@link ElectionRuntime#stop}. */
   public void stop() {
     setStopped().ifPresent(ElectionRuntime::stop);
+    testEngine.stop();
     fences.close();
   }
 

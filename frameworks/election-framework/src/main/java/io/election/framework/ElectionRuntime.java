@@ -159,6 +159,10 @@ public final class ElectionRuntime {
     return Optional.ofNullable(elections.callWait);
   }
 
+  boolean holdsNamesOnDemand() {
+    return elections.isOnDemand;
+  }
+
   boolean awaitsLock(String name) {
     return elections.awaitsLock(name);
   }
@@ -557,7 +561,17 @@ public final class ElectionRuntime {
 
     ApplicationFences.Surroundings surroundings() {
       return new ApplicationFences.Surroundings(
-          ClientKeys.electionOf(application), Settings.unchecked(keys), resources, loader);
+          ClientKeys.electionOf(application), Settings.unchecked(keys), resources, loader, isInProcess);
+    }
+
+    /** Describes the {@link TestEngine} of this application. No key of a server applies to it. */
+    Builder behindFakes() {
+      Map<String, String> kept = new HashMap<>();
+      for (String key :
+          List.of("election.campaign", "election.call-wait", "election.schedule.history")) {
+        Optional.ofNullable(keys.value(key)).ifPresent(value -> kept.put(key, value));
+      }
+      return new Builder(KeySource.of(kept), application).container(container).inProcess();
     }
 
     private ElectionRuntime hosted(NodeHost host, Settings settings, Openings openings) {

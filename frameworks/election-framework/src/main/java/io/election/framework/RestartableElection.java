@@ -202,6 +202,11 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
     return real instanceof GivesWay leased && leased.hasOffered();
   }
 
+  /** Returns whether it stands for a fake whose name is a free lock at present. */
+  boolean isSteeredLock() {
+    return real instanceof SteeredLock steered && steered.lock().get().isPresent();
+  }
+
   /** Returns the real election if a client holds its leases. */
   Optional<GivesWay> leased() {
     return real instanceof GivesWay leased ? Optional.of(leased) : Optional.empty();

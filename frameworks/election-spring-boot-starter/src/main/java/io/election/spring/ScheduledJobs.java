@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.thread.CallScope;
@@ -60,6 +61,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
         above == null ? null : above.getBeanProvider(ScheduledJobs.class).getIfUnique();
     this.application = parent == null ? holder.application() : parent.application;
     this.declared = parent == null ? new ConcurrentHashMap<>() : parent.declared;
+    beans.getBeanProvider(TestKit.Scheduler.class).ifUnique(application::steerBy);
     this.guards = application.jobs(settings, holder::metrics);
     this.host = new SpringSchedulerHost(beans);
     this.inCode = application.scheduler(settings, guards, host);

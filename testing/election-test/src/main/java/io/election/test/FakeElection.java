@@ -1,5 +1,6 @@
 package io.election.test;
 
+import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.ElectionControl;
 import io.election.api.ElectionEvent;
@@ -61,7 +62,7 @@ import java.util.function.Consumer;
  */
 // What a subclass could see unfinished is asked for by nobody before the first grant.
 @SuppressWarnings("this-escape")
-public class FakeElection implements Election, ElectionControl, ElectionMonitor {
+public class FakeElection implements Election, ElectionControl, ElectionMonitor, TestKit {
 
   /** The whole lease of a leader: what {@link #grant} gives. */
   public static final Duration LEASE = Duration.ofMillis(475);
@@ -118,12 +119,16 @@ public class FakeElection implements Election, ElectionControl, ElectionMonitor 
   // What a test does.
 
   /**
-   * This node leads from now on, in the next term.
+   * This node leads from now on, in the next term. If it leads already, perhaps since an earlier
+   * test, that leadership is {@linkplain #revoke revoked} first.
    *
    * @return the leadership, with a whole lease
-   * @throws IllegalStateException if it leads already or has stopped
+   * @throws IllegalStateException if it has stopped
    */
   public Leadership grant() {
+    if (standing.leads()) {
+      revoke();
+    }
     return grant(status().term() + 1);
   }
 

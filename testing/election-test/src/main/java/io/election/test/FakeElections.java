@@ -1,5 +1,8 @@
 package io.election.test;
 
+import java.util.function.Function;
+import java.util.Optional;
+import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.NotLeaderException;
@@ -35,7 +38,7 @@ import java.util.function.Predicate;
  * public class TestElections extends FakeElections {}
  * }</pre>
  */
-public class FakeElections implements Elections, ReenterableElections {
+public class FakeElections implements Elections, ReenterableElections, TestKit.Locks {
 
   private final Map<String, FakeElection> elections = new ConcurrentHashMap<>();
   private final Map<String, FakeElection> pinned = new ConcurrentHashMap<>();
@@ -45,6 +48,8 @@ public class FakeElections implements Elections, ReenterableElections {
   private final Set<String> runningJobs = ConcurrentHashMap.newKeySet();
   private final Map<String, FakePartitions> groups = new ConcurrentHashMap<>();
   private final List<Consumer<? super Partitions>> observers = new CopyOnWriteArrayList<>();
+  private final Set<String> lockNames = ConcurrentHashMap.newKeySet();
+  private volatile Function<String, Optional<Elections>> engine = name -> Optional.empty();
 
   /**
    * The election of this name, the same one until it is left. It then begins anew, and the methods
@@ -66,6 +71,41 @@ public class FakeElections implements Elections, ReenterableElections {
       follower.accept(entered);
     }
     return entered;
+  }
+
+  /**
+   * Nobody holds this name from now on. Its exclusive tasks run, and with {@code
+   * election.campaign=on-demand} its guarded methods and jobs take turns, as in production.
+   */
+  public void freeLock(String name) {
+    lockNames.add(ElectionName.check(name));
+    election(name).nobodyLeads();
+  }
+
+  /**
+   * Another replica holds this name until {@link #freeLock}. Its calls are skipped or refused
+   * without a wait.
+   */
+  public void occupyLock(String name) {
+    lockNames.add(ElectionName.check(name));
+    election(name).leaderIs(2);
+  }
+
+  /** Nobody leads any name, and all locks are free: the way back between two tests. */
+  public void nobodyLeads() {
+    elections.values().forEach(FakeElection::nobodyLeads);
+  }
+
+  /** Serves the framework layers. A test does not need it. */
+  @Override
+  public boolean isLock(String name) {
+    return lockNames.contains(name);
+  }
+
+  /** Serves the framework layers. A test does not need it. */
+  @Override
+  public void grantLocksBy(Function<String, Optional<Elections>> source) {
+    engine = source;
   }
 
   /** Serves the framework layers. A test does not need it. */
@@ -135,7 +175,10 @@ public class FakeElections implements Elections, ReenterableElections {
    */
   @Override
   public boolean runExclusively(String name, Runnable task) {
-    return runLocked(name, Lock::tryLock, task);
+    return engine
+        .apply(name)
+        .map(real -> real.runExclusively(name, task))
+        .orElseGet(() -> runLocked(name, Lock::tryLock, task));
   }
 
   /** The same, and waits for another thread's task for up to this time. */
@@ -144,7 +187,10 @@ public class FakeElections implements Elections, ReenterableElections {
     if (wait.isNegative()) {
       throw new IllegalArgumentException("the wait for " + name + " must not be negative");
     }
-    return runLocked(name, lock -> tryLock(lock, wait), task);
+    return engine
+        .apply(name)
+        .map(real -> real.runExclusively(name, wait, task))
+        .orElseGet(() -> runLocked(name, lock -> tryLock(lock, wait), task));
   }
 
   private static boolean tryLock(Lock lock, Duration wait) {

@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * new FakeRun("billing", midnight).withAttempt(2).run(billing::sendInvoices);
  * }</pre>
+ *
+ * <p>A guarded method of a bean sees the job, the due times, the attempt and a lost lease, but its
+ * election still decides whether it runs, and gives the token. {@link FakeScheduler#fire(FakeRun)}
+ * makes it a real run.
  */
 public final class FakeRun implements LeaderCall {
 

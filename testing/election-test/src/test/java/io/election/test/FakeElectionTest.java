@@ -62,12 +62,20 @@ class FakeElectionTest {
     assertThatIllegalStateException().isThrownBy(() -> election.setLeaseRemaining(Duration.ZERO));
     election.grant();
     assertThatIllegalStateException()
-        .isThrownBy(election::grant)
+        .isThrownBy(() -> election.grant(2))
         .withMessage("this node leads in term 1 already; revoke that first");
     election.stop();
     assertThatIllegalStateException()
         .isThrownBy(election::grant)
         .withMessage("this node has stopped");
+  }
+
+  @Test
+  void secondGrantBeginsTheNextTerm() {
+    Leadership first = election.grant();
+
+    assertThat(election.grant().term()).isEqualTo(2);
+    assertThat(first.remaining()).isZero();
   }
 
   @Test

@@ -39,12 +39,17 @@ public final class ApplicationFences {
           "jakarta.ejb.Asynchronous",
           "jakarta.enterprise.concurrent.Asynchronous");
 
-  /** The parts of an application that its fences need. */
+  /**
+   * The parts of an application that its fences need.
+   *
+   * @param isInProcess whether it is a test whose tokens begin anew
+   */
   public record Surroundings(
       String defaultElection,
       Settings settings,
       ApplicationResources resources,
-      ClassLoader loader) {}
+      ClassLoader loader,
+      boolean isInProcess) {}
 
   /** Hooks into the transactions of a framework. */
   public interface Hooking {
@@ -59,6 +64,7 @@ public final class ApplicationFences {
   private final Supplier<Surroundings> surroundings;
   private final BooleanSupplier isMember;
   private volatile @Nullable OpenFences opened;
+  private volatile boolean isTest;
 
   /** Asks for the surroundings at the first fenced method. */
   public ApplicationFences(Supplier<Surroundings> surroundings, BooleanSupplier isMember) {
@@ -154,11 +160,12 @@ public final class ApplicationFences {
                       refusal(
                           method,
                           "no supported transaction manager serves its data source; add one, or use JdbcFences"));
-      FenceStore store =
+      FenceStore table =
           ServiceLoader.load(FenceStore.Provider.class, application.loader())
               .findFirst()
               .orElseThrow(() -> refusal(method, "a jar is missing; add io.election:engine-jdbc"))
               .openFences(database, application.settings()::text, application.resources());
+      FenceStore store = new FencesOfTests(table, () -> isTest || application.isInProcess());
       fences = new OpenFences(method, application.defaultElection(), store, hook);
       opened = fences;
     }
@@ -205,6 +212,11 @@ public final class ApplicationFences {
   /** Returns the failure of a start that cannot fence a method. */
   public static StartRefusedException refusal(String method, String reason) {
     return new StartRefusedException("%s cannot be fenced: %s", method, reason);
+  }
+
+  /** Notes that the tokens of this application begin anew in each test; see FencesOfTests. */
+  public void serveTest() {
+    isTest = true;
   }
 
   /** Returns the table, if a method is fenced. */

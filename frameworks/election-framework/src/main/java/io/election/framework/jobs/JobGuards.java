@@ -32,6 +32,7 @@ public final class JobGuards implements AutoCloseable {
   private static final long USUAL_SKEW_SECONDS = 5;
 
   private final JobSet jobs;
+  private final boolean isSteered;
   private final Supplier<JobMetrics> metrics;
 
   /** A method may have several schedules or overloads, and has one counter. */
@@ -45,8 +46,23 @@ public final class JobGuards implements AutoCloseable {
       Supplier<JobMetrics> metrics,
       Function<Election, Optional<JobRecords>> records,
       Supplier<Optional<FenceStore>> fences) {
-    Duration skew = settings.value("election.schedule.max-clock-skew", DurationFormat::parse);
-    JobStoreChoice store = JobStoreChoice.of(settings);
+    this(settings, metrics, records, fences, false);
+  }
+
+  /**
+   * The same for a test.
+   *
+   * @param isSteered whether only {@link StagedFirings} and operators fire the jobs
+   */
+  public JobGuards(
+      Settings settings,
+      Supplier<JobMetrics> metrics,
+      Function<Election, Optional<JobRecords>> records,
+      Supplier<Optional<FenceStore>> fences,
+      boolean isSteered) {
+    this.isSteered = isSteered;
+    Duration skew = isSteered ? Duration.ZERO : settings.value("election.schedule.max-clock-skew", DurationFormat::parse);
+    JobStoreChoice store = isSteered ? JobStoreChoice.AUTO : JobStoreChoice.of(settings);
     this.metrics = metrics;
     this.jobs =
         new JobSet(
@@ -111,7 +127,9 @@ public final class JobGuards implements AutoCloseable {
                   + " has no effect, since the job fires more than once a second");
     }
     JobCounters counter = counter(declared.method());
-    ScheduledJob job = jobs.add(declared, retryDelay, election, timer, counter::count);
+    JobSpec spec =
+        isSteered && timer.hasRecord() ? StagedFirings.withoutFirings(declared) : declared;
+    ScheduledJob job = jobs.add(spec, retryDelay, election, timer, counter::count);
     counter.jobs.add(job);
     return job;
   }

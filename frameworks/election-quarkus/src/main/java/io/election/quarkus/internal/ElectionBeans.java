@@ -1,5 +1,6 @@
 package io.election.quarkus.internal;
 
+import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Fenced;
@@ -45,6 +46,7 @@ public class ElectionBeans {
   private final Config config;
   private final Instance<Election> elections;
   private final Instance<Elections> named;
+  private final Instance<TestKit.Scheduler> fakeScheduler;
   private final Queue<Consumer<UsedElections>> waiting = new ArrayDeque<>();
   private @Nullable JobGuards guards;
 
@@ -52,11 +54,13 @@ public class ElectionBeans {
       Instance<ElectionRuntime.Builder> description,
       Config config,
       @Any Instance<Election> elections,
-      Instance<Elections> named) {
+      Instance<Elections> named,
+      Instance<TestKit.Scheduler> fakeScheduler) {
     this.application = new ApplicationElections(description::get);
     this.config = config;
     this.elections = elections;
     this.named = named;
+    this.fakeScheduler = fakeScheduler;
     // An election works as soon as it is injected, so the start may wait for whenLeader().
     application.start();
   }
@@ -139,9 +143,17 @@ public class ElectionBeans {
     return isOfExtension(written) ? expanded(written) : written;
   }
 
+  /** Returns whether a test fires the jobs. */
+  public boolean hasFakeScheduler() {
+    return fakeScheduler.isResolvable();
+  }
+
   /** Returns the guards of all jobs, and makes them at the first call. */
   public synchronized JobGuards jobs(Settings settings, JobMetrics metrics) {
     if (guards == null) {
+      if (hasFakeScheduler()) {
+        application.steerBy(fakeScheduler.get());
+      }
       guards = application.jobs(settings, () -> metrics);
     }
     return guards;

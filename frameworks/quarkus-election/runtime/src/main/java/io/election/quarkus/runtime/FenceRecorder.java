@@ -1,5 +1,10 @@
 package io.election.quarkus.runtime;
 
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+import io.election.quarkus.KeyValues;
+import io.quarkus.runtime.LaunchMode;
+import io.election.api.internal.TestKit;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
@@ -38,8 +43,18 @@ public class FenceRecorder {
 
   /** Refuses the start for the checked methods, or by {@link ApplicationFences#requireTable}. */
   public void requireTable() {
+    if (LaunchMode.current() == LaunchMode.TEST && tokensBeginAnew()) {
+      fences().serveTest();
+    }
     refusals.attempt(() -> fences().requireTable());
     StartRefused.throwAny(refusals);
+  }
+
+  /** The node of a test has a new store, and a fake has none. */
+  private static boolean tokensBeginAnew() {
+    Config config = ConfigProvider.getConfig();
+    return (!KeyValues.areOfClient(config) && KeyValues.otherEngine(config).isEmpty())
+        || !Arc.container().select(TestKit.class).isUnsatisfied();
   }
 
   private static ApplicationFences fences() {

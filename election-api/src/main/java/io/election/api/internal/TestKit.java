@@ -1,0 +1,33 @@
+package io.election.api.internal;
+
+import io.election.api.Elections;
+import io.election.api.LeaderCall;
+import io.election.api.LeaderScheduler;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Marks a fake of {@code election-test}, on which the frameworks do not depend. */
+public interface TestKit {
+
+  /** Fake elections, whose names on demand can be locks of the engine in this process. */
+  interface Locks extends TestKit {
+
+    /** Returns whether the test has treated this name as a lock. */
+    boolean isLock(String name);
+
+    /** Takes the source of the elections that grant a name at present; empty if the fake does. */
+    void grantLocksBy(Function<String, Optional<Elections>> engine);
+  }
+
+  /** A fake scheduler, which replaces all timers of an application. */
+  interface Scheduler extends TestKit {
+
+    /**
+     * Passes the jobs in code on from now on.
+     *
+     * @param fire runs the job that a call describes, and returns whether it ran
+     */
+    void steer(LeaderScheduler scheduler, Predicate<LeaderCall> fire);
+  }
+}

@@ -1,0 +1,75 @@
+package io.election.framework;
+
+import io.election.api.Election;
+import io.election.api.ElectionEvent;
+import io.election.api.Leader;
+import io.election.api.LeaderTask;
+import io.election.api.LeaderTask.OnFailure;
+import io.election.api.Leadership;
+import io.election.api.Registration;
+import io.election.tasks.LeaderCalls;
+import io.election.tasks.NameLock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A name of a test's fake elections. While the test leaves it free, it is a real lock.
+ *
+ * @param lock returns the election of that lock; empty while the fake decides
+ */
+record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
+    implements Election, LeaderCalls.Awaited {
+
+  private Election deciding() {
+    return lock.get().orElse(fake);
+  }
+
+  @Override
+  public boolean isLeader() {
+    return deciding().isLeader();
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return deciding().leadership();
+  }
+
+  @Override
+  public Optional<Leader> leader() {
+    return deciding().leader();
+  }
+
+  @Override
+  public @Nullable LeaderCalls leaderCalls() {
+    return LeaderCalls.of(deciding());
+  }
+
+  @Override
+  public @Nullable NameLock nameLock() {
+    return NameLock.of(deciding());
+  }
+
+  @Override
+  public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
+    return deciding().awaitLeadership(timeout);
+  }
+
+  @Override
+  public CompletionStage<Leadership> whenLeader() {
+    return fake.whenLeader();
+  }
+
+  @Override
+  public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
+    return fake.runAsLeader(task, onFailure);
+  }
+
+  @Override
+  public Registration subscribe(Consumer<? super ElectionEvent> listener) {
+    return fake.subscribe(listener);
+  }
+}

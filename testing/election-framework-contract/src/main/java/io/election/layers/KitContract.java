@@ -1,0 +1,181 @@
+package io.election.layers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.election.api.LeaderCall;
+import io.election.api.LeaderScheduler;
+import io.election.api.NotLeaderException;
+import io.election.api.admin.ElectionAdmin;
+import io.election.api.admin.Overview;
+import io.election.api.lease.JobRecord.Outcome;
+import io.election.test.FakeElection;
+import io.election.test.FakeElections;
+import io.election.test.FakeRun;
+import io.election.test.FakeScheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The test kit works alike in each framework. The application has {@link KitWork}, all three fakes
+ * and {@code election.campaign=on-demand}.
+ */
+public abstract class KitContract {
+
+  /** A due time that has long passed. */
+  protected static final Instant DUE = Instant.parse("2001-02-03T04:00:00Z");
+
+  private final List<String> seen = new CopyOnWriteArrayList<>();
+
+  /** Returns a bean of the application. */
+  protected abstract <T> T bean(Class<T> type);
+
+  @BeforeEach
+  void beginAsLeader() {
+    bean(FakeElection.class).grant();
+    bean(FakeElections.class).nobodyLeads();
+  }
+
+  /** Describes the call of this thread. */
+  public static String describeCall() {
+    LeaderCall call = LeaderCall.current();
+    return call.due().orElse(null) + " " + call.attempt() + " " + call.mayWork();
+  }
+
+  private void note() {
+    seen.add(describeCall());
+  }
+
+  /** A timer would fire this job at once. */
+  private LeaderScheduler.Builder job(String id) {
+    return bean(LeaderScheduler.class).job(id).fixedRate(Duration.ofHours(1));
+  }
+
+  private boolean fire(String id) {
+    return bean(FakeScheduler.class).fire(id, DUE);
+  }
+
+  private Overview.Job shown(String id) {
+    return bean(ElectionAdmin.class).overview().jobs().stream()
+        .filter(job -> job.id().endsWith("/" + id))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Outcome outcome(String id) {
+    return Objects.requireNonNull(Objects.requireNonNull(shown(id).record()).result()).outcome();
+  }
+
+  @Test
+  void beanSeesTheRunAroundIt() {
+    FakeRun run = new FakeRun("billing", DUE).withAttempt(2);
+
+    run.run(() -> bean(KitWork.class).lead(this::note));
+    run.loseLease();
+    run.run(() -> bean(KitWork.class).lead(this::note));
+    bean(KitWork.class).lead(this::note);
+
+    assertThat(seen).containsExactly(DUE + " 2 true", DUE + " 2 false", "null 1 true");
+  }
+
+  @Test
+  void jobRunsOnlyWhenFiredAndOnlyOnTheLeader() {
+    job("report").schedule(() -> bean(KitWork.class).lead(this::note));
+
+    assertThat(fire("report")).isTrue();
+    assertThat(bean(FakeScheduler.class).fire(new FakeRun("report", DUE).withAttempt(3))).isTrue();
+    bean(FakeElection.class).leaderIs(2);
+    assertThat(fire("report")).isFalse();
+
+    assertThat(seen).containsExactly(DUE + " 1 true", DUE + " 3 true");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> fire("reprot"))
+        .withMessageContaining("report");
+  }
+
+  @Test
+  void failureIsPassedOnAndRecorded() {
+    ArithmeticException failure = new ArithmeticException("no money");
+    job("failing")
+        .retries(3)
+        .schedule(
+            () -> {
+              throw failure;
+            });
+
+    assertThatThrownBy(() -> fire("failing")).isSameAs(failure);
+    assertThat(outcome("failing")).isEqualTo(Outcome.FAILED);
+  }
+
+  @Test
+  void runThatLosesItsLeaseIsAbandoned() {
+    FakeRun run = new FakeRun("lost", DUE);
+    job("lost")
+        .schedule(
+            () -> {
+              run.loseLease();
+              note();
+            });
+
+    assertThat(bean(FakeScheduler.class).fire(run)).isTrue();
+
+    assertThat(seen).containsExactly(DUE + " 1 false");
+    assertThat(outcome("lost")).isEqualTo(Outcome.ABANDONED);
+  }
+
+  @Test
+  void operatorPausesAndRunsAJob() throws Exception {
+    CompletableFuture<Instant> requested = new CompletableFuture<>();
+    job("operated")
+        .schedule(
+            () -> LeaderCall.current().due().filter(DUE::isBefore).ifPresent(requested::complete));
+    assertThat(fire("operated")).isTrue();
+    ElectionAdmin admin = bean(ElectionAdmin.class);
+    String id = shown("operated").id();
+
+    admin.pause(id);
+    assertThat(fire(id)).isFalse();
+    admin.resume(id);
+    admin.runNow(id);
+
+    assertThat(requested.get(1, TimeUnit.MINUTES)).isAfter(DUE);
+  }
+
+  @Test
+  void lockIsFreeUnlessTheTestOccupiesIt() {
+    KitWork work = bean(KitWork.class);
+    FakeElections elections = bean(FakeElections.class);
+    job("restock").election("stock").schedule(() -> work.lock(this::note));
+
+    long first = work.lock(() -> {});
+    elections.occupyLock("stock");
+    assertThatThrownBy(() -> work.lock(this::note)).isInstanceOf(NotLeaderException.class);
+    assertThat(elections.runExclusively("stock", this::note)).isFalse();
+    assertThat(fire("restock")).isFalse();
+    elections.freeLock("stock");
+
+    assertThat(fire("restock")).isTrue();
+    assertThat(work.lock(() -> {})).isGreaterThanOrEqualTo(first);
+    assertThat(seen).containsExactly(DUE + " 1 true");
+  }
+
+  @Test
+  void callOfAFreeLockExcludesOtherThreads() {
+    FakeElections elections = bean(FakeElections.class);
+    Runnable rival =
+        () -> seen.add("ran=" + elections.runExclusively("stock", Duration.ZERO, () -> {}));
+
+    bean(KitWork.class).lock(() -> CompletableFuture.runAsync(rival).join());
+    rival.run();
+
+    assertThat(seen).containsExactly("ran=false", "ran=true");
+  }
+}
