@@ -1,5 +1,7 @@
 package io.election.spring;
 
+import io.election.member.keys.CampaignChoice;
+import io.election.member.keys.Settings;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
@@ -31,7 +33,7 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.env.Environment;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ClassUtils;
@@ -78,11 +80,11 @@ final class GuardedMethods {
     }
   }
 
-  private final Environment environment;
+  private final ConfigurableEnvironment environment;
   private final ListableBeanFactory beans;
   private final Map<Class<?>, Map<Method, Use>> known = new ConcurrentHashMap<>();
 
-  GuardedMethods(Environment environment, ListableBeanFactory beans) {
+  GuardedMethods(ConfigurableEnvironment environment, ListableBeanFactory beans) {
     this.beans = beans;
     this.environment = environment;
   }
@@ -239,8 +241,19 @@ final class GuardedMethods {
     return isInternal && !isScheduled(method) ? null : ofClass;
   }
 
+  private boolean isLock(LeaderOnly annotation) {
+    Settings settings = Settings.unchecked(new EnvironmentKeys(environment));
+    try {
+      return CampaignChoice.of(settings) == CampaignChoice.ON_DEMAND
+          && !NameTemplate.expand(annotation.value(), this::key).isEmpty();
+    } catch (IllegalArgumentException unusable) {
+      // The check of the name reports it.
+      return true;
+    }
+  }
+
   private Use use(Class<?> bean, Method method, LeaderOnly annotation) {
-    Optional<String> problem = SpringRules.problem(bean, method, annotation);
+    Optional<String> problem = SpringRules.problem(bean, method, annotation, () -> isLock(annotation));
     if (problem.isPresent()) {
       throw new StartRefusedException("%s", problem.get());
     }

@@ -1,5 +1,11 @@
 package io.election.spring;
 
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import java.util.function.BooleanSupplier;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.framework.calls.LeaderOnlyRules;
@@ -44,6 +50,15 @@ final class SpringRules {
   private static final LeaderOnlyRules ASYNC =
       new LeaderOnlyRules(CompletableFuture.class.getName(), Future.class.getName());
 
+  /** O10: Spring publishes these while names on demand are granted. */
+  private static final List<Class<?>> EVENTS_WITH_LOCKS =
+      List.of(
+          ContextRefreshedEvent.class,
+          ContextStartedEvent.class,
+          ApplicationStartedEvent.class,
+          ApplicationReadyEvent.class,
+          ContextClosedEvent.class);
+
   private SpringRules() {}
 
   static LeaderOnlyRules of(Class<?> bean, Method method) {
@@ -53,11 +68,16 @@ final class SpringRules {
     return isAsync ? ASYNC : PLAIN;
   }
 
-  /** Returns the line that refuses this use, if it is refused. */
-  static Optional<String> problem(Class<?> bean, Method method, LeaderOnly annotation) {
+  /**
+   * Returns the line that refuses this use, if it is refused.
+   *
+   * @param isLock says whether the method has a name that is held on demand
+   */
+  static Optional<String> problem(
+      Class<?> bean, Method method, LeaderOnly annotation, BooleanSupplier isLock) {
     return whyNotProxied(bean, method)
         .or(() -> whyNotCovered(bean, method))
-        .or(() -> whyNeverLeading(bean, method))
+        .or(() -> whyNeverLeading(bean, method, isLock))
         .map(why -> LeaderOnlyRules.refusal(LeaderOnlyRules.describe(bean, method), why))
         .or(
             () ->
@@ -162,20 +182,25 @@ final class SpringRules {
         : Optional.of("it is a suspending function; add kotlinx-coroutines-reactor");
   }
 
-  private static Optional<String> whyNeverLeading(Class<?> bean, Method method) {
+  private static Optional<String> whyNeverLeading(
+      Class<?> bean, Method method, BooleanSupplier isLock) {
     EventListener listener =
         AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
-    boolean hearsStartOrStop =
-        listener != null
-            && Arrays.stream(
+    List<Class<?>> events =
+        listener == null
+            ? List.of()
+            : Arrays.stream(
                     listener.classes().length > 0 ? listener.classes() : method.getParameterTypes())
-                .anyMatch(
+                .filter(
                     event ->
                         SpringApplicationEvent.class.isAssignableFrom(event)
-                            || ApplicationContextEvent.class.isAssignableFrom(event));
-    return hearsStartOrStop
+                            || ApplicationContextEvent.class.isAssignableFrom(event))
+                .toList();
+    boolean isOfStartOrStop =
+        !events.isEmpty()
             || implementsMethod(bean, method, ApplicationRunner.class)
-            || implementsMethod(bean, method, CommandLineRunner.class)
+            || implementsMethod(bean, method, CommandLineRunner.class);
+    return isOfStartOrStop && !(EVENTS_WITH_LOCKS.containsAll(events) && isLock.getAsBoolean())
         ? Optional.of(
             "it is called once when the application starts or stops, and this replica rarely leads then; use Election.runAsLeader, or an @EventListener for LeadershipAcquired")
         : Optional.empty();
