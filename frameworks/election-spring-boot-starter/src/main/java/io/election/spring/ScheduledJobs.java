@@ -61,7 +61,10 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
         above == null ? null : above.getBeanProvider(ScheduledJobs.class).getIfUnique();
     this.application = parent == null ? holder.application() : parent.application;
     this.declared = parent == null ? new ConcurrentHashMap<>() : parent.declared;
-    beans.getBeanProvider(TestKit.Scheduler.class).ifUnique(application::steerBy);
+    if (beans.getBeanNamesForType(TestKit.class, false, false).length > 0) {
+      holder.application().fences().serveTest();
+      beans.getBeanProvider(TestKit.Scheduler.class).ifUnique(application::steerBy);
+    }
     this.guards = application.jobs(settings, holder::metrics);
     this.host = new SpringSchedulerHost(beans);
     this.inCode = application.scheduler(settings, guards, host);

@@ -106,6 +106,7 @@ public abstract class KitContract {
     ArithmeticException failure = new ArithmeticException("no money");
     job("failing")
         .retries(3)
+        .retryDelay(Duration.ofMillis(1))
         .schedule(
             () -> {
               throw failure;

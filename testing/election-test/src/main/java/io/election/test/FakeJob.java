@@ -78,6 +78,11 @@ final class FakeJob implements Builder {
   }
 
   @Override
+  public Builder retryDelay(Duration delay) {
+    return step(job -> job.retryDelay(delay));
+  }
+
+  @Override
   public Builder overlap() {
     return step(Builder::overlap);
   }

@@ -19,6 +19,7 @@ class FakeSchedulerTest {
     in.job("report")
         .fixedRate(Duration.ofHours(1))
         .retries(2)
+        .retryDelay(Duration.ofSeconds(1))
         .schedule(() -> dueTimes.add(LeaderCall.current().due().orElseThrow()));
   }
 
