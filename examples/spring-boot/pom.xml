@@ -28,7 +28,7 @@
       <artifactId>election-spring-boot-starter</artifactId>
       <version>0.4.0</version>
     </dependency>
-    <!-- Only the dashboard and the command line need these two. -->
+    <!-- The orders and the dashboard need these two. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
@@ -36,6 +36,17 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
+      <artifactId>election-test</artifactId>
+      <version>0.4.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-test</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.Fenced;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import java.sql.Timestamp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -28,17 +29,9 @@ public class InvoiceJob {
   @Fenced
   @Transactional
   void issue() {
-    long token = LeaderCall.current().token();
-    database.update("insert into invoice (token) values (?)", token);
-    LOG.info("issued an invoice with token {}", token);
-  }
-
-  /** Runs at night, or when you press "Run now" on the dashboard. */
-  @Scheduled(cron = "0 0 2 * * *")
-  @LeaderOnly
-  void report() {
-    LOG.info(
-        "reported {} invoices",
-        database.queryForObject("select count(*) from invoice", Long.class));
+    LeaderCall run = LeaderCall.current();
+    Timestamp due = Timestamp.from(run.due().orElseThrow());
+    database.update("insert into invoice (due, token) values (?, ?)", due, run.token());
+    LOG.info("issued an invoice with token {}", run.token());
   }
 }

@@ -1,0 +1,47 @@
+package org.acme;
+
+import io.election.api.Fenced;
+import io.election.api.LeaderOnly;
+import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.NotLeaderException;
+import io.election.api.WaitAtMost;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Sells ten items. Each replica takes orders, and the lock "stock" keeps them from overselling. */
+@RestController
+public class OrderController {
+
+  private static final int STOCK = 10;
+
+  private final JdbcTemplate database;
+
+  OrderController(JdbcTemplate database) {
+    this.database = database;
+  }
+
+  @PostMapping("/orders/{tenant}")
+  @LeaderOnly(value = "stock", onFollower = OnFollower.THROW)
+  @WaitAtMost("2s")
+  @Fenced
+  @Transactional
+  ResponseEntity<String> order(@PathVariable("tenant") String tenant) {
+    int left = STOCK - database.queryForObject("select count(*) from purchase", Integer.class);
+    if (left <= 0) {
+      return ResponseEntity.status(HttpStatus.CONFLICT).body("sold out\n");
+    }
+    database.update("insert into purchase (tenant) values (?)", tenant);
+    return ResponseEntity.ok((left - 1) + " left\n");
+  }
+
+  @ExceptionHandler(NotLeaderException.class)
+  ResponseEntity<String> busy() {
+    return ResponseEntity.status(HttpStatus.SERVICE_UNAVAILABLE).body("try again\n");
+  }
+}
