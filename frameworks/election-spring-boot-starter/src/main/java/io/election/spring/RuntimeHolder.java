@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
 import io.election.framework.ApplicationElections;
@@ -44,6 +45,7 @@ final class RuntimeHolder implements AutoCloseable {
   private final ConfigurableListableBeanFactory beans;
   private final ApplicationElections application = new ApplicationElections(this::describe);
   private final ClassLoader loader;
+  private final AtomicBoolean hasReportedTest = new AtomicBoolean();
   private final SingletonSupplier<Duration> drainTimeout;
 
   /** Runs the refresh of the context, and with it the first start; null after that. */
@@ -97,10 +99,12 @@ final class RuntimeHolder implements AutoCloseable {
       builder.healthCheck(() -> beans.getBean(ApplicationHealth.class).isUp());
     }
     if (TestContexts.staysInProcess(environment)) {
+      if (!hasReportedTest.getAndSet(true)) {
       QueuedLogger.create()
           .log(
               Level.INFO,
               "in a test this application wins every election and asks no server; to use one, set election.engine in the test's properties");
+      }
       builder.inProcess();
     }
     return builder;

@@ -40,6 +40,8 @@ public abstract class KitContract {
 
   @BeforeEach
   void beginAsLeader() {
+    // Quarkus uses one object for all tests of a class.
+    seen.clear();
     bean(FakeElection.class).grant();
     bean(FakeElections.class).nobodyLeads();
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The contract of the test kit, with the real scheduler. */
-class QuarkusKitTest extends KitContract {
+class KitInApplicationTest extends KitContract {
 
   @RegisterExtension
   static final QuarkusUnitTest APPLICATION =
