@@ -1,6 +1,5 @@
 package io.election.tasks;
 
-import java.util.function.BooleanSupplier;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceStore;
@@ -11,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

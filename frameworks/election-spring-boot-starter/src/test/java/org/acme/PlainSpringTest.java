@@ -88,7 +88,9 @@ class PlainSpringTest {
     List<URL> jars = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       String name = new File(entry).getName();
-      if (!name.endsWith(".jar") || NEEDED.matcher(name).matches() || OURS.matcher(name).matches()) {
+      if (!name.endsWith(".jar")
+          || NEEDED.matcher(name).matches()
+          || OURS.matcher(name).matches()) {
         jars.add(Path.of(entry).toUri().toURL());
       }
     }

@@ -1,8 +1,5 @@
 package io.election.jdbc;
 
-import java.sql.ResultSet;
-import java.sql.PreparedStatement;
-import java.util.HashMap;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.Digests;
@@ -13,8 +10,11 @@ import io.election.api.log.QueuedLogger;
 import io.election.jdbc.TableSetup.Table;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;

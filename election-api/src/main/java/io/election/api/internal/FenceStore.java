@@ -1,9 +1,9 @@
 package io.election.api.internal;
 
-import java.util.Map;
 import io.election.api.Fence;
 import io.election.api.lease.ApplicationResources;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;

@@ -1,7 +1,5 @@
 package io.election.cdi;
 
-import jakarta.enterprise.inject.Instance;
-import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
@@ -12,6 +10,7 @@ import io.election.api.MembersControl;
 import io.election.api.Registration;
 import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
+import io.election.api.internal.TestKit;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
@@ -34,6 +33,7 @@ import io.election.member.metrics.Instruments;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;

@@ -1,12 +1,11 @@
 package io.election.framework;
 
-import io.election.framework.jobs.StagedFirings;
-import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
+import io.election.api.internal.TestKit;
 import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
@@ -15,6 +14,7 @@ import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
+import io.election.framework.jobs.StagedFirings;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
@@ -224,7 +224,8 @@ public final class ApplicationElections {
    * @param metrics is asked when a job is declared
    */
   public JobGuards jobs(Settings settings, Supplier<JobMetrics> metrics) {
-    JobGuards guards = new JobGuards(settings, metrics, this::jobRecords, fences::store, isSteered());
+    JobGuards guards =
+        new JobGuards(settings, metrics, this::jobRecords, fences::store, isSteered());
     jobs.add(guards);
     return guards;
   }

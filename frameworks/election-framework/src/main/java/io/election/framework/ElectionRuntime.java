@@ -561,7 +561,11 @@ public final class ElectionRuntime {
 
     ApplicationFences.Surroundings surroundings() {
       return new ApplicationFences.Surroundings(
-          ClientKeys.electionOf(application), Settings.unchecked(keys), resources, loader, isInProcess);
+          ClientKeys.electionOf(application),
+          Settings.unchecked(keys),
+          resources,
+          loader,
+          isInProcess);
     }
 
     /** Describes the {@link TestEngine} of this application. No key of a server applies to it. */

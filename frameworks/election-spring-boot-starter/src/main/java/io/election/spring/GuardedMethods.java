@@ -1,7 +1,5 @@
 package io.election.spring;
 
-import io.election.member.keys.CampaignChoice;
-import io.election.member.keys.Settings;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
@@ -15,6 +13,8 @@ import io.election.framework.calls.RefusedMethods;
 import io.election.framework.calls.SelfCalls;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.JobDeclaration;
+import io.election.member.keys.CampaignChoice;
+import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
@@ -253,7 +253,8 @@ final class GuardedMethods {
   }
 
   private Use use(Class<?> bean, Method method, LeaderOnly annotation) {
-    Optional<String> problem = SpringRules.problem(bean, method, annotation, () -> isLock(annotation));
+    Optional<String> problem =
+        SpringRules.problem(bean, method, annotation, () -> isLock(annotation));
     if (problem.isPresent()) {
       throw new StartRefusedException("%s", problem.get());
     }

@@ -1,6 +1,5 @@
 package io.election.spring;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.election.api.log.QueuedLogger;
 import io.election.engine.loop.Container;
 import io.election.framework.ApplicationElections;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -100,10 +100,10 @@ final class RuntimeHolder implements AutoCloseable {
     }
     if (TestContexts.staysInProcess(environment)) {
       if (!hasReportedTest.getAndSet(true)) {
-      QueuedLogger.create()
-          .log(
-              Level.INFO,
-              "in a test this application wins every election and asks no server; to use one, set election.engine in the test's properties");
+        QueuedLogger.create()
+            .log(
+                Level.INFO,
+                "in a test this application wins every election and asks no server; to use one, set election.engine in the test's properties");
       }
       builder.inProcess();
     }

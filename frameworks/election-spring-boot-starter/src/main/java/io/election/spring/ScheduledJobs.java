@@ -1,8 +1,8 @@
 package io.election.spring;
 
-import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
+import io.election.api.internal.TestKit;
 import io.election.api.thread.CallScope;
 import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;

@@ -1,6 +1,5 @@
 package io.election.test;
 
-import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.ElectionControl;
 import io.election.api.ElectionEvent;
@@ -14,6 +13,7 @@ import io.election.api.Leadership;
 import io.election.api.LeadershipAcquired;
 import io.election.api.LossReason;
 import io.election.api.Registration;
+import io.election.api.internal.TestKit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,14 +1,12 @@
 package io.election.test;
 
-import java.util.function.Function;
-import java.util.Optional;
-import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.NotLeaderException;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.ReenterableElections;
+import io.election.api.internal.TestKit;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import java.time.Duration;
@@ -17,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**

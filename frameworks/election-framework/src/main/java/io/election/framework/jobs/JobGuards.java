@@ -61,7 +61,10 @@ public final class JobGuards implements AutoCloseable {
       Supplier<Optional<FenceStore>> fences,
       boolean isSteered) {
     this.isSteered = isSteered;
-    Duration skew = isSteered ? Duration.ZERO : settings.value("election.schedule.max-clock-skew", DurationFormat::parse);
+    Duration skew =
+        isSteered
+            ? Duration.ZERO
+            : settings.value("election.schedule.max-clock-skew", DurationFormat::parse);
     JobStoreChoice store = isSteered ? JobStoreChoice.AUTO : JobStoreChoice.of(settings);
     this.metrics = metrics;
     this.jobs =

@@ -1,10 +1,9 @@
 package io.election.framework.jobs;
 
-import org.jspecify.annotations.Nullable;
-import io.election.api.admin.Overview;
 import io.election.api.Election;
 import io.election.api.LeaderCall;
 import io.election.api.admin.ElectionAdmin;
+import io.election.api.admin.Overview;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
@@ -16,11 +15,12 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fires jobs for the fake scheduler of a test. A firing is a requested run that shows the test's
@@ -82,21 +82,21 @@ public final class StagedFirings {
     if (admin.overview().jobs().stream().anyMatch(each -> each.id().equals(id) && isPaused(each))) {
       return Optional.empty();
     }
-    AtomicReference<Optional<GuardedCall>> begun = new AtomicReference<>(Optional.empty());
+    CompletableFuture<GuardedCall> begun = new CompletableFuture<>();
     job.onRun(
         call -> {
           job.onRun(later -> {});
           call.describeAs(described);
-          begun.set(Optional.of(call));
+          begun.complete(call);
         });
     try {
       admin.runNow(id);
       job.readAgain();
-      await(job, "has not begun", () -> begun.get().isPresent());
+      await(job, "has not begun", begun::isDone);
     } finally {
       job.onRun(later -> {});
     }
-    GuardedCall call = begun.get().orElseThrow();
+    GuardedCall call = begun.join();
     while (!call.isOver()) {
       Thread.sleep(LOOK_MILLIS);
     }
@@ -109,8 +109,7 @@ public final class StagedFirings {
   }
 
   /** A real election may not be decided yet when the first test begins. */
-  private static boolean mayRunHere(@Nullable Election election)
-      throws InterruptedException {
+  private static boolean mayRunHere(@Nullable Election election) throws InterruptedException {
     if (election == null || NameLock.onDemand(election) != null || election.isLeader()) {
       return true;
     }

@@ -1,6 +1,5 @@
 package io.election.quarkus.internal;
 
-import io.election.api.internal.TestKit;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.Fenced;
@@ -8,6 +7,7 @@ import io.election.api.LeaderOnly;
 import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
+import io.election.api.internal.TestKit;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
 import io.election.framework.UsedElections;

@@ -1,21 +1,21 @@
 package io.election.quarkus.runtime;
 
-import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigProvider;
-import io.election.quarkus.KeyValues;
-import io.quarkus.runtime.LaunchMode;
 import io.election.api.internal.TestKit;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
+import io.election.quarkus.KeyValues;
 import io.election.quarkus.QuarkusRules;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
 import io.quarkus.arc.Arc;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.Recorder;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * Checks the fenced methods at the start, since the interceptor sees each only at its first call.
