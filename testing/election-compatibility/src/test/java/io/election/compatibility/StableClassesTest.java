@@ -55,6 +55,8 @@ class StableClassesTest {
     }
     assertThat(named).contains("KeySource", "MicrometerInstruments", "LeaderOnly");
     StableClasses.api().forEach(name -> named.remove(simpleName(name)));
+    // Applications use only its name, which ReleasedShopTest keeps. It cannot load without Spring.
+    named.remove("ElectionAutoConfiguration");
 
     assertThat(publicClasses().stream().filter(name -> named.contains(simpleName(name))))
         .as("internal classes that a guide or an example names; add them to release/stable/api.txt")

@@ -1,7 +1,6 @@
 package io.election.test;
 
 import io.election.api.LeaderScheduler;
-import io.election.api.LeaderScheduler.Builder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -15,12 +14,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the description of a job, which an application's scheduler may check later. */
-final class FakeJob implements Builder {
+final class FakeJob implements LeaderScheduler.Builder {
 
   final String id;
 
   private final Consumer<FakeJob> whenScheduled;
-  private final List<Consumer<Builder>> steps = new ArrayList<>();
+  private final List<Consumer<LeaderScheduler.Builder>> steps = new ArrayList<>();
   private boolean hasSchedule;
   private @Nullable Runnable task;
 
@@ -33,66 +32,67 @@ final class FakeJob implements Builder {
   }
 
   @Override
-  public Builder cron(String expression) {
+  public LeaderScheduler.Builder cron(String expression) {
     return times(job -> job.cron(expression));
   }
 
   @Override
-  public Builder cron(Supplier<String> expression, Duration refresh) {
+  public LeaderScheduler.Builder cron(Supplier<String> expression, Duration refresh) {
     return times(job -> job.cron(expression, refresh));
   }
 
   @Override
-  public Builder zone(ZoneId zone) {
+  public LeaderScheduler.Builder zone(ZoneId zone) {
     return step(job -> job.zone(zone));
   }
 
   @Override
-  public Builder trigger(String description, Function<Instant, Optional<Instant>> next) {
+  public LeaderScheduler.Builder trigger(
+      String description, Function<Instant, Optional<Instant>> next) {
     return times(job -> job.trigger(description, next));
   }
 
   @Override
-  public Builder fixedRate(Duration period) {
+  public LeaderScheduler.Builder fixedRate(Duration period) {
     return times(job -> job.fixedRate(period));
   }
 
   @Override
-  public Builder fixedDelay(Duration delay) {
+  public LeaderScheduler.Builder fixedDelay(Duration delay) {
     return times(job -> job.fixedDelay(delay));
   }
 
   @Override
-  public Builder election(String name) {
+  public LeaderScheduler.Builder election(String name) {
     return step(job -> job.election(name));
   }
 
   @Override
-  public Builder catchUp(Duration window) {
+  public LeaderScheduler.Builder catchUp(Duration window) {
     return step(job -> job.catchUp(window));
   }
 
   @Override
-  public Builder retries(int retries) {
+  public LeaderScheduler.Builder retries(int retries) {
     return step(job -> job.retries(retries));
   }
 
   @Override
-  public Builder retryDelay(Duration delay) {
+  public LeaderScheduler.Builder retryDelay(Duration delay) {
     return step(job -> job.retryDelay(delay));
   }
 
   @Override
-  public Builder overlap() {
-    return step(Builder::overlap);
+  public LeaderScheduler.Builder overlap() {
+    return step(LeaderScheduler.Builder::overlap);
   }
 
   @Override
-  public Builder runOnLeadership() {
-    return step(Builder::runOnLeadership);
+  public LeaderScheduler.Builder runOnLeadership() {
+    return step(LeaderScheduler.Builder::runOnLeadership);
   }
 
-  private Builder times(Consumer<Builder> schedule) {
+  private LeaderScheduler.Builder times(Consumer<LeaderScheduler.Builder> schedule) {
     if (hasSchedule) {
       throw refusal("it has two schedules; make a job for each");
     }
@@ -100,7 +100,7 @@ final class FakeJob implements Builder {
     return step(schedule);
   }
 
-  private Builder step(Consumer<Builder> step) {
+  private LeaderScheduler.Builder step(Consumer<LeaderScheduler.Builder> step) {
     steps.add(step);
     return this;
   }
@@ -119,7 +119,7 @@ final class FakeJob implements Builder {
   }
 
   void scheduleIn(LeaderScheduler scheduler) {
-    Builder job = scheduler.job(id);
+    LeaderScheduler.Builder job = scheduler.job(id);
     steps.forEach(step -> step.accept(job));
     job.schedule(task());
   }
