@@ -10,6 +10,7 @@ import io.election.api.MembersControl;
 import io.election.api.Registration;
 import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
+import io.election.api.internal.TestKit;
 import io.election.api.log.LogQueue;
 import io.election.api.log.QueuedLogger;
 import io.election.api.named.ElectionName;
@@ -32,6 +33,7 @@ import io.election.member.metrics.Instruments;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -325,6 +327,10 @@ final class CdiApplication {
 
   private synchronized JobGuards jobs() {
     if (jobs == null) {
+      Instance<TestKit.Scheduler> fake = beans.createInstance().select(TestKit.Scheduler.class);
+      if (fake.isResolvable()) {
+        application.steerBy(fake.get());
+      }
       jobs = application.jobs(Settings.of(keys), this::metrics);
     }
     return jobs;

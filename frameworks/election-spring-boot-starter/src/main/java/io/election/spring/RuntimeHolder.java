@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -44,6 +45,7 @@ final class RuntimeHolder implements AutoCloseable {
   private final ConfigurableListableBeanFactory beans;
   private final ApplicationElections application = new ApplicationElections(this::describe);
   private final ClassLoader loader;
+  private final AtomicBoolean hasReportedTest = new AtomicBoolean();
   private final SingletonSupplier<Duration> drainTimeout;
 
   /** Runs the refresh of the context, and with it the first start; null after that. */
@@ -97,10 +99,12 @@ final class RuntimeHolder implements AutoCloseable {
       builder.healthCheck(() -> beans.getBean(ApplicationHealth.class).isUp());
     }
     if (TestContexts.staysInProcess(environment)) {
-      QueuedLogger.create()
-          .log(
-              Level.INFO,
-              "in a test this application wins every election and asks no server; to use one, set election.engine in the test's properties");
+      if (!hasReportedTest.getAndSet(true)) {
+        QueuedLogger.create()
+            .log(
+                Level.INFO,
+                "in a test this application wins every election and asks no server; to use one, set election.engine in the test's properties");
+      }
       builder.inProcess();
     }
     return builder;
