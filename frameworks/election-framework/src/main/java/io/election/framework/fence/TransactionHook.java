@@ -1,6 +1,7 @@
 package io.election.framework.fence;
 
 import io.election.api.Fence;
+import java.util.Optional;
 
 /**
  * Connects fences to the transactions of a framework. The framework's layer also calls {@link
@@ -14,4 +15,9 @@ public interface TransactionHook {
    * @return false if the thread has no transaction, or a read-only one
    */
   boolean enlist(Fence fence);
+
+  /** Returns the cause and the remedy if connections stay outside the thread's transaction. */
+  default Optional<String> gap() {
+    return Optional.empty();
+  }
 }

@@ -22,10 +22,13 @@ import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.ApplicationIndexBuildItem;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+import io.quarkus.deployment.builditem.nativeimage.ServiceProviderBuildItem;
+import io.quarkus.tls.TlsConfigurationRegistry;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.inject.Singleton;
 import java.util.Objects;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.ClassType;
@@ -34,11 +37,20 @@ import org.jboss.jandex.DotName;
 /** Makes a bean of every election that the application names. */
 class NamedElectionsProcessor {
 
-  /** The runtime looks them up by type. */
+  /** The runtime and the engines look them up by type. */
   @BuildStep
   UnremovableBeanBuildItem backends() {
     return UnremovableBeanBuildItem.beanTypes(
-        LeaseBackendFactory.class, LeaseBackendProvider.class);
+        DotName.createSimple(LeaseBackendFactory.class),
+        DotName.createSimple(LeaseBackendProvider.class),
+        DotName.createSimple(DataSource.class),
+        DotName.createSimple(TlsConfigurationRegistry.class),
+        DotName.createSimple("io.fabric8.kubernetes.client.KubernetesClient"));
+  }
+
+  @BuildStep
+  ServiceProviderBuildItem keepTheEnginesInANativeImage() {
+    return ServiceProviderBuildItem.allProvidersFromClassPath(LeaseBackendProvider.class.getName());
   }
 
   @BuildStep

@@ -7,10 +7,10 @@ import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
+import io.election.member.metrics.Instruments;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
-import io.election.quarkus.metrics.Measures;
 import io.election.tasks.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
 import io.quarkus.arc.DefaultBean;
@@ -65,10 +65,11 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   @DefaultBean
   @Singleton
   synchronized LeaderScheduler scheduler(
-      Instance<Measures.Factory> measures, Instance<JobInstrumenter> instrumenters) {
+      Instance<Instruments.Factory> measures, Instance<JobInstrumenter> instrumenters) {
     tracing = JobSpans.instrumenter(config, instrumenters);
     Settings settings = KeyValues.unchecked(config);
-    Measures.Factory meters = measures.isResolvable() ? measures.get() : Measures.Factory.NONE;
+    Instruments.Factory meters =
+        measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
     guards = StartRefused.translate(() -> beans.jobs(settings, meters));
     CodeScheduler made = beans.scheduler(settings, guards, this);
     scheduler = made;
