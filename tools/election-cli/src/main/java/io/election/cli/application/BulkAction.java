@@ -1,5 +1,6 @@
 package io.election.cli.application;
 
+import java.io.Console;
 import io.election.api.json.JsonValue;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
@@ -64,10 +65,11 @@ record BulkAction(AskedReplica replica, String verb, PrintWriter out, PrintWrite
             + " ("
             + String.join(", ", ids.subList(0, Math.min(ids.size(), MOST_NAMED)))
             + (ids.size() > MOST_NAMED ? ", ...)" : ")");
-    if (!InteractiveTerminal.isAttached()) {
+    Console console = System.console();
+    if (console == null || !InteractiveTerminal.isAttached()) {
       throw new CommandFailure(ExitCode.USAGE, "add --yes to " + what);
     }
-    String answer = System.console().readLine("%s? [y/N] ", TerminalText.printable(what));
+    String answer = console.readLine("%s? [y/N] ", TerminalText.printable(what));
     if (answer == null || !answer.strip().matches("(?i)y(es)?")) {
       throw new CommandFailure(ExitCode.ERROR, "nothing was changed");
     }
