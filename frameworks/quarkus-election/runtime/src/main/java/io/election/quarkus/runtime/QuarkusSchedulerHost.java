@@ -80,10 +80,11 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   /** Last of all, so that no catch-up finds the application half started. */
   synchronized void start(
       @Observes @Priority(Integer.MAX_VALUE) StartupEvent startup,
-      Instance<Instruments.Factory> measures) {
+      Instance<Instruments.Factory> measures,
+      Instance<JobInstrumenter> instrumenters) {
     if (scheduler == null && beans.hasFakeScheduler()) {
       // The fake has replaced the producer, and passes its jobs on to this scheduler.
-      scheduler(measures);
+      scheduler(measures, instrumenters);
     }
     hasStarted = true;
     startIfReady();
