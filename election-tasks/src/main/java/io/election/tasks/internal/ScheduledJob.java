@@ -142,8 +142,7 @@ public final class ScheduledJob implements AutoCloseable {
 
   /** Has the record read now, since this replica has changed it past the driver. */
   public void readAgain() {
-    // No run has the empty id, so only the doubt about the record remains.
-    change(job -> job.abandoned(""));
+    change(JobMachine::recordChanged);
   }
 
   /**

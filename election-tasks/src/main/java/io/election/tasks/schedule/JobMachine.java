@@ -534,6 +534,11 @@ public final class JobMachine {
     recorded().abandoned(run);
   }
 
+  /** This replica has written the record past the driver, so the job reads it again. */
+  public void recordChanged() {
+    recorded().recordChanged();
+  }
+
   // Reports
 
   /** J12: reports a change of the reason why the job does not run. To be called at each poll. */

@@ -630,6 +630,11 @@ final class RecordedPolicy {
     if (state instanceof Leased leased && leased.lease().hasId(run) && isRunning()) {
       lose(leased.lease(), true);
     }
+    recordChanged();
+  }
+
+  /** A read that is under way may show the earlier record, so its answer is dropped. */
+  void recordChanged() {
     changes++;
     view.doubt();
   }
