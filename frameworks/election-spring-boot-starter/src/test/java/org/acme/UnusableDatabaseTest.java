@@ -1,6 +1,6 @@
 package org.acme;
 
-import static io.election.fixtures.Awaiting.await;
+import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.ElectionMonitor;

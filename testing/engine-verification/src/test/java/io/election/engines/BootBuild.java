@@ -163,6 +163,7 @@ final class BootBuild {
             "SpringCombinationsTest.java",
             "SpringContractTest.java",
             "SpringJobContractTest.java",
+            "SpringKitTest.java",
             "SpringOnDemandTest.java",
             "StatedWaitTest.java",
             "TenantJobsTest.java");
