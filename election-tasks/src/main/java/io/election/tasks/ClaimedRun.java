@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ public final class ClaimedRun {
 
   /** The threads whose latest inner call or transaction was refused. */
   private final Set<Thread> refused = ConcurrentHashMap.newKeySet();
+
+  /** A test may take the lease away. */
+  volatile BooleanSupplier keepsLease = () -> true;
 
   private volatile boolean wasRefused;
   private volatile boolean hasLostPart;
@@ -58,7 +62,7 @@ public final class ClaimedRun {
   }
 
   boolean isAbandoned() {
-    return isAbandoned || lease.isAbandoned();
+    return isAbandoned || lease.isAbandoned() || !keepsLease.getAsBoolean();
   }
 
   boolean hasLease() {

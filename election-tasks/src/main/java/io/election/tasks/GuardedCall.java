@@ -64,9 +64,13 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   private volatile @Nullable BooleanSupplier fence;
   private volatile boolean hadTransaction;
   private volatile @Nullable Outcome outcome;
+  private volatile @Nullable RunIdentity identity;
 
   /** The nearest call around it that it is no part of. */
   private volatile @Nullable GuardedCall outer;
+
+  /** The run that a test has described. Only an outermost call has one. */
+  private volatile @Nullable LeaderCall described;
 
   // Only a call on demand has one of these.
   private volatile @Nullable NameHold hold;
@@ -418,7 +422,8 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   @Override
   public boolean mayWork() {
-    return run != null ? run.mayWork() : hasLease();
+    LeaderCall fake = outermost.described;
+    return run != null ? run.mayWork() : hasLease() && (fake == null || fake.mayWork());
   }
 
   private boolean hasLease() {
@@ -449,22 +454,53 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
 
   @Override
   public Optional<String> job() {
-    return run != null ? Optional.of(run.job) : Optional.empty();
+    return run != null ? Optional.of(run.job) : described().flatMap(LeaderCall::job);
   }
 
   @Override
   public Optional<Instant> due() {
-    return Optional.ofNullable(due);
+    return described().map(LeaderCall::due).orElse(Optional.ofNullable(due));
   }
 
   @Override
   public Optional<Instant> previousDue() {
-    return run != null ? Optional.ofNullable(run.claim.previousDue()) : Optional.empty();
+    return described()
+        .map(LeaderCall::previousDue)
+        .orElse(Optional.ofNullable(run == null ? null : run.claim.previousDue()));
   }
 
   @Override
   public int attempt() {
-    return run != null ? run.claim.attempt() : 1;
+    return described().map(LeaderCall::attempt).orElse(run != null ? run.claim.attempt() : 1);
+  }
+
+  /** Shows the due times and the attempt of a test's run, and loses the lease with it. */
+  public void describeAs(LeaderCall fake) {
+    described = fake;
+    if (run != null) {
+      run.keepsLease = fake::mayWork;
+    }
+  }
+
+  private Optional<LeaderCall> described() {
+    return Optional.ofNullable(outermost.described);
+  }
+
+  /** Makes it a run of a job for logs and traces. To be called before it is entered. */
+  public void identify(RunIdentity named) {
+    identity = named;
+  }
+
+  /** Returns the run that it carries out or is a part of; empty for a direct call. */
+  public Optional<RunIdentity> identity() {
+    return Optional.ofNullable(outermost.identity);
+  }
+
+  @Override
+  public <T extends @Nullable Object> T include(Callable<T> work) throws Exception {
+    try (Registration marked = identity().map(RunIdentity::markLog).orElse(() -> {})) {
+      return LeaderCall.super.include(work);
+    }
   }
 
   /** Runs the part of the call that belongs to the calling thread. The call may go on elsewhere. */
@@ -494,11 +530,16 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
       // A run begins on the driver's thread, and runOnce may stand inside another call.
       outer = entered.stream().filter(call -> !call.equals(this)).findFirst().orElse(null);
     }
+    if (due == null && !isInner()) {
+      LeaderCall.find().filter(call -> !(call instanceof GuardedCall)).ifPresent(this::describeAs);
+    }
+    Registration marked = identity().map(RunIdentity::enter).orElse(() -> {});
     stop.enter(entered.size());
     CallScope scope = CallScope.enter(this);
     return () -> {
       scope.close();
       stop.leave();
+      marked.close();
     };
   }
 
@@ -615,10 +656,24 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     return known;
   }
 
+  /** Returns the exception that the call has ended with. */
+  public Optional<Throwable> failure() {
+    return Optional.ofNullable(failure);
+  }
+
   /** Describes the failure of a call that has ended; empty for any other outcome. */
   public String error() {
     Throwable thrown = failure;
     return outcome() == Outcome.FAILED && thrown != null ? FailureText.of(thrown) : "";
+  }
+
+  /** The same with the application's first frames and the trace id, for the history. */
+  public String locatedError() {
+    Throwable thrown = failure;
+    RunIdentity named = identity;
+    return outcome() == Outcome.FAILED && thrown != null && named != null
+        ? named.locate(thrown)
+        : error();
   }
 
   /** Notes that its subscriber has cancelled it. Its work may go on, so it ends after a delay. */

@@ -25,6 +25,9 @@ public final class StoredTexts {
   /** Begins the schedule of a record whose job goes on under another id (rule J18). */
   public static final String REPLACED = "replaced: ";
 
+  /** Begins the schedule of a job that was cancelled or forgotten. */
+  public static final String FORGOTTEN = "forgotten: ";
+
   /** Follows the replica of a claim that the job of another election has made (rule J21). */
   public static final String CLAIMED_FOR = " for the election ";
 

@@ -15,10 +15,12 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,9 +93,35 @@ public class MicrometerInstruments implements Instruments {
       }
 
       @Override
+      public Consumer<Duration> showLateness(String job) {
+        return Timer.builder("election.schedule.lateness")
+                .description("From the due time of a firing to the beginning of its run")
+                .tag("method", job)
+                .register(registry)
+            ::record;
+      }
+
+      @Override
+      public Consumer<Duration> showDuration(String job) {
+        return Timer.builder("election.schedule.duration")
+                .description("The runs on this replica, those that fail too")
+                .tag("method", job)
+                .register(registry)
+            ::record;
+      }
+
+      @Override
       public void hideJob(String job) {
         for (String name :
-            List.of("overdue", "missed", "failed", "abandoned", "paused", "last.success")) {
+            List.of(
+                "overdue",
+                "missed",
+                "failed",
+                "abandoned",
+                "paused",
+                "last.success",
+                "lateness",
+                "duration")) {
           // Only the name and the tags identify a meter.
           registry.removeByPreFilterId(
               new Meter.Id(

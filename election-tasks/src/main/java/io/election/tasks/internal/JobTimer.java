@@ -3,6 +3,7 @@ package io.election.tasks.internal;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.schedule.JobRunner;
+import io.election.tasks.schedule.JobSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,6 +31,11 @@ public interface JobTimer {
   /** Returns the name that the id has while the class has several beans (rule J18). */
   default String bean() {
     return "";
+  }
+
+  /** Returns the name of a class of the application, which tells its frames from others. */
+  default String owner(JobSpec job) {
+    return job.method().substring(0, Math.max(0, job.method().indexOf('#')));
   }
 
   /** Returns the framework's key for the number of threads that run the job. */

@@ -1,5 +1,8 @@
 package io.election.tasks.internal;
 
+import io.election.api.internal.RetiredRecords;
+import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
@@ -126,7 +129,7 @@ final class MovedJobs implements JobStore {
     JobStore.Found own = copy instanceof JobStore.Found found ? found : null;
     SharedRecord records =
         new SharedRecord(move.job(), own == null ? null : own.record(), former.record());
-    if (copy == null && !records.hasSameSchedule()) {
+    if (copy == null && !records.hasSameSchedule() && !RetiredRecords.isRetired(former.record())) {
       warnOnce(
           hasWarnedOfSchedule,
           move,
@@ -139,7 +142,7 @@ final class MovedJobs implements JobStore {
         hasWarnedOfSharing,
         move,
         "shares its firings and its pause with its former record %s, so that none runs twice;"
-            + " delete that record when no replica has the job in the default election any more");
+            + " forget that record when no replica has the job in the default election any more");
     return Optional.of(
         new Both(records, own == null ? NO_VERSION : own.version(), former.version()));
   }
@@ -195,6 +198,12 @@ final class MovedJobs implements JobStore {
   @Override
   public Set<String> ids() throws LeaseException {
     return store.ids();
+  }
+
+  @Override
+  public void scan(Predicate<String> isWanted, BiConsumer<String, JobStore.Entry> visitor)
+      throws LeaseException {
+    store.scan(isWanted, visitor);
   }
 
   @Override

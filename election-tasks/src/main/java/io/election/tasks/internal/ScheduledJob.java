@@ -10,6 +10,7 @@ import io.election.tasks.ClaimedRun;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
+import io.election.tasks.RunIdentity;
 import io.election.tasks.schedule.CronJob;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
@@ -50,6 +51,7 @@ public final class ScheduledJob implements AutoCloseable {
   final Object method;
   final String bean;
   final JobTimer timer;
+  volatile Consumer<GuardedCall> runObserver = call -> {};
 
   private final JobSet set;
   private final JobSpec declared;
@@ -74,6 +76,8 @@ public final class ScheduledJob implements AutoCloseable {
   private volatile @Nullable FenceStore usedFences;
   private volatile JobSpec spec;
   private volatile String id;
+  private volatile Consumer<Duration> lateness = time -> {};
+  private volatile Consumer<Duration> duration = time -> {};
 
   // Guarded by the lock.
   private final JobMachine machine;
@@ -121,12 +125,24 @@ public final class ScheduledJob implements AutoCloseable {
     return spec;
   }
 
-  String id() {
+  /** Returns the id of its record, once {@link #usesRecord} has been true. */
+  public String id() {
     return id;
   }
 
-  @Nullable Election election() {
+  /** Returns its election; null before the start, and for {@code runOnce}. */
+  public @Nullable Election election() {
     return election;
+  }
+
+  /** Shows each run to a test before its code begins. The observer must not block. */
+  public void onRun(Consumer<GuardedCall> observer) {
+    runObserver = observer;
+  }
+
+  /** Has the record read now, since this replica has changed it past the driver. */
+  public void readAgain() {
+    change(JobMachine::recordChanged);
   }
 
   /**
@@ -178,6 +194,11 @@ public final class ScheduledJob implements AutoCloseable {
   /** See {@link JobMachine#record}. */
   public Optional<JobRecord> record() {
     return ask(JobMachine::record);
+  }
+
+  /** See {@link JobMachine#nextRetry}. */
+  public Optional<Instant> nextRetry() {
+    return ask(JobMachine::nextRetry);
   }
 
   /** Returns this replica's part of the job's history. */
@@ -371,6 +392,26 @@ public final class ScheduledJob implements AutoCloseable {
           return true;
         });
     wakeDriver();
+  }
+
+  /** Reports how late each firing begins, and how long each run lasts. Neither may block. */
+  public void timeRuns(Consumer<Duration> latenessMeter, Consumer<Duration> durationMeter) {
+    lateness = latenessMeter;
+    duration = durationMeter;
+  }
+
+  /** Names and times a run that begins. */
+  void observeRun(GuardedCall call) {
+    Instant due = call.due().orElseThrow();
+    call.identify(new RunIdentity(id, due, call.attempt(), timer.owner(declared)));
+    if (call.leads()) {
+      long began = set.platform.nanos();
+      call.onOver(() -> duration.accept(Duration.ofNanos(set.platform.nanos() - began)));
+      if (call.attempt() == 1) {
+        Duration late = Duration.between(due, set.platform.wall());
+        lateness.accept(late.isNegative() ? Duration.ZERO : late);
+      }
+    }
   }
 
   ClaimedRun run(JobEvent.Started started) {

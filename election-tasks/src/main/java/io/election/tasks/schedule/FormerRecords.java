@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import io.election.api.internal.RetiredRecords;
 import io.election.api.internal.StoredTexts;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
@@ -119,13 +120,12 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
   }
 
   private static String scheduleOf(JobRecord record) {
-    return record.schedule().substring(isReplaced(record) ? StoredTexts.REPLACED.length() : 0);
+    return RetiredRecords.scheduleOf(record);
   }
 
   /** Marks an unused record. After a rollback, its job inherits in turn. */
   static JobRecord replace(JobRecord unused) {
-    return unused.withPlan(
-        JobSpec.storable(StoredTexts.REPLACED + unused.schedule()), unused.nextDue());
+    return unused.withPlan(JobSpec.storable(StoredTexts.REPLACED + scheduleOf(unused)), unused.nextDue());
   }
 
   /** Returns whether the job of a record goes on under another id. */

@@ -534,6 +534,11 @@ public final class JobMachine {
     recorded().abandoned(run);
   }
 
+  /** This replica has written the record past the driver, so the job reads it again. */
+  public void recordChanged() {
+    recorded().recordChanged();
+  }
+
   // Reports
 
   /** J12: reports a change of the reason why the job does not run. To be called at each poll. */
@@ -575,6 +580,11 @@ public final class JobMachine {
   /** Returns the record as it was last seen. */
   public Optional<JobRecord> record() {
     return Optional.ofNullable(recorded).map(RecordedPolicy::record);
+  }
+
+  /** Returns when a failed firing is to be repeated (rule J20). */
+  public Optional<Instant> nextRetry() {
+    return Optional.ofNullable(recorded).map(RecordedPolicy::nextRetry);
   }
 
   /** Returns when this replica may have to act next; {@link Instant#MAX} if nothing is ahead. */

@@ -134,6 +134,11 @@ final class RecordedPolicy {
     return view.record();
   }
 
+  @Nullable Instant nextRetry() {
+    JobRecord record = view.record();
+    return record == null ? null : retries.afterFailure(record, now.since(view.seenNanos()), now);
+  }
+
   boolean isScheduleOf(JobRecord record) {
     return plan.isScheduleOf(record);
   }
@@ -625,6 +630,11 @@ final class RecordedPolicy {
     if (state instanceof Leased leased && leased.lease().hasId(run) && isRunning()) {
       lose(leased.lease(), true);
     }
+    recordChanged();
+  }
+
+  /** A read that is under way may show the earlier record, so its answer is dropped. */
+  void recordChanged() {
     changes++;
     view.doubt();
   }

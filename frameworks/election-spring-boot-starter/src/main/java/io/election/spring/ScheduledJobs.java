@@ -2,6 +2,7 @@ package io.election.spring;
 
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
+import io.election.api.internal.TestKit;
 import io.election.api.thread.CallScope;
 import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
@@ -60,6 +61,10 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
         above == null ? null : above.getBeanProvider(ScheduledJobs.class).getIfUnique();
     this.application = parent == null ? holder.application() : parent.application;
     this.declared = parent == null ? new ConcurrentHashMap<>() : parent.declared;
+    if (beans.getBeanNamesForType(TestKit.class, false, false).length > 0) {
+      holder.application().fences().serveTest();
+      beans.getBeanProvider(TestKit.Scheduler.class).ifUnique(application::steerBy);
+    }
     this.guards = application.jobs(settings, holder::metrics);
     this.host = new SpringSchedulerHost(beans);
     this.inCode = application.scheduler(settings, guards, host);
@@ -71,7 +76,7 @@ final class ScheduledJobs implements SchedulingConfigurer, AutoCloseable {
     if (scheduler != null) {
       registrar.setTaskScheduler(new GuardingScheduler(scheduler, this));
       guards.start();
-      host.use(scheduler);
+      host.use(scheduler, registrar::getObservationRegistry);
       inCode.start();
     }
   }

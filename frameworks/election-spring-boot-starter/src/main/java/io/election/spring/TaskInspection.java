@@ -30,10 +30,12 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.config.TaskSchedulerRouter;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ErrorHandler;
 import org.springframework.util.ReflectionUtils;
 
 /** Finds the method of a task and the zone of a trigger, for which Spring has no accessors. */
@@ -77,6 +79,18 @@ final class TaskInspection {
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns whether it is one of Spring's schedulers, and certainly has no error handler. */
+  static boolean onlyLogsFailures(Object scheduler) {
+    Class<?> type = scheduler.getClass();
+    if (type == TaskSchedulerRouter.class) {
+      List<?> targets = fields(scheduler, Supplier.class);
+      return targets.size() == 1 && onlyLogsFailures(((Supplier<?>) targets.get(0)).get());
+    }
+    return type.getName().startsWith(SCHEDULING + "concurrent.")
+        && ReflectionUtils.findField(type, null, ErrorHandler.class) != null
+        && fields(scheduler, ErrorHandler.class).isEmpty();
   }
 
   private static <T> List<T> fields(Object holder, Class<T> type) {

@@ -1,7 +1,9 @@
 package io.election.framework.admin;
 
+import java.time.temporal.ChronoUnit;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
+import io.election.api.internal.RetiredRecords;
 import io.election.api.json.JsonValue;
 import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobHistoryEvent;
@@ -49,6 +51,7 @@ final class JobSummaries {
   private final ElectionAdmin admin;
   private final Map<String, Known> known = new LinkedHashMap<>();
   private Set<String> declared = Set.of();
+  private Map<String, Instant> retries = Map.of();
 
   JobSummaries(ElectionAdmin admin) {
     this.admin = admin;
@@ -61,6 +64,7 @@ final class JobSummaries {
 
   void refresh(List<Overview.Job> jobs, long nanos) {
     declared = admin.declaredJobs();
+    retries = admin.nextRetries();
     known.keySet().retainAll(jobs.stream().map(Overview.Job::id).collect(Collectors.toSet()));
     List<Overview.Job> stale = jobs.stream().filter(job -> isStale(job, nanos)).toList();
     Map<String, JobHistory> read =
@@ -110,8 +114,12 @@ final class JobSummaries {
         counts && miss.filter(event -> stillCounts(event, record, now)).isPresent(),
         "lastFailure",
         text(latest(history, Kind.FAILED, Kind.ABANDONED).map(JobHistoryEvent::time)),
+        "failureDetail",
+        failureDetail(record, history),
         "lastMiss",
         text(miss.map(JobHistoryEvent::due)),
+        "nextRetry",
+        text(nextRetry(job, history)),
         "recent",
         chart(history),
         "declared",
@@ -124,9 +132,14 @@ final class JobSummaries {
         isForgotten);
   }
 
-  /** A pause, a custom trigger and {@code runOnce} also leave a record without a next due time. */
+  /**
+   * Version 0.4.0 forgets a job without a mark. A pause, a custom trigger and {@code runOnce} also
+   * leave a record without a next due time.
+   */
   private static boolean isForgotten(JobRecord record, JobHistory history) {
-    if (record.nextDue() != null) {
+    if (RetiredRecords.isRetired(record)) {
+      return true;
+    } else if (record.nextDue() != null) {
       return false;
     } else if (!history.isStored()) {
       return !record.paused() && !UNPLANNED.contains(record.schedule());
@@ -135,6 +148,28 @@ final class JobSummaries {
     return latest(history, Kind.FORGOTTEN)
         .filter(event -> claim == null || !claim.started().isAfter(event.time()))
         .isPresent();
+  }
+
+  /** A pause holds a retry, and an earlier firing replaces it. The job may lag behind its record. */
+  private Optional<Instant> nextRetry(Overview.Job job, JobHistory history) {
+    JobRecord record = job.record();
+    if (record == null || record.paused() || record.run() != null || !hasFailed(record, history)) {
+      return Optional.empty();
+    }
+    Instant next = Objects.requireNonNullElse(record.nextDue(), Instant.MAX);
+    return Optional.ofNullable(retries.get(job.id()))
+        .filter(next::isAfter)
+        .map(time -> time.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  /** Only the history has the failing line. Its event may come later than the record, or never. */
+  private static @Nullable String failureDetail(@Nullable JobRecord record, JobHistory history) {
+    JobRecord.Claim ended = record == null || record.run() != null ? null : record.claim();
+    return latest(history, Kind.SUCCEEDED, Kind.FAILED, Kind.ABANDONED)
+        .filter(run -> run.kind() == Kind.FAILED && hasFailed(record, history))
+        .filter(run -> ended == null || !run.time().isBefore(ended.started()))
+        .map(JobHistoryEvent::detail)
+        .orElse(null);
   }
 
   /** The record decides, since a replica of version 0.3.0 adds no events. */

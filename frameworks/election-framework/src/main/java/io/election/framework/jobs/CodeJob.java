@@ -2,6 +2,7 @@ package io.election.framework.jobs;
 
 import io.election.api.Registration;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.RunIdentity;
 import io.election.tasks.internal.Firing;
 import io.election.tasks.internal.JobTimer;
 import io.election.tasks.internal.ScheduledJob;
@@ -28,6 +29,7 @@ final class CodeJob implements JobTimer {
   private final String id;
   private final Duration retryDelay;
   private final Runnable task;
+  private final String owner;
   private final @Nullable Source source;
   private final JobDispatcher.Step onTime = () -> claim(fire());
   private final JobDispatcher.Step onDemand =
@@ -49,13 +51,15 @@ final class CodeJob implements JobTimer {
       JobSpec spec,
       Duration retryDelay,
       Runnable task,
+      String owner,
       @Nullable Source source) {
     this.scheduler = scheduler;
     this.steps = scheduler.dispatcher;
-    this.id = spec.name();
+    this.id = spec.method();
     this.spec = spec;
     this.retryDelay = retryDelay;
     this.task = task;
+    this.owner = owner;
     this.source = source;
   }
 
@@ -132,14 +136,17 @@ final class CodeJob implements JobTimer {
       return;
     }
     call.forbidInnerSkips();
-    try (Registration inCall = call.enter()) {
-      task.run();
+    RunIdentity identity = call.identity().orElseThrow();
+    try {
+      scheduler.host.observe(identity, () -> runTask(call));
     } catch (Throwable failure) {
       call.fail(failure);
-      if (scheduler.host.reportsFailures()) {
+      if (scheduler.host.handlesFailures()) {
+        // The handler decides about the stack trace, but cannot know the job.
+        scheduler.platform.log(Level.WARNING, identity.failed(), null);
         throw failure;
       }
-      scheduler.platform.log(Level.ERROR, "a run of job " + id + " failed", failure);
+      scheduler.platform.log(Level.ERROR, identity.failed(), failure);
     } finally {
       if (excludes) {
         scheduler.unrecordedRuns.remove(id);
@@ -148,6 +155,12 @@ final class CodeJob implements JobTimer {
       if (spec.schedule() instanceof JobSchedule.Interval interval && interval.countsFromEnd()) {
         plan(scheduler.platform.wall().plus(interval.period()));
       }
+    }
+  }
+
+  private void runTask(GuardedCall call) {
+    try (Registration inCall = call.enter()) {
+      task.run();
     }
   }
 
@@ -197,7 +210,7 @@ final class CodeJob implements JobTimer {
     List.of(onTime, onDemand, onRefresh).forEach(steps::cancel);
   }
 
-  /** Also removes its meters, and the next due time from its record. */
+  /** Also removes its meters, and retires its record. */
   synchronized void cancel() {
     ScheduledJob ended = job;
     if (ended != null && ended.usesRecord()) {
@@ -234,6 +247,11 @@ final class CodeJob implements JobTimer {
   @Override
   public Object method() {
     return List.of(this, spec);
+  }
+
+  @Override
+  public String owner(JobSpec declared) {
+    return owner;
   }
 
   @Override

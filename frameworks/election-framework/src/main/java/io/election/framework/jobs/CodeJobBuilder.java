@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Checks the description of a job that is scheduled in code. */
 final class CodeJobBuilder implements LeaderScheduler.Builder {
 
+  private static final StackWalker CALLERS =
+      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
   private final String id;
   private final CodeScheduler scheduler;
   private @Nullable Function<ZoneId, JobSchedule> times;
@@ -161,7 +164,7 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
     ZoneId in = Objects.requireNonNullElseGet(zone, ZoneId::systemDefault);
     JobSpec spec =
         new JobSpec(
-            id,
+            JobSpec.storableKey(id),
             election,
             id,
             "",
@@ -180,6 +183,8 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
                 ? Duration.ZERO
                 : checked("", () -> JobDeclaration.retryDelay(delay, retries)),
             scheduler.host.inContextOfCaller(task),
+            // The task may be a library's wrapper.
+            CALLERS.getCallerClass().getName(),
             refresh == null ? null : new CodeJob.Source(() -> schedule.apply(in), refresh));
     if (!checked("", () -> scheduler.add(id, job))) {
       throw refusal("its id is taken; cancel that job first, or choose another id");
@@ -197,6 +202,7 @@ final class CodeJobBuilder implements LeaderScheduler.Builder {
   }
 
   private IllegalArgumentException refusal(String cause) {
-    return new IllegalArgumentException("job '" + id + "' cannot be scheduled: " + cause);
+    return new IllegalArgumentException(
+        "job '" + JobSpec.storableKey(id) + "' cannot be scheduled: " + cause);
   }
 }

@@ -4,11 +4,13 @@ import io.election.api.lease.JobRecord;
 import io.election.member.metrics.JobMetrics;
 import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobEvent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The figures of one method, over all its schedules and overloads. */
@@ -18,6 +20,9 @@ final class JobCounters implements JobMetrics.Runs {
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong abandoned = new AtomicLong();
   final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
+
+  volatile Consumer<Duration> lateness = time -> {};
+  volatile Consumer<Duration> duration = time -> {};
 
   private Stream<JobRecord> records() {
     return jobs.stream().flatMap(job -> job.record().stream());

@@ -61,6 +61,20 @@ class MovedJobTest extends JobStage {
   }
 
   @Test
+  void forgettingTheFormerRecordEndsTheSharing() {
+    JobReplica old = replica(OFTEN);
+    pass(11_000);
+    old.stop();
+    moved(OFTEN);
+    pass(11_000);
+    store.edit(ID, record -> JobActions.forget(record, null));
+    JobRecord forgotten = store.record(ID);
+    pass(20_000);
+    assertThat(dueTimes()).hasSize(8).doesNotHaveDuplicates();
+    assertThat(store.record(ID)).isEqualTo(forgotten);
+  }
+
+  @Test
   void pauseMovesWithTheJobAndOneResumeEndsIt() throws LeaseException {
     replica(OFTEN);
     pass(11_000);

@@ -1,16 +1,21 @@
 package io.election.quarkus.runtime;
 
+import io.election.api.internal.TestKit;
 import io.election.framework.calls.RefusedMethods;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.fence.JtaHook;
+import io.election.quarkus.KeyValues;
 import io.election.quarkus.QuarkusRules;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
 import io.quarkus.arc.Arc;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.Recorder;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * Checks the fenced methods at the start, since the interceptor sees each only at its first call.
@@ -38,8 +43,18 @@ public class FenceRecorder {
 
   /** Refuses the start for the checked methods, or by {@link ApplicationFences#requireTable}. */
   public void requireTable() {
+    if (LaunchMode.current() == LaunchMode.TEST && tokensBeginAnew()) {
+      fences().serveTest();
+    }
     refusals.attempt(() -> fences().requireTable());
     StartRefused.throwAny(refusals);
+  }
+
+  /** The node of a test has a new store, and a fake has none. */
+  private static boolean tokensBeginAnew() {
+    Config config = ConfigProvider.getConfig();
+    return (!KeyValues.areOfClient(config) && KeyValues.otherEngine(config).isEmpty())
+        || !Arc.container().select(TestKit.class).isUnsatisfied();
   }
 
   private static ApplicationFences fences() {

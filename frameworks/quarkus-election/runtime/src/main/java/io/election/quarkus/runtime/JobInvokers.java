@@ -3,12 +3,15 @@ package io.election.quarkus.runtime;
 import io.election.api.Registration;
 import io.election.api.thread.CallScope;
 import io.election.framework.jobs.UnrecordedCalls;
+import io.election.tasks.Diagnostics;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.RunIdentity;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.SkippedExecution;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.smallrye.common.annotation.Identifier;
+import io.smallrye.common.vertx.VertxContext;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.annotation.Priority;
@@ -89,8 +92,10 @@ public class JobInvokers {
       return run(method, execution, claim.join());
     }
     Context loop = Vertx.currentContext();
+    // The scheduler's span is current only until this method returns.
     return claim.thenComposeAsync(
-        call -> run(method, execution, call), work -> loop.runOnContext(now -> work.run()));
+        call -> run(method, execution, call),
+        Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run())));
   }
 
   private static CompletionStage<Void> run(
@@ -101,6 +106,11 @@ public class JobInvokers {
             () ->
                 new IllegalStateException(
                     "the firing could not be claimed, so it did not run here"));
+    if (VertxContext.isOnDuplicatedContext()) {
+      // This execution has the context to itself, and the MDC is in it. So the marks can stay, for
+      // the later steps of an asynchronous method and the scheduler's line about a failure.
+      call.identity().ifPresent(RunIdentity::markLog);
+    }
     try (Registration entered = call.enter()) {
       ScheduledExecution execution =
           call.isOfRun()

@@ -79,8 +79,6 @@ public class LeaderJobs {
     Instruments.Factory meters =
         measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
     this.guards = StartRefused.translate(() -> beans.jobs(KeyValues.settings(config), meters));
-    boolean traces =
-        config.getOptionalValue("quarkus.scheduler.tracing.enabled", Boolean.class).orElse(false);
     LeaderJob.Shared shared =
         new LeaderJob.Shared(
             guards,
@@ -88,7 +86,7 @@ public class LeaderJobs {
             events,
             vertx,
             executor,
-            traces && tracing.isResolvable() ? Optional.of(tracing.get()) : Optional.empty(),
+            JobSpans.instrumenter(config, tracing),
             config.getOptionalValue("quarkus.quartz.clustered", Boolean.class).orElse(false));
     RefusedMethods refusals = new RefusedMethods();
     for (ScheduledMethod method : context.getScheduledMethods()) {

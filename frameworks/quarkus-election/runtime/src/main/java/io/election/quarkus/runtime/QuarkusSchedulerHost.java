@@ -11,11 +11,13 @@ import io.election.member.metrics.Instruments;
 import io.election.quarkus.KeyValues;
 import io.election.quarkus.StartRefused;
 import io.election.quarkus.internal.ElectionBeans;
+import io.election.tasks.RunIdentity;
 import io.election.tasks.schedule.JobSchedule;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
+import io.quarkus.scheduler.spi.JobInstrumenter;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
@@ -39,6 +41,7 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   private final ElectionBeans beans;
   private final ScheduledExecutorService workers;
   private final Container container;
+  private volatile Optional<JobInstrumenter> tracing = Optional.empty();
 
   // Guarded by this. An application that never asks for the scheduler has neither.
   private @Nullable JobGuards guards;
@@ -61,7 +64,9 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   @Produces
   @DefaultBean
   @Singleton
-  synchronized LeaderScheduler scheduler(Instance<Instruments.Factory> measures) {
+  synchronized LeaderScheduler scheduler(
+      Instance<Instruments.Factory> measures, Instance<JobInstrumenter> instrumenters) {
+    tracing = JobSpans.instrumenter(config, instrumenters);
     Settings settings = KeyValues.unchecked(config);
     Instruments.Factory meters =
         measures.isResolvable() ? measures.get() : Instruments.Factory.NONE;
@@ -73,7 +78,14 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   }
 
   /** Last of all, so that no catch-up finds the application half started. */
-  synchronized void start(@Observes @Priority(Integer.MAX_VALUE) StartupEvent startup) {
+  synchronized void start(
+      @Observes @Priority(Integer.MAX_VALUE) StartupEvent startup,
+      Instance<Instruments.Factory> measures,
+      Instance<JobInstrumenter> instrumenters) {
+    if (scheduler == null && beans.hasFakeScheduler()) {
+      // The fake has replaced the producer, and passes its jobs on to this scheduler.
+      scheduler(measures, instrumenters);
+    }
     hasStarted = true;
     startIfReady();
   }
@@ -104,6 +116,11 @@ public class QuarkusSchedulerHost implements SchedulerHost {
   @Override
   public Future<?> submit(Runnable task) {
     return workers.submit(() -> container.run(task));
+  }
+
+  @Override
+  public void observe(RunIdentity identity, Runnable run) {
+    tracing.ifPresentOrElse(spans -> JobSpans.run(spans, identity.job(), run), run);
   }
 
   @Override
