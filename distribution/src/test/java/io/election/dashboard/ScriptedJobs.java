@@ -9,7 +9,9 @@ final class ScriptedJobs {
 
   private static final String ERROR =
       "java.lang.IllegalStateException: invoice 4711 was not sent; root cause: java.net.ConnectException: Connection refused";
-  private static final String DETAIL = ERROR + "; at Mailer.connect(Mailer.java:58), Billing.send(Billing.java:31); trace 4bf92f3577b34da6a3ce929d0e0e4736";
+  private static final String DETAIL =
+      ERROR
+          + "; at Mailer.connect(Mailer.java:58), Billing.send(Billing.java:31); trace 4bf92f3577b34da6a3ce929d0e0e4736";
 
   static final String HISTORY =
       """
@@ -48,7 +50,13 @@ final class ScriptedJobs {
                 .replaceFirst("'mayRun':true,'nextDue':'.*?',", ""),
             job("Prices#update", 4, "M", "'missed':true,'lastMiss':'2026-03-02T04:00:00Z',")
                 .replace("'started':'2026-03-02", "'started':'2026-03-01"),
-            job("Billing#send", 2, "MSF", "'failed':true,'lastSuccess':'2026-03-01T02:00:41Z','failureDetail':'" + DETAIL + "',")
+            job(
+                    "Billing#send",
+                    2,
+                    "MSF",
+                    "'failed':true,'lastSuccess':'2026-03-01T02:00:41Z','failureDetail':'"
+                        + DETAIL
+                        + "',")
                 .replace(
                     "'SUCCEEDED','durationMs':31000",
                     "'FAILED','durationMs':4200,'error':'" + ERROR + "'"));

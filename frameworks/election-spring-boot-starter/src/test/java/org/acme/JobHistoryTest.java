@@ -3,7 +3,6 @@ package org.acme;
 import static org.acme.Contexts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.api.admin.ElectionAdmin;
@@ -12,6 +11,7 @@ import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobRecord;
 import io.election.framework.admin.AdminRoutes;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.election.api.admin;
 
-import java.time.Instant;
 import io.election.api.ElectionStatus;
 import io.election.api.lease.JobHistory;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

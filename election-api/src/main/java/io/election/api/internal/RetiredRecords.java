@@ -21,6 +21,8 @@ public final class RetiredRecords {
     if (schedule.startsWith(StoredTexts.FORGOTTEN)) {
       return schedule.substring(StoredTexts.FORGOTTEN.length());
     }
-    return schedule.startsWith(StoredTexts.REPLACED) ? schedule.substring(StoredTexts.REPLACED.length()) : schedule;
+    return schedule.startsWith(StoredTexts.REPLACED)
+        ? schedule.substring(StoredTexts.REPLACED.length())
+        : schedule;
   }
 }

@@ -1,8 +1,6 @@
 package io.election.tasks.internal;
 
 import io.election.api.internal.RetiredRecords;
-import java.util.function.Predicate;
-import java.util.function.BiConsumer;
 import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
@@ -18,7 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

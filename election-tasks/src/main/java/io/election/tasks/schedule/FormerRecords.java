@@ -125,7 +125,8 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
 
   /** Marks an unused record. After a rollback, its job inherits in turn. */
   static JobRecord replace(JobRecord unused) {
-    return unused.withPlan(JobSpec.storable(StoredTexts.REPLACED + scheduleOf(unused)), unused.nextDue());
+    return unused.withPlan(
+        JobSpec.storable(StoredTexts.REPLACED + scheduleOf(unused)), unused.nextDue());
   }
 
   /** Returns whether the job of a record goes on under another id. */

@@ -1,8 +1,8 @@
 package io.election.tasks.schedule;
 
-import io.election.api.internal.StoredTexts;
 import io.election.api.admin.AdminException;
 import io.election.api.internal.RetiredRecords;
+import io.election.api.internal.StoredTexts;
 import io.election.api.lease.JobRecord;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.election.framework.admin;
 
-import java.time.temporal.ChronoUnit;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
 import io.election.api.internal.RetiredRecords;
@@ -13,6 +12,7 @@ import io.election.tasks.schedule.FormerRecords;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -150,7 +150,9 @@ final class JobSummaries {
         .isPresent();
   }
 
-  /** A pause holds a retry, and an earlier firing replaces it. The job may lag behind its record. */
+  /**
+   * A pause holds a retry, and an earlier firing replaces it. The job may lag behind its record.
+   */
   private Optional<Instant> nextRetry(Overview.Job job, JobHistory history) {
     JobRecord record = job.record();
     if (record == null || record.paused() || record.run() != null || !hasFailed(record, history)) {

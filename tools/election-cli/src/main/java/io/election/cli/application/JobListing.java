@@ -131,7 +131,9 @@ record JobListing(AskedReplica replica) {
           relative(run.get("started")),
           run.isNull() ? "-" : run.get("replica").text(),
           outcome(result),
-          job.get("nextRetry").isNull() ? relative(job.get("nextDue")) : "retry " + relative(job.get("nextRetry")));
+          job.get("nextRetry").isNull()
+              ? relative(job.get("nextDue"))
+              : "retry " + relative(job.get("nextRetry")));
       if (!job.get("problem").isNull()) {
         notes.add(name + " " + job.get("problem").text());
       }

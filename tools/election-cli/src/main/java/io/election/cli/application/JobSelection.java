@@ -37,7 +37,11 @@ final class JobSelection {
 
   boolean matches(JsonValue job) {
     String text =
-        (job.get("id").text() + " " + job.get("result").get("error").text() + " " + job.get("failureDetail").text())
+        (job.get("id").text()
+                + " "
+                + job.get("result").get("error").text()
+                + " "
+                + job.get("failureDetail").text())
             .toLowerCase(Locale.ROOT);
     return (state == null || state.appliesTo(job))
         && BLANKS.splitAsStream(words.toLowerCase(Locale.ROOT)).allMatch(text::contains);

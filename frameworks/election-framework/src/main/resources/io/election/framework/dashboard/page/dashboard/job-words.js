@@ -23,7 +23,7 @@ export function errorLines(error) {
     at < 0 ? message : message.slice(0, at),
     at < 0 ? '' : `Root cause: ${message.slice(at + ROOT_CAUSE.length)}`,
     first ? `at ${first}` : '',
-    [...callers.map((frame) => `from ${frame}`), end[2]].filter(Boolean).join(' · '),
+    [callers.length > 0 && `from ${callers.join(', ')}`, end[2]].filter(Boolean).join(' · '),
   ];
 }
 
