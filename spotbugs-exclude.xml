@@ -87,6 +87,11 @@
     <Class name="io.election.transport.stream.HttpExchange"/>
     <Bug pattern="REDOS"/>
   </Match>
+  <!-- No frame can contain a separator, and their number is bounded. -->
+  <Match>
+    <Class name="io.election.cli.application.ErrorParts"/>
+    <Bug pattern="REDOS"/>
+  </Match>
   <!-- Only the periodic sweep uses the time of renewal. -->
   <Match>
     <Class name="io.election.transport.stream.InboundConnection"/>
@@ -159,7 +164,7 @@
   </Match>
   <!-- The JNDI name comes from the application's keys. -->
   <Match>
-    <Class name="io.election.cdi.CdiFences"/>
+    <Class name="io.election.cdi.PayaraHook"/>
     <Bug pattern="LDAP_INJECTION"/>
   </Match>
   <!-- Statements are made of constants, quoted identifiers and the pool's initial SQL. All values are parameters. -->

@@ -65,10 +65,10 @@ record BulkAction(AskedReplica replica, String verb, PrintWriter out, PrintWrite
             + " ("
             + String.join(", ", ids.subList(0, Math.min(ids.size(), MOST_NAMED)))
             + (ids.size() > MOST_NAMED ? ", ...)" : ")");
-    Console console = System.console();
-    if (console == null || !InteractiveTerminal.isAttached()) {
+    if (!InteractiveTerminal.isAttached()) {
       throw new CommandFailure(ExitCode.USAGE, "add --yes to " + what);
     }
+    Console console = Objects.requireNonNull(System.console());
     String answer = console.readLine("%s? [y/N] ", TerminalText.printable(what));
     if (answer == null || !answer.strip().matches("(?i)y(es)?")) {
       throw new CommandFailure(ExitCode.ERROR, "nothing was changed");
