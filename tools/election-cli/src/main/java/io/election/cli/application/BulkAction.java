@@ -1,11 +1,11 @@
 package io.election.cli.application;
 
-import java.io.Console;
 import io.election.api.json.JsonValue;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.cli.output.InteractiveTerminal;
 import io.election.cli.output.TerminalText;
+import java.io.Console;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
