@@ -229,7 +229,7 @@ class JobsPageIT {
   private static void pauseMail(JobsPage page) {
     page.filter("mail");
     page.await(ROW, "<b>mail\\u202e", "No run yet");
-    page.press("Pause");
+    page.press("Pause:");
     page.confirm();
     page.await(NOTES, "is paused");
     page.await(ROW, "Paused");
