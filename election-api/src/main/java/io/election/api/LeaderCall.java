@@ -72,7 +72,7 @@ public interface LeaderCall {
     return Optional.empty();
   }
 
-  /** Returns 1, or more if an abandoned run is {@linkplain JobOptions#retries repeated}. */
+  /** Returns 1, or more if the firing is {@linkplain JobOptions#retries repeated}. */
   default int attempt() {
     return 1;
   }

@@ -36,7 +36,7 @@ public record JobRecord(
    * A firing that a replica has claimed.
    *
    * @param previousDue the due time of the claim before this one
-   * @param attempt 1, or more for the repetition of an abandoned run
+   * @param attempt 1, or more for the repetition of an abandoned or failed run
    * @param token the fencing token under which the run began
    */
   public record Claim(

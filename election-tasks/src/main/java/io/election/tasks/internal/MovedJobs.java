@@ -50,6 +50,9 @@ final class MovedJobs implements JobStore {
   /** By the present id. A move ends for good when its former record is missing. */
   private final Map<String, Move> moves = new ConcurrentHashMap<>();
 
+  /** The former records that were shared at their latest read. */
+  private final Set<String> sharedIds = ConcurrentHashMap.newKeySet();
+
   private final AtomicBoolean hasWarnedOfSharing = new AtomicBoolean();
   private final AtomicBoolean hasWarnedOfSchedule = new AtomicBoolean();
 
@@ -63,6 +66,7 @@ final class MovedJobs implements JobStore {
     if (job.election().equals(defaultElection)) {
       String id = job.id();
       moves.values().removeIf(move -> move.formerId().equals(id));
+      sharedIds.remove(id);
     } else if (!defaultElection.isEmpty()) {
       moves.put(job.id(), new Move(job, job.idIn(defaultElection), hasNamesake));
     }
@@ -112,6 +116,11 @@ final class MovedJobs implements JobStore {
       } else if (entry instanceof JobStore.Found found) {
         join(move, copies.get(id), found).ifPresent(both -> shared.put(id, both));
       }
+      if (shared.containsKey(id)) {
+        sharedIds.add(move.formerId());
+      } else {
+        sharedIds.remove(move.formerId());
+      }
     }
     return shared;
   }
@@ -142,7 +151,7 @@ final class MovedJobs implements JobStore {
         hasWarnedOfSharing,
         move,
         "shares its firings and its pause with its former record %s, so that none runs twice;"
-            + " forget that record when no replica has the job in the default election any more");
+            + " delete that record when you need no rollback any more");
     return Optional.of(
         new Both(records, own == null ? NO_VERSION : own.version(), former.version()));
   }
@@ -203,7 +212,14 @@ final class MovedJobs implements JobStore {
   @Override
   public void scan(Predicate<String> isWanted, BiConsumer<String, JobStore.Entry> visitor)
       throws LeaseException {
-    store.scan(isWanted, visitor);
+    store.scan(
+        isWanted,
+        (id, entry) ->
+            visitor.accept(
+                id,
+                entry instanceof JobStore.Found found && sharedIds.contains(id)
+                    ? new JobStore.Found(SharedRecord.retired(found.record()), found.version())
+                    : entry));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.tasks.schedule;
 
+import io.election.api.internal.RetiredRecords;
 import io.election.api.internal.StoredTexts;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Claim;
@@ -27,13 +28,23 @@ public record SharedRecord(JobSpec job, @Nullable JobRecord own, JobRecord forme
     return hasSameSchedule()
         && !isOfThirdElection
         && (own == null
-            || (own.schedule().equals(former.schedule())
-                && !FiringPlan.lastDue(own).isAfter(FiringPlan.lastDue(former))));
+            || (isOfJob(own) && !FiringPlan.lastDue(own).isAfter(FiringPlan.lastDue(former))));
   }
 
   /** Two leaders with different schedules would replace each other's plan without end. */
   public boolean hasSameSchedule() {
-    return former.schedule().equals(job.scheduleText());
+    return isOfJob(former);
+  }
+
+  /** A forgotten record stays in use, since a rollback would continue from it. */
+  private boolean isOfJob(JobRecord record) {
+    return !FormerRecords.isReplaced(record)
+        && RetiredRecords.scheduleOf(record).equals(job.scheduleText());
+  }
+
+  /** Returns a former record as an overview counts it: the job is listed under its present id. */
+  public static JobRecord retired(JobRecord former) {
+    return FormerRecords.replace(former.withRun(former.claim(), null));
   }
 
   /**
@@ -52,7 +63,10 @@ public record SharedRecord(JobSpec job, @Nullable JobRecord own, JobRecord forme
             && former.run() != null
             && own.run() == null
             && Retries.isAbandoned(own.result());
-    return (isAbandoned ? own : decided)
+    // Forgetting the former record has removed the plan of a job that goes on.
+    boolean hasLostPlan =
+        hasSameClaim && RetiredRecords.isRetired(former) && !RetiredRecords.isRetired(own);
+    return (isAbandoned || hasLostPlan ? own : decided)
         .withFlags(
             former.paused() || own.paused(),
             former.runRequested() || (own.runRequested() && hasSameClaim));

@@ -2,6 +2,7 @@ package io.election.tasks.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.internal.RetiredRecords;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
@@ -9,7 +10,9 @@ import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +47,20 @@ class MovedJobsTest {
     moves.declare(JOB.in("eu"), "shop", () -> false);
     moves.declare(JOB.in("shop"), "shop", () -> true);
     assertThat(read(moves, "eu/bill")).isNull();
+  }
+
+  @Test
+  void overviewCountsTheFormerRecordAsRetired() throws LeaseException {
+    moves.declare(JOB.in("eu"), "shop", () -> false);
+    read(moves, "eu/bill");
+    Map<String, Boolean> isRetired = new HashMap<>();
+
+    moves.scan(
+        id -> true,
+        (id, entry) ->
+            isRetired.put(id, RetiredRecords.isRetired(((JobStore.Found) entry).record())));
+
+    assertThat(isRetired).isEqualTo(Map.of("shop/bill", true, "eu/bill", false));
   }
 
   @Test

@@ -61,17 +61,32 @@ class MovedJobTest extends JobStage {
   }
 
   @Test
-  void forgettingTheFormerRecordEndsTheSharing() {
+  void rollbackAfterTheFormerRecordWasForgottenRepeatsNoFiring() {
     JobReplica old = replica(OFTEN);
     pass(11_000);
     old.stop();
     moved(OFTEN);
     pass(11_000);
     store.edit(ID, record -> JobActions.forget(record, null));
-    JobRecord forgotten = store.record(ID);
     pass(20_000);
-    assertThat(dueTimes()).hasSize(8).doesNotHaveDuplicates();
-    assertThat(store.record(ID)).isEqualTo(forgotten);
+    replica(OFTEN);
+    pass(MINUTE);
+    assertThat(dueTimes()).hasSize(20).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void rollbackAfterTheFormerRecordWasForgottenKeepsALaterPause() throws LeaseException {
+    JobReplica old = replica(HOURLY);
+    pass(MINUTE);
+    old.stop();
+    JobReplica fresh = moved(HOURLY);
+    pass(MINUTE);
+    store.edit(ID, record -> JobActions.forget(record, null));
+    pass(MINUTE);
+    editThrough(fresh, JobActions::pause);
+    deploy(HOURLY);
+    pass(HOUR);
+    assertThat(job.runs).hasSize(1);
   }
 
   @Test
