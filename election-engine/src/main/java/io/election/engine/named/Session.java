@@ -64,8 +64,8 @@ final class Session implements Comparable<Session> {
   /** N27: how many of the names that its attach reported are not reasserted yet. */
   int pendingNames;
 
-  /** N12: the secret that signed its oldest ticket; null if it has none, or members have none. */
-  byte @Nullable [] ticketSecret;
+  /** E4: the id of the key that signed its oldest ticket. It counts only while it leads a name. */
+  long ticketKeyId;
 
   long applied;
   long renewedAtNanos;

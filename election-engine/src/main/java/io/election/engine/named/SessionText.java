@@ -9,7 +9,7 @@ import java.util.UUID;
 /**
  * A session as one leader tells it to the next (rule N17). What it leads, wants and has to hear is
  * all there; how long it lives is in the {@link Deadlines}. A node of version 0.1.0 ignores words
- * after the wishes, and one of 0.2.0 all but the first of those.
+ * after the wishes, one of 0.2.0 all but the first of those, and one of 0.4.0 the last.
  */
 final class SessionText {
 
@@ -62,7 +62,7 @@ final class SessionText {
           .add(waiting.priority())
           .add(waiting.madeAtNanos());
     }
-    words.add(session.mayHaveReturned ? 1 : 0).add(session.askedTtlMillis);
+    words.add(session.mayHaveReturned ? 1 : 0).add(session.askedTtlMillis).add(session.ticketKeyId);
     return text.toString();
   }
 
@@ -129,6 +129,7 @@ final class SessionText {
     if (!words.isAtEnd()) {
       session.askedTtlMillis = words.number();
     }
+    session.ticketKeyId = words.isAtEnd() ? reign.tickets.presumedKeyId() : words.number();
     reign.sessions.put(session.key, session);
     return session;
   }

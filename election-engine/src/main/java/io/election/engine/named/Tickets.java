@@ -2,6 +2,7 @@ package io.election.engine.named;
 
 import static io.election.api.internal.Digests.hmac;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -18,64 +19,82 @@ final class Tickets {
 
   private static final int LENGTH = 16;
 
+  /** Stands for a key that may be any of the accepted ones. */
+  private static final long UNKNOWN_KEY_ID = 0;
+
+  /** The id is the signature of the empty text, so it tells no more than a ticket does. */
+  private record SigningKey(Mac mac, long id) {
+
+    static SigningKey of(byte[] bytes) {
+      Mac mac = hmac(bytes);
+      return new SigningKey(mac, ByteBuffer.wrap(mac.doFinal()).getLong());
+    }
+  }
+
   private final Supplier<List<byte[]>> secrets;
   private final byte[] number;
   private List<byte[]> keyedFor = List.of();
 
   /** The first one signs, any of them is believed. */
-  private List<Mac> macs = List.of();
+  private List<SigningKey> keys = List.of();
 
   Tickets(Supplier<List<byte[]>> secrets, long birth) {
     this.secrets = secrets;
     this.number = Long.toHexString(birth).getBytes(StandardCharsets.UTF_8);
   }
 
-  private List<Mac> macs() {
+  private List<SigningKey> keys() {
     List<byte[]> now = secrets.get();
-    if (macs.isEmpty() || !Arrays.deepEquals(now.toArray(), keyedFor.toArray())) {
+    if (keys.isEmpty() || !Arrays.deepEquals(now.toArray(), keyedFor.toArray())) {
       keyedFor = now;
-      macs =
+      keys =
           now.isEmpty()
-              ? List.of(hmac(number))
-              : now.stream().map(secret -> hmac(hmac(secret).doFinal(number))).toList();
+              ? List.of(SigningKey.of(number))
+              : now.stream().map(secret -> SigningKey.of(hmac(secret).doFinal(number))).toList();
     }
-    return macs;
+    return keys;
   }
 
+  /** A further ticket of the present key does not replace the note of an earlier one. */
   String write(Session holder, String name, long token) {
-    String ticket = sign(macs().get(0), holder, name, token);
-    note(holder, 0, holder.leads.size() <= 1);
-    return ticket;
+    SigningKey key = keys().get(0);
+    if (holder.leads.size() <= 1) {
+      holder.ticketKeyId = key.id();
+    }
+    return sign(key.mac(), holder, name, token);
   }
 
   boolean isGood(String ticket, Session asker, String name, long token) {
-    List<Mac> all = macs();
+    List<SigningKey> all = keys();
     for (int index = 0; index < all.size(); index++) {
-      if (sign(all.get(index), asker, name, token).equals(ticket)) {
-        note(asker, index, asker.leads.isEmpty());
+      SigningKey key = all.get(index);
+      if (sign(key.mac(), asker, name, token).equals(ticket)) {
+        if (asker.leads.isEmpty() || index > 0) {
+          asker.ticketKeyId = key.id();
+        }
         return true;
       }
     }
     return false;
   }
 
-  /** A further ticket of the present secret does not replace the note of an earlier one. */
-  private void note(Session holder, int index, boolean isItsOnlyTicket) {
-    if (!keyedFor.isEmpty() && (isItsOnlyTicket || index > 0 || holder.ticketSecret == null)) {
-      holder.ticketSecret = keyedFor.get(index);
-    }
+  /** Returns the key of a holder from a leader of version 0.4.0 or older, which names none. */
+  long presumedKeyId() {
+    List<SigningKey> all = keys();
+    return all.size() == 1 ? all.get(0).id() : UNKNOWN_KEY_ID;
   }
 
-  /** E4: counts the holders whose tickets a leader with only the present secret would refuse. */
+  /** E4: counts the holders whose tickets a leader with only the present secret may refuse. */
   int countOfEarlierSecrets(Collection<Session> sessions) {
-    List<byte[]> now = secrets.get();
-    return now.size() < 2
-        ? 0
-        : (int)
-            sessions.stream()
-                .filter(session -> session.ticketSecret != null && !session.leads.isEmpty())
-                .filter(session -> !Arrays.equals(session.ticketSecret, now.get(0)))
-                .count();
+    // Without sessions, a cold leader does not load the JDK's cryptography.
+    if (sessions.isEmpty()) {
+      return 0;
+    }
+    long present = keys().get(0).id();
+    return (int)
+        sessions.stream()
+            .filter(session -> !session.leads.isEmpty() && session.ticketKeyId != present)
+            .count();
   }
 
   private static String sign(Mac mac, Session session, String name, long token) {

@@ -1,5 +1,8 @@
 package io.election.engine.named;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.stream.Stream;
 import io.election.api.named.Client;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
@@ -33,8 +36,9 @@ final class Leading {
   @Nullable Mandate mandate;
   private long exchange;
 
-  Leading(NamedSettings.Limits limits) {
-    settings = new NamedSettings(Duration.ofSeconds(5), 0.1, List.of(), limits);
+  Leading(NamedSettings.Limits limits, String... secrets) {
+    List<byte[]> keys = Stream.of(secrets).map(secret -> secret.getBytes(UTF_8)).toList();
+    settings = new NamedSettings(Duration.ofSeconds(5), 0.1, keys, limits);
     elections = new NamedElections(settings);
   }
 
@@ -88,6 +92,10 @@ final class Leading {
       }
     }
     return false;
+  }
+
+  int holdersOfEarlierSecrets() {
+    return elections.holdersOfEarlierSecrets();
   }
 
   /** Its clients are those of this leader, and go on as they are. */

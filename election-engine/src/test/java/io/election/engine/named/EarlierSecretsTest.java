@@ -1,0 +1,96 @@
+package io.election.engine.named;
+
+import static io.election.engine.named.Leading.ALICE;
+import static io.election.engine.named.Leading.BOB;
+import static io.election.engine.named.Leading.want;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.named.NamedRequest;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** E4: each leader in a row of hand-overs knows which holders depend on an earlier secret. */
+class EarlierSecretsTest {
+
+  /** A session with one name, as version 0.4.0 writes it. */
+  private static final String RELEASED_SESSION =
+      "script billing job  job  3000000000 x 1 0 1 0 1 billing 1 30064771073 0 0 0 1 3000 ";
+
+  private long term = 7;
+
+  private Leading leaderWithHolder(String... secrets) {
+    Leading leader = new Leading(NamedSettings.Limits.DEFAULT, secrets);
+    leader.elected(term, 0);
+    leader.attach(ALICE);
+    leader.say(ALICE, want(1, "billing"));
+    return leader;
+  }
+
+  private Leading heirOf(Leading leader, String... secrets) {
+    List<String> parts = new ArrayList<>();
+    assertThat(leader.write(true, parts)).isTrue();
+    Leading heir = heirOf(parts, secrets);
+    heir.knows(leader);
+    return heir;
+  }
+
+  private Leading heirOf(List<String> parts, String... secrets) {
+    Leading heir = new Leading(NamedSettings.Limits.DEFAULT, secrets);
+    heir.elected(++term, 5_000);
+    heir.step(new NamedInput.TableInherited(parts));
+    assertThat(heir.holder("billing")).isNotNull();
+    return heir;
+  }
+
+  private Leading heirOfReleasedVersion(String... secrets) {
+    String table =
+        "1 30064771073 "
+            + RELEASED_SESSION.length()
+            + " "
+            + RELEASED_SESSION
+            + "0 1000000000 0 "
+            + Table.digest(List.of(RELEASED_SESSION))
+            + " ";
+    return heirOf(List.of(table), secrets);
+  }
+
+  @Test
+  void holderCountsAfterEachHandOverUntilItLeaves() {
+    Leading beforeSwap = heirOf(leaderWithHolder("old"), "old", "new");
+    assertThat(beforeSwap.holdersOfEarlierSecrets()).isZero();
+
+    Leading afterSwap = heirOf(beforeSwap, "new", "old");
+    afterSwap.attach(BOB);
+    afterSwap.say(BOB, want(1, "reports"));
+    assertThat(afterSwap.holdersOfEarlierSecrets()).isOne();
+
+    Leading last = heirOf(afterSwap, "new", "old");
+    assertThat(last.holdersOfEarlierSecrets()).isOne();
+    last.ask(new NamedRequest.Detach(ALICE));
+    assertThat(last.holdersOfEarlierSecrets()).isZero();
+  }
+
+  @Test
+  void holderCountsAtALeaderThatHasNeverHadItsSecret() {
+    assertThat(heirOf(leaderWithHolder("old"), "new").holdersOfEarlierSecrets()).isOne();
+  }
+
+  @Test
+  void noHolderCountsInAClusterWithoutSecrets() {
+    assertThat(heirOf(leaderWithHolder()).holdersOfEarlierSecrets()).isZero();
+  }
+
+  @Test
+  void holderFromAReleasedVersionHasTheOnlySecret() {
+    Leading upgraded = heirOfReleasedVersion("old");
+
+    assertThat(upgraded.holdersOfEarlierSecrets()).isZero();
+    assertThat(heirOf(upgraded, "new", "old").holdersOfEarlierSecrets()).isOne();
+  }
+
+  @Test
+  void holderFromAReleasedVersionCountsIfEitherSecretCanBeItsOwn() {
+    assertThat(heirOfReleasedVersion("new", "old").holdersOfEarlierSecrets()).isOne();
+  }
+}
