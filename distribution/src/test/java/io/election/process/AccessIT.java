@@ -15,10 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
-import java.security.Signature;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
@@ -359,52 +356,29 @@ class AccessIT {
   /** OIDC by configuration alone; here with the key of who issues tokens instead of its address. */
   @Test
   void aTokenWithTheRoleSteers() throws Exception {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-    generator.initialize(2048);
-    KeyPair issuer = generator.generateKeyPair();
-    start(
-        1,
-        "-Dquarkus.oidc.tenant-enabled=true",
-        "-Dquarkus.oidc.public-key="
-            + Base64.getEncoder().encodeToString(issuer.getPublic().getEncoded()));
-    observer.await("node 1 answers", answers -> !answers.isEmpty());
-    long later = Instant.now().getEpochSecond() + 600;
+    try (TokenIssuer issuer = new TokenIssuer();
+        TokenIssuer stranger = new TokenIssuer()) {
+      start(
+          1,
+          "-Dquarkus.oidc.tenant-enabled=true",
+          "-Dquarkus.oidc.public-key=" + issuer.publicKey());
+      observer.await("node 1 answers", answers -> !answers.isEmpty());
+      Instant later = Instant.now().plusSeconds(600);
 
-    assertProblem(send(1, "POST", "/election/pause", null), 401, "log in");
-    assertProblem(
-        send(1, "POST", "/election/pause", token(issuer, later, "viewer")), 403, "needs the role");
-    assertProblem(
-        send(1, "POST", "/election/pause", token(issuer, later - 1200, "admin")), 401, "expired");
-    assertProblem(
-        send(1, "POST", "/election/pause", token(generator.generateKeyPair(), later, "admin")),
-        401,
-        "is wrong");
-    assertThat(send(1, "GET", "/election", null).body()).contains("\"paused\":false");
+      assertProblem(send(1, "POST", "/election/pause", null), 401, "log in");
+      assertProblem(pauseWith(issuer.token("ada", later, "viewer")), 403, "needs the role");
+      assertProblem(
+          pauseWith(issuer.token("ada", later.minusSeconds(1200), "admin")), 401, "expired");
+      assertProblem(pauseWith(stranger.token("ada", later, "admin")), 401, "is wrong");
+      assertThat(send(1, "GET", "/election", null).body()).contains("\"paused\":false");
 
-    HttpResponse<String> answer = send(1, "POST", "/election/pause", token(issuer, later, "admin"));
-    assertThat(answer.body()).isEqualTo("{\"paused\":true}");
-    assertThat(processes).allMatch(node -> !(node.output() + node.errors()).contains("eyJ"));
+      HttpResponse<String> answer = pauseWith(issuer.token("ada", later, "admin"));
+      assertThat(answer.body()).isEqualTo("{\"paused\":true}");
+      assertThat(processes).allMatch(node -> !(node.output() + node.errors()).contains("eyJ"));
+    }
   }
 
-  private static String token(KeyPair issuer, long expires, String role) throws Exception {
-    String unsigned =
-        url("{\"alg\":\"RS256\",\"typ\":\"JWT\"}")
-            + "."
-            + url(
-                "{\"sub\":\"ada\",\"iat\":%d,\"exp\":%d,\"groups\":[\"%s\"]}"
-                    .formatted(expires - 600, expires, role));
-    Signature signature = Signature.getInstance("SHA256withRSA");
-    signature.initSign(issuer.getPrivate());
-    signature.update(unsigned.getBytes(StandardCharsets.US_ASCII));
-    return "Bearer "
-        + unsigned
-        + "."
-        + Base64.getUrlEncoder().withoutPadding().encodeToString(signature.sign());
-  }
-
-  private static String url(String json) {
-    return Base64.getUrlEncoder()
-        .withoutPadding()
-        .encodeToString(json.getBytes(StandardCharsets.UTF_8));
+  private HttpResponse<String> pauseWith(String token) throws Exception {
+    return send(1, "POST", "/election/pause", "Bearer " + token);
   }
 }

@@ -72,6 +72,20 @@ class ForewarningIT {
   }
 
   @Test
+  void memberThatReadsRolesFromAnotherClaimIsReported() {
+    try (SecuredCluster cluster = founded(Way.SECRET_AND_TOKENS)) {
+      cluster.letLead(1);
+      List<String> settings = new ArrayList<>(cluster.settings(3));
+      settings.add("quarkus.oidc.roles.role-claim-path=permissions");
+
+      cluster.stop(3);
+      cluster.start(3, NodeJar.PATH, settings);
+
+      assertToldEverywhere(cluster, 1, "the logins of node 3 differ");
+    }
+  }
+
+  @Test
   void certificateThatExpiresSoonIsReportedUntilItIsRenewed() {
     try (SecuredCluster cluster = founded(Way.CERTIFICATES)) {
       cluster.issueCertificate(2, Duration.ofHours(1));

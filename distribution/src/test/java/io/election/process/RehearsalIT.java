@@ -7,6 +7,8 @@ import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.process.SecuredCluster.Way;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,6 +125,9 @@ class RehearsalIT {
         reloading(
             "secret", () -> cluster.write("secret", NEXT_SECRET + "\n" + SecuredCluster.SECRET));
       }
+      if (way == Way.SECRET_AND_TOKENS) {
+        renewTokens();
+      }
       if (way.hasTls) {
         CertificateAuthority first = cluster.authority();
         CertificateAuthority next = new CertificateAuthority("next authority");
@@ -132,6 +137,19 @@ class RehearsalIT {
       }
       startAgain(5);
       checkHolders();
+    }
+
+    /** The holders get tokens that expire before the next step, and their successors in time. */
+    private void renewTokens() {
+      Duration life = Duration.ofSeconds(20);
+      Instant expired = Instant.now().plus(life).plusSeconds(1);
+      cluster.issueTokens(life);
+      letLead(3);
+      cluster.await(
+          "half of the life is over", () -> Instant.now().plusSeconds(10).isAfter(expired));
+      cluster.issueTokens(Duration.ofHours(1));
+      cluster.await("the tokens have expired", () -> Instant.now().isAfter(expired));
+      letLead(4);
     }
 
     /** The guide keeps the old secret until the holders from before the swap have restarted. */

@@ -24,6 +24,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -52,6 +53,7 @@ final class SecuredCluster implements AutoCloseable {
     SECRET_AND_PASSWORDS(true, false),
     CERTIFICATES(false, true),
     HOST_CERTIFICATES_AND_PASSWORDS(false, true),
+    SECRET_AND_TOKENS(true, false),
     EVERYTHING_ON_STREAM(true, true),
     NOTHING(false, false);
 
@@ -64,7 +66,7 @@ final class SecuredCluster implements AutoCloseable {
     }
 
     boolean hasPasswords() {
-      return this != CERTIFICATES && this != NOTHING;
+      return this != CERTIFICATES && this != SECRET_AND_TOKENS && this != NOTHING;
     }
   }
 
@@ -73,6 +75,7 @@ final class SecuredCluster implements AutoCloseable {
   private final List<Integer> ports = Ports.consecutive(ALL.size());
   private final NodeProcesses running = new NodeProcesses();
   private final StartedProcesses others = new StartedProcesses();
+  private final TokenIssuer tokens = new TokenIssuer();
   private final NodeAccess admin;
   private CertificateAuthority authority = new CertificateAuthority("first authority");
   private HttpClient probes = TlsClient.anonymous(authority.certificate());
@@ -89,7 +92,11 @@ final class SecuredCluster implements AutoCloseable {
     write("roles", "ada=admin\nshop=elect\n");
     trust(List.of(authority));
     issueCertificates(authority);
-    NodeAccess access = NodeAccess.ANONYMOUS;
+    issueTokens(Duration.ofHours(1));
+    NodeAccess access =
+        way == Way.SECRET_AND_TOKENS
+            ? NodeAccess.ANONYMOUS.withTokenFile(directory.resolve("ada.token"))
+            : NodeAccess.ANONYMOUS;
     if (way.hasTls) {
       boolean logsIn = !way.hasPasswords();
       access =
@@ -109,6 +116,13 @@ final class SecuredCluster implements AutoCloseable {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
+  }
+
+  /** Replaces the tokens of the admin and of the clients. */
+  void issueTokens(Duration validFor) {
+    Instant expires = Instant.now().plus(validFor);
+    write("ada.token", tokens.token("ada", expires, "admin"));
+    write("shop.token", tokens.token("shop", expires, "elect", "worker"));
   }
 
   CertificateAuthority authority() {
@@ -193,6 +207,12 @@ final class SecuredCluster implements AutoCloseable {
         switch (way) {
           case CERTIFICATES ->
               List.of("quarkus.http.auth.certificate-role-properties=" + file("roles"));
+          case SECRET_AND_TOKENS ->
+              List.of(
+                  "quarkus.oidc.tenant-enabled=true",
+                  "quarkus.oidc.auth-server-url=" + tokens.url(),
+                  "quarkus.oidc.client-id=election",
+                  "quarkus.oidc.token.audience=" + TokenIssuer.AUDIENCE);
           case EVERYTHING_ON_STREAM ->
               List.of("election.security.protect-reads=true", "election.transport=stream");
           case NOTHING ->
@@ -278,6 +298,9 @@ final class SecuredCluster implements AutoCloseable {
     if (way == Way.CERTIFICATES) {
       words.addAll(List.of("--certificate", file(user + ".crt")));
       words.addAll(List.of("--private-key", file(user + ".key")));
+    }
+    if (way == Way.SECRET_AND_TOKENS) {
+      words.addAll(List.of("--token-file", file(user + ".token")));
     }
     words.addAll(List.of(last));
     Map<String, String> login =
@@ -393,5 +416,6 @@ final class SecuredCluster implements AutoCloseable {
   public void close() {
     others.close();
     running.close();
+    tokens.close();
   }
 }

@@ -2,7 +2,6 @@ package io.election.engine.named;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.stream.Stream;
 import io.election.api.named.Client;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A leader's named elections under a clock that only the test turns. */

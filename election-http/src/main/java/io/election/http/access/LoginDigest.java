@@ -37,7 +37,13 @@ public class LoginDigest {
           "quarkus.oidc.tenant-enabled");
 
   private static final List<String> TEXTS =
-      List.of("quarkus.oidc.auth-server-url", "quarkus.oidc.token.audience");
+      List.of(
+          "quarkus.oidc.auth-server-url",
+          "quarkus.oidc.public-key",
+          "quarkus.oidc.roles.role-claim-path",
+          "quarkus.oidc.token.audience",
+          "quarkus.oidc.token.issuer",
+          "quarkus.oidc.token.principal-claim");
 
   private final Map<String, Object> settings = new TreeMap<>();
   private volatile Map<String, Set<String>> certificateRoles = Map.of();

@@ -41,6 +41,10 @@ class LoginDigestTest {
     "election.security.elect.ada, billing, false",
     "election.security.protect-reads, true, false",
     "quarkus.oidc.token.audience, election, false",
+    "quarkus.oidc.token.issuer, https://login.example, false",
+    "quarkus.oidc.token.principal-claim, email, false",
+    "quarkus.oidc.roles.role-claim-path, permissions, false",
+    "quarkus.oidc.public-key, MIIB, false",
     "election.security.protect-reads, false, true",
     "quarkus.security.users.embedded.roles.ada, 'elect, admin', true",
     "node.id, 2, true"
