@@ -230,4 +230,9 @@
     </Or>
     <Bug pattern="PATH_TRAVERSAL_IN"/>
   </Match>
+  <!-- The process is ours, and the pause is harmless only at that moment. -->
+  <Match>
+    <Class name="io.election.node.FirstCollection"/>
+    <Bug pattern="DM_GC"/>
+  </Match>
 </FindBugsFilter>

@@ -74,6 +74,17 @@ class NodeJarIT {
   }
 
   @Test
+  void serialCollectorMovesTheObjectsOfTheStartBeforeTheNodeLeads() {
+    String member = "-Delection.members.1=127.0.0.1:" + Ports.consecutive(1).get(0);
+    try (LoggedProcess node =
+        quickJava("-Xlog:gc", "-jar", "distribution/node.jar", "-Dnode.id=1", member)) {
+      node.awaitOutput("this node leads");
+
+      assertThat(node.output()).containsSubsequence("Pause Full (System.gc())", "this node leads");
+    }
+  }
+
+  @Test
   void logsJsonWithDateAndZoneOnRequest() throws IOException {
     int port = Ports.consecutive(1).get(0);
     try (LoggedProcess node =
