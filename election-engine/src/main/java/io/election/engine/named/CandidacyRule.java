@@ -121,11 +121,7 @@ final class CandidacyRule {
     if (election.holder == session && !session.isToLeave(election)) {
       return new NamedResponse.Candidature(
           reign.term,
-          new Hold(
-              name,
-              election.wish,
-              election.token,
-              reign.tickets.write(session, name, election.token)),
+          new Hold(name, election.wish, election.token, reign.tickets.write(session, election)),
           reign.settings.leaseMillis(session.ttlNanos / 1_000_000),
           0,
           session.client);

@@ -53,7 +53,7 @@ final class GrantRule {
                 election.name,
                 election.wish,
                 election.token,
-                reign.tickets.write(session, election.name, election.token))));
+                reign.tickets.write(session, election))));
   }
 
   /** Somebody wants it no more. */

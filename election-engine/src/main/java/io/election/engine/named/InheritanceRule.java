@@ -30,6 +30,7 @@ final class InheritanceRule {
         && reign.tickets.isGood(hold.ticket(), session, hold.name(), hold.token())
         && outlives(session, hold)) {
       grantRule.seat(session, reign.election(hold.name()), hold.wish(), hold.token());
+      reign.tickets.noteKey(hold.ticket(), session, reign.election(hold.name()));
       reign.grace.reasserted(session);
       reign.tell(session, new SessionEvent.Kept(hold.name(), hold.token()));
     } else {
@@ -48,6 +49,7 @@ final class InheritanceRule {
       reign.tell(session, new SessionEvent.Lost(hold.name(), hold.token()));
     } else {
       grantRule.pass(election, holder, session, hold.wish());
+      reign.tickets.noteKey(hold.ticket(), session, election);
       reign.tell(session, new SessionEvent.Kept(hold.name(), hold.token()));
     }
   }

@@ -15,6 +15,9 @@ final class NamedElection {
   long wish;
   long sinceNanos;
 
+  /** E4: the id of the key that signed the holder's ticket. */
+  int ticketKeyId;
+
   /** Where it stands among what its holder leads. */
   int place;
 

@@ -64,9 +64,6 @@ final class Session implements Comparable<Session> {
   /** N27: how many of the names that its attach reported are not reasserted yet. */
   int pendingNames;
 
-  /** E4: the id of the key that signed its oldest ticket. It counts only while it leads a name. */
-  long ticketKeyId;
-
   long applied;
   long renewedAtNanos;
   boolean hasEnded;

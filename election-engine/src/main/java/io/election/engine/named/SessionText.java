@@ -3,13 +3,17 @@ package io.election.engine.named;
 import io.election.api.named.Client;
 import io.election.api.named.Hold;
 import io.election.api.named.SessionEvent;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /**
  * A session as one leader tells it to the next (rule N17). What it leads, wants and has to hear is
  * all there; how long it lives is in the {@link Deadlines}. A node of version 0.1.0 ignores words
- * after the wishes, one of 0.2.0 all but the first of those, and one of 0.4.0 the last.
+ * after the wishes, one of 0.2.0 all but the first of those, and one of 0.4.0 the keys of the
+ * tickets.
  */
 final class SessionText {
 
@@ -62,8 +66,35 @@ final class SessionText {
           .add(waiting.priority())
           .add(waiting.madeAtNanos());
     }
-    words.add(session.mayHaveReturned ? 1 : 0).add(session.askedTtlMillis).add(session.ticketKeyId);
+    words.add(session.mayHaveReturned ? 1 : 0).add(session.askedTtlMillis);
+    writeTicketKeys(session.leads, words);
     return text.toString();
+  }
+
+  /** Writes the place and the key of each name whose key is not that of the name before it. */
+  private static void writeTicketKeys(List<NamedElection> leads, WordWriter words) {
+    int[] changes =
+        IntStream.range(0, leads.size())
+            .filter(
+                place ->
+                    place == 0 || leads.get(place).ticketKeyId != leads.get(place - 1).ticketKeyId)
+            .toArray();
+    words.add(changes.length);
+    for (int place : changes) {
+      words.add(place).add(leads.get(place).ticketKeyId);
+    }
+  }
+
+  private static void readTicketKeys(WordReader words, List<NamedElection> leads, Tickets tickets) {
+    Map<Integer, Integer> changes = new HashMap<>();
+    for (int left = words.isAtEnd() ? 0 : words.count(); left > 0; left--) {
+      changes.put(words.count(), (int) words.number());
+    }
+    int keyId = changes.isEmpty() ? tickets.presumedKeyId() : 0;
+    for (NamedElection election : leads) {
+      keyId = changes.getOrDefault(election.place, keyId);
+      election.ticketKeyId = keyId;
+    }
   }
 
   private static void write(SessionEvent event, WordWriter words) {
@@ -129,7 +160,7 @@ final class SessionText {
     if (!words.isAtEnd()) {
       session.askedTtlMillis = words.number();
     }
-    session.ticketKeyId = words.isAtEnd() ? reign.tickets.presumedKeyId() : words.number();
+    readTicketKeys(words, session.leads, reign.tickets);
     reign.sessions.put(session.key, session);
     return session;
   }

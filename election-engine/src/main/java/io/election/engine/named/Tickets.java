@@ -20,14 +20,14 @@ final class Tickets {
   private static final int LENGTH = 16;
 
   /** Stands for a key that may be any of the accepted ones. */
-  private static final long UNKNOWN_KEY_ID = 0;
+  private static final int UNKNOWN_KEY_ID = 0;
 
   /** The id is the signature of the empty text, so it tells no more than a ticket does. */
-  private record SigningKey(Mac mac, long id) {
+  private record SigningKey(Mac mac, int id) {
 
     static SigningKey of(byte[] bytes) {
       Mac mac = hmac(bytes);
-      return new SigningKey(mac, ByteBuffer.wrap(mac.doFinal()).getLong());
+      return new SigningKey(mac, ByteBuffer.wrap(mac.doFinal()).getInt());
     }
   }
 
@@ -55,31 +55,31 @@ final class Tickets {
     return keys;
   }
 
-  /** A further ticket of the present key does not replace the note of an earlier one. */
-  String write(Session holder, String name, long token) {
+  /** Returns the holder's ticket for a name, and notes its key there. */
+  String write(Session holder, NamedElection election) {
     SigningKey key = keys().get(0);
-    if (holder.leads.size() <= 1) {
-      holder.ticketKeyId = key.id();
-    }
-    return sign(key.mac(), holder, name, token);
+    election.ticketKeyId = key.id();
+    return sign(key.mac(), holder, election.name, election.token);
   }
 
   boolean isGood(String ticket, Session asker, String name, long token) {
+    return keys().stream().anyMatch(key -> sign(key.mac(), asker, name, token).equals(ticket));
+  }
+
+  /** Notes the key of a good ticket at its name. */
+  void noteKey(String ticket, Session holder, NamedElection election) {
     List<SigningKey> all = keys();
-    for (int index = 0; index < all.size(); index++) {
-      SigningKey key = all.get(index);
-      if (sign(key.mac(), asker, name, token).equals(ticket)) {
-        if (asker.leads.isEmpty() || index > 0) {
-          asker.ticketKeyId = key.id();
-        }
-        return true;
+    for (SigningKey key : all) {
+      if (all.size() == 1
+          || sign(key.mac(), holder, election.name, election.token).equals(ticket)) {
+        election.ticketKeyId = key.id();
+        return;
       }
     }
-    return false;
   }
 
   /** Returns the key of a holder from a leader of version 0.4.0 or older, which names none. */
-  long presumedKeyId() {
+  int presumedKeyId() {
     List<SigningKey> all = keys();
     return all.size() == 1 ? all.get(0).id() : UNKNOWN_KEY_ID;
   }
@@ -90,10 +90,10 @@ final class Tickets {
     if (sessions.isEmpty()) {
       return 0;
     }
-    long present = keys().get(0).id();
+    int present = keys().get(0).id();
     return (int)
         sessions.stream()
-            .filter(session -> !session.leads.isEmpty() && session.ticketKeyId != present)
+            .filter(session -> session.leads.stream().anyMatch(name -> name.ticketKeyId != present))
             .count();
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class Warnings implements ComparingMonitor {
 
   private static final String EARLIER_SECRET =
-      "clients hold names that they won under an earlier shared secret, and would lose them to a leader that lacks it; keep that secret as the second line of the file until those clients have restarted";
+      "clients may hold names that they won under an earlier shared secret, and would lose them to a leader that lacks it; keep that secret in the file until those clients have restarted";
 
   private final ElectionMonitor node;
   private final FoundingWatch founding;
