@@ -37,20 +37,19 @@ public class LoginDigest {
           "quarkus.oidc.tenant-enabled");
 
   private static final List<String> TEXTS =
-      List.of(
-          "quarkus.oidc.auth-server-url",
-          "quarkus.oidc.public-key",
-          "quarkus.oidc.roles.role-claim-path",
-          "quarkus.oidc.token.audience",
-          "quarkus.oidc.token.issuer",
-          "quarkus.oidc.token.principal-claim");
+      List.of("quarkus.oidc.auth-server-url", "quarkus.oidc.public-key");
+
+  /** These say which tokens are good, and whose they are. */
+  private static final Pattern OF_TOKENS =
+      Pattern.compile("quarkus\\.oidc\\.(token|roles)\\.[^*]+");
 
   private final Map<String, Object> settings = new TreeMap<>();
   private volatile Map<String, Set<String>> certificateRoles = Map.of();
 
   LoginDigest(Config config) {
     for (String key : config.getPropertyNames()) {
-      if (OF_A_USER.matcher(key).matches()) {
+      if (OF_A_USER.matcher(key).matches()
+          || (OF_TOKENS.matcher(key).matches() && isSet(config, key))) {
         put(config, key);
       }
     }
@@ -58,6 +57,11 @@ public class LoginDigest {
     SWITCHES.stream()
         .filter(key -> config.getOptionalValue(key, Boolean.class).orElse(false))
         .forEach(key -> settings.put(key, true));
+  }
+
+  /** Defaults differ between versions of Quarkus. Their sources have no positive ordinal. */
+  private static boolean isSet(Config config, String key) {
+    return config.getConfigValue(key).getSourceOrdinal() > 0;
   }
 
   /** A variable of the environment spells a key without case and dashes; lists have no order. */

@@ -44,6 +44,8 @@ class LoginDigestTest {
     "quarkus.oidc.token.issuer, https://login.example, false",
     "quarkus.oidc.token.principal-claim, email, false",
     "quarkus.oidc.roles.role-claim-path, permissions, false",
+    "quarkus.oidc.token.required-claims.azp, shop, false",
+    "quarkus.oidc.token.age, 1s, false",
     "quarkus.oidc.public-key, MIIB, false",
     "election.security.protect-reads, false, true",
     "quarkus.security.users.embedded.roles.ada, 'elect, admin', true",
@@ -64,6 +66,18 @@ class LoginDigestTest {
             "QUARKUS_SECURITY_USERS_EMBEDDED_ROLES_ADA", "admin,elect");
 
     assertThat(isThatOfAda(of(Map.of(), environment))).isTrue();
+  }
+
+  @Test
+  void defaultsOfAQuarkusVersionDoNotCount() {
+    LoginDigest digest =
+        new LoginDigest(
+            new SmallRyeConfigBuilder()
+                .withSources(new PropertiesConfigSource(ADA, "file", 100))
+                .withDefaultValue("quarkus.oidc.token.issued-at-required", "true")
+                .build());
+
+    assertThat(isThatOfAda(digest)).isTrue();
   }
 
   @Test
