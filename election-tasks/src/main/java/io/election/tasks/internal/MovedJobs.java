@@ -53,6 +53,9 @@ final class MovedJobs implements JobStore {
   /** The former records that were shared at their latest read. */
   private final Set<String> sharedIds = ConcurrentHashMap.newKeySet();
 
+  /** By the present id, the records that were both paused at their latest read. */
+  private final Map<String, Both> bothPaused = new ConcurrentHashMap<>();
+
   private final AtomicBoolean hasWarnedOfSharing = new AtomicBoolean();
   private final AtomicBoolean hasWarnedOfSchedule = new AtomicBoolean();
 
@@ -81,7 +84,7 @@ final class MovedJobs implements JobStore {
     }
     Map<String, JobStore.Entry> entries = new HashMap<>(found);
     for (Map.Entry<String, Both> each : shared.entrySet()) {
-      Both both = each.getValue();
+      Both both = passOnResume(each.getKey(), each.getValue());
       JobRecord merged = both.records().merged();
       String own = both.ownVersion();
       // A runner writes the copy by itself.
@@ -94,6 +97,31 @@ final class MovedJobs implements JobStore {
               merged, new Both(both.records(), own, both.formerVersion()).version()));
     }
     return entries;
+  }
+
+  /**
+   * Resumes the second record if an operator has resumed only one, as SQL or an older replica does.
+   * The versions tell that from a new pause of one record; without them the job stays paused.
+   */
+  private Both passOnResume(String id, Both both) throws LeaseException {
+    JobRecord own = both.records().own();
+    JobRecord former = both.records().former();
+    Both before =
+        own != null && own.paused() && former.paused()
+            ? bothPaused.put(id, both)
+            : bothPaused.remove(id);
+    if (before == null || own == null || own.paused() == former.paused()) {
+      return both;
+    }
+    JobRecord paused = own.paused() ? own : former;
+    String version = own.paused() ? both.ownVersion() : both.formerVersion();
+    if (!version.equals(own.paused() ? before.ownVersion() : before.formerVersion())) {
+      return both;
+    }
+    store.write(paused.withFlags(false, paused.runRequested()), version);
+    // Another replica may have been first, so the result of the write says too little.
+    List<String> ids = List.of(id);
+    return readFormer(ids, store.read(ids)).getOrDefault(id, both);
   }
 
   /** It follows the read of the copies, so that no copy seems to be ahead. */

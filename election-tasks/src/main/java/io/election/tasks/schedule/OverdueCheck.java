@@ -109,8 +109,8 @@ final class OverdueCheck {
       return "is overdue since "
           + due
           + ": "
-          + Objects.requireNonNullElse(obstacle.get(), cause(record));
-    } else if (backlog.takeReport(now)) {
+          + Objects.requireNonNullElse(obstacle.get(), cause(record, due, now));
+    } else if (!isRetry(record, due, now) && backlog.takeReport(now)) {
       events.accept(new JobEvent.Queued(due, method.isOnDemand()));
     }
     return null;
@@ -123,6 +123,11 @@ final class OverdueCheck {
     }
     Instant next = spec.schedule().after(due);
     return record.run() == null && (next == null || next.isAfter(now.wall()));
+  }
+
+  /** A leader without the option leaves a retry waiting, which then says nothing of the queue. */
+  private boolean isRetry(@Nullable JobRecord record, Instant due, JobTime now) {
+    return record != null && due.equals(retries.afterFailure(record, Duration.ZERO, now));
   }
 
   private @Nullable Instant owedSince(JobRecord record, JobTime now) {
@@ -160,7 +165,7 @@ final class OverdueCheck {
         : record.result().duration().plus(record.result().duration());
   }
 
-  private String cause(@Nullable JobRecord record) {
+  private String cause(@Nullable JobRecord record, Instant due, JobTime now) {
     if (view.isFailing()) {
       return "the job store fails";
     } else if (record != null && Retries.hasOnlyEarlierRuns(record)) {
@@ -171,6 +176,9 @@ final class OverdueCheck {
           + " began at "
           + record.claim().started()
           + " and has not ended";
+    } else if (isRetry(record, due, now)) {
+      return "its retry has not begun: no replica leads, or the leader lacks retryDelay, as"
+          + " older versions do, or a free scheduler thread";
     }
     return "no replica leads, or the leader lacks the job or a free scheduler thread";
   }

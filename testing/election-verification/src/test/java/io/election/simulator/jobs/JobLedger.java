@@ -229,6 +229,11 @@ final class JobLedger {
     follow(before, record);
   }
 
+  /** An operator has resumed the copy of the record. */
+  void resumed() {
+    pausedAt = Long.MAX_VALUE;
+  }
+
   private void leaseEnded(JobRecord before, JobRecord record, JobReplica writer) {
     if (writer == null) {
       explainAbandoned(before.claim(), true);

@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A deployment moves a job from the default election to a named one (rule J21). */
 class MovedJobTest extends JobStage {
@@ -101,6 +103,61 @@ class MovedJobTest extends JobStage {
     editThrough(fresh, record -> JobActions.resume(record, null, Instant.EPOCH));
     pass(MINUTE);
     assertThat(job.runs).hasSizeGreaterThan(10);
+  }
+
+  /** SQL and a replica of 0.4.0 change one record alone. */
+  @ParameterizedTest
+  @ValueSource(strings = {ID, MOVED})
+  void resumeOfEitherRecordEndsThePauseInBoth(String id) throws LeaseException {
+    replica(OFTEN);
+    pass(11_000);
+    moved(OFTEN);
+    JobReplica fresh = moved(OFTEN);
+    pass(1_000);
+    editThrough(fresh, JobActions::pause);
+    pass(MINUTE);
+    assertThat(job.runs).hasSize(2);
+
+    store.edit(id, record -> record.withFlags(false, false));
+    pass(MINUTE);
+
+    assertThat(store.record(ID).paused()).isFalse();
+    assertThat(store.record(MOVED).paused()).isFalse();
+    assertThat(dueTimes()).hasSizeGreaterThan(10).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ID, MOVED})
+  void frozenReplicaDoesNotTakeALaterPauseOfOneRecordForAResume(String id) throws LeaseException {
+    JobReplica old = replica(OFTEN);
+    pass(11_000);
+    old.stop();
+    JobReplica fresh = moved(OFTEN);
+    pass(1_000);
+    editThrough(fresh, JobActions::pause);
+    pass(MINUTE);
+
+    fresh.freeze(20_000);
+    List.of(ID, MOVED).forEach(each -> store.edit(each, record -> record.withFlags(false, false)));
+    store.edit(id, JobActions::pause);
+    pass(2 * MINUTE);
+
+    assertThat(job.runs).hasSize(2);
+  }
+
+  @Test
+  void pauseOfTheFormerRecordDuringARunStays() {
+    replica(OFTEN);
+    pass(1_000);
+    moved(OFTEN);
+    world.onRun = run -> run.length = 30_000;
+    pass(10_000);
+
+    store.edit(ID, JobActions::pause);
+    pass(2 * MINUTE);
+
+    assertThat(job.runs).hasSize(1);
+    assertThat(store.record(MOVED).paused()).isTrue();
   }
 
   @Test

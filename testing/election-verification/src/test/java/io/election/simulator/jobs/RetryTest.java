@@ -136,4 +136,14 @@ class RetryTest extends JobStage {
     pass(90_000);
     assertLogged("is overdue since 1970-01-01T00:01:10");
   }
+
+  @Test
+  void followerNamesTheOptionThatTheLeaderLacks() {
+    replica(HOURLY.retrying());
+    pass(1_000);
+    replica(RETRYING);
+    failOnce();
+    pass(90_000);
+    assertLogged("its retry has not begun: no replica leads, or the leader lacks retryDelay");
+  }
 }

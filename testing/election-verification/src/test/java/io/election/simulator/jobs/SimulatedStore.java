@@ -107,6 +107,8 @@ final class SimulatedStore {
     if (!record.id().startsWith("billing/")
         || !records.containsKey(record.id().replace("billing/", "shop/"))) {
       owners.get(record.id()).stored(before == null ? null : before.record(), record, writer);
+    } else if (writer == null && before != null && before.record().paused() && !record.paused()) {
+      owners.get(record.id()).resumed();
     }
     return Optional.of(next);
   }
