@@ -28,6 +28,12 @@ final class SearchDriver {
   /** Timeouts keep the number far lower, but a name look-up has none. */
   private static final int MOST_CALLS_AN_ADDRESS = 32;
 
+  /**
+   * A search ends when a named leader has refused the login so often. The first refusal may have
+   * come before the list of members. Later ones would delay the cause until the lease has ended.
+   */
+  private static final int MOST_REFUSALS = 2;
+
   private static final long IDLE_SECONDS = 5;
 
   /** Guarded by itself, like its searches and all that they collect. */
@@ -116,6 +122,7 @@ final class SearchDriver {
     private final Consumer<T> discard;
     private final Map<URI, Outcome<T>> outcomes = new LinkedHashMap<>();
     private @Nullable T answer;
+    private int refusalsOfLeader;
     private boolean hasEnded;
 
     private Run(LeaderSearch search, Call<T> call, Consumer<T> discard) {
@@ -126,7 +133,7 @@ final class SearchDriver {
 
     private SearchResult<T> await() throws InterruptedException {
       try {
-        while (answer == null) {
+        while (answer == null && refusalsOfLeader < MOST_REFUSALS) {
           long now = System.nanoTime();
           Attempt attempt = search.next(now);
           if (attempt != null) {
@@ -221,12 +228,23 @@ final class SearchDriver {
         search.doesNotLead(attempt, other.leader(), now);
       } else {
         search.failed(attempt, now);
+        if (isNamedAsLeader(attempt.url())
+            && outcome instanceof Failed<T> failed
+            && failed.failure().problem() == Problem.LOGIN_REFUSED) {
+          refusalsOfLeader++;
+        }
       }
       String version = outcome instanceof Done<T> done ? done.membersVersion() : "";
       URI source = finder.takeListSource(version);
       if (source != null && readsLists) {
         start(source, () -> readMembers(source, version));
       }
+    }
+
+    private boolean isNamedAsLeader(URI url) {
+      return outcomes.values().stream()
+          .anyMatch(
+              each -> each instanceof NotLeading<T> follower && url.equals(follower.leader()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.election.client;
 
 import static io.election.fixtures.Awaiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.json.JsonValue;
 import io.election.api.named.Client;
@@ -119,6 +120,19 @@ class ListedMembersTest {
     askUntilAttachReaches(added);
 
     assertThat(pathsWithLogin(added)).startsWith("/election").contains(PATH);
+  }
+
+  /** A search that went on to its deadline would tell the cause only after the lease has ended. */
+  @Test
+  void searchEndsWhenTheLeaderHasRefusedTheLoginTwice() {
+    addedNodeLeads();
+    added.answers(PATH, 401, "{}");
+    line = new LeaderLine(urls, access, Duration.ofSeconds(5));
+
+    assertThatThrownBy(() -> line.ask(ATTACH)).hasMessageContaining("does not accept this client");
+
+    // On a busy machine, an overdue attempt gets a copy. The whole search would make ten.
+    assertThat(added.orders()).hasSizeBetween(2, 4);
   }
 
   @Test
