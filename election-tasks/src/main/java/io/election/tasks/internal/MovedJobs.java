@@ -53,7 +53,7 @@ final class MovedJobs implements JobStore {
   /** The former records that were shared at their latest read. */
   private final Set<String> sharedIds = ConcurrentHashMap.newKeySet();
 
-  /** By the present id, the records that were both paused at their latest read. */
+  /** By the present id, the records that were both paused when they last agreed. */
   private final Map<String, Both> bothPaused = new ConcurrentHashMap<>();
 
   private final AtomicBoolean hasWarnedOfSharing = new AtomicBoolean();
@@ -106,16 +106,15 @@ final class MovedJobs implements JobStore {
   private Both passOnResume(String id, Both both) throws LeaseException {
     JobRecord own = both.records().own();
     JobRecord former = both.records().former();
-    Both before =
-        own != null && own.paused() && former.paused()
-            ? bothPaused.put(id, both)
-            : bothPaused.remove(id);
-    if (before == null || own == null || own.paused() == former.paused()) {
+    if (own == null || own.paused() == former.paused()) {
+      bothPaused.compute(id, (key, earlier) -> own != null && own.paused() ? both : null);
       return both;
     }
     JobRecord paused = own.paused() ? own : former;
     String version = own.paused() ? both.ownVersion() : both.formerVersion();
-    if (!version.equals(own.paused() ? before.ownVersion() : before.formerVersion())) {
+    Both before = bothPaused.get(id);
+    if (before == null
+        || !version.equals(own.paused() ? before.ownVersion() : before.formerVersion())) {
       return both;
     }
     store.write(paused.withFlags(false, paused.runRequested()), version);
