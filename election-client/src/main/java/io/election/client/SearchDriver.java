@@ -30,7 +30,7 @@ final class SearchDriver {
 
   /**
    * A search ends when a named leader has refused the login so often. The first refusal may have
-   * come before the list of members. Later ones would delay the cause until the lease has ended.
+   * come before the list of members. A whole search would tell the cause after the lease has ended.
    */
   private static final int MOST_REFUSALS = 2;
 
