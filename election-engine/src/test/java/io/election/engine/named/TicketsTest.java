@@ -31,4 +31,29 @@ class TicketsTest {
     assertThat(restarted.isGood(before, holder, "billing", 7)).isFalse();
     assertThat(restarted.isGood(after, holder, "billing", 7)).isTrue();
   }
+
+  @Test
+  void aHolderCountsUntilItHasNoTicketOfAnEarlierSecret() {
+    Session holder =
+        new Session(new Session.Key.OfClient(new UUID(1, 2)), "", new Client("a", ""), 1, 1, 0);
+    List<byte[]> secrets = new ArrayList<>(List.of("old".getBytes(UTF_8), "new".getBytes(UTF_8)));
+    Tickets leader = new Tickets(() -> List.copyOf(secrets), 42);
+    NamedElection billing = new NamedElection("billing");
+    NamedElection reports = new NamedElection("reports");
+    holder.leads.add(billing);
+    String old = leader.write(holder, billing);
+    assertThat(leader.countOfEarlierSecrets(List.of(holder))).isZero();
+
+    secrets.add(secrets.remove(0));
+    holder.leads.add(reports);
+    leader.write(holder, reports);
+    assertThat(leader.countOfEarlierSecrets(List.of(holder))).isOne();
+
+    holder.leads.remove(reports);
+    leader.write(holder, billing);
+    assertThat(leader.countOfEarlierSecrets(List.of(holder))).isZero();
+
+    leader.noteKey(old, holder, billing);
+    assertThat(leader.countOfEarlierSecrets(List.of(holder))).as("after a reassertion").isOne();
+  }
 }
