@@ -110,7 +110,7 @@ final class OverdueCheck {
           + due
           + ": "
           + Objects.requireNonNullElse(obstacle.get(), cause(record, due, now));
-    } else if (!isRetry(record, due, now) && backlog.takeReport(now)) {
+    } else if (backlog.takeReport(now)) {
       events.accept(new JobEvent.Queued(due, method.isOnDemand()));
     }
     return null;
@@ -125,7 +125,6 @@ final class OverdueCheck {
     return record.run() == null && (next == null || next.isAfter(now.wall()));
   }
 
-  /** A leader without the option leaves a retry waiting, which then says nothing of the queue. */
   private boolean isRetry(@Nullable JobRecord record, Instant due, JobTime now) {
     return record != null && due.equals(retries.afterFailure(record, Duration.ZERO, now));
   }
