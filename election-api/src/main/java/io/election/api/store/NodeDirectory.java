@@ -1,6 +1,9 @@
 package io.election.api.store;
 
+import io.election.api.internal.OperatingSystem;
+import io.election.api.log.QueuedLogger;
 import io.election.api.store.StoreException.Problem;
+import io.election.api.store.internal.DiskSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,10 +11,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A node's own directory, held by one store at a time. Stores of every kind take the same lock, so
@@ -33,6 +36,8 @@ public final class NodeDirectory implements AutoCloseable {
    */
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
+  private static final AtomicBoolean WARNED_OF_WINDOWS = new AtomicBoolean();
+
   private final Path path;
   private final Path realPath;
   private final FileChannel lock;
@@ -51,6 +56,12 @@ public final class NodeDirectory implements AutoCloseable {
    *     another; {@link Problem#UNAVAILABLE} if it cannot be made or locked
    */
   public static NodeDirectory open(Path path) throws StoreException {
+    if (OperatingSystem.isWindows() && !WARNED_OF_WINDOWS.getAndSet(true)) {
+      QueuedLogger.create()
+          .log(
+              System.Logger.Level.WARNING,
+              "Java cannot sync a directory on Windows, and it is untested whether a vote survives a power cut there; use Windows for development only");
+    }
     try {
       makeDurably(path.toAbsolutePath());
       Path realPath = path.toRealPath();
@@ -104,7 +115,7 @@ public final class NodeDirectory implements AutoCloseable {
       }
     }
     if (parent != null) {
-      sync(parent);
+      DiskSync.directory(parent);
     }
   }
 
@@ -117,7 +128,8 @@ public final class NodeDirectory implements AutoCloseable {
    * Replaces a file as a whole, or makes it: when this returns the content is on stable storage,
    * and a crash before that leaves the old content or the new one. The order does it (rule T1): the
    * new content is synced before the rename, or a power cut could leave the name with nothing
-   * behind it; the directory is synced after it, or a power cut could undo the rename.
+   * behind it; the directory is synced after it, or a power cut could undo the rename. Windows
+   * syncs the renamed file instead.
    */
   public void replace(String name, byte[] content) throws IOException {
     Path temporary = temporary(name);
@@ -133,8 +145,7 @@ public final class NodeDirectory implements AutoCloseable {
       }
       channel.force(true);
     }
-    Files.move(temporary, file(name), StandardCopyOption.ATOMIC_MOVE);
-    sync();
+    DiskSync.rename(temporary, file(name));
   }
 
   /** Removes what a process left that was killed inside {@link #replace}; it counts for nothing. */
@@ -148,16 +159,10 @@ public final class NodeDirectory implements AutoCloseable {
 
   /**
    * Puts on stable storage which files the directory has and what they are called; what is in them
-   * is not its business.
+   * is not its business. Does nothing on Windows, where Java cannot sync a directory.
    */
   public void sync() throws IOException {
-    sync(path);
-  }
-
-  private static void sync(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    DiskSync.directory(path);
   }
 
   /** Gives the directory back. Closing twice does no harm. */

@@ -4,10 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.election.api.log.LogQueue;
 import io.election.api.store.StoreException.Problem;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeDirectoryTest {
@@ -70,6 +78,33 @@ class NodeDirectoryTest {
       assertThat(leftover).doesNotExist();
       assertThat(directory.file("record")).hasContent("whole");
     }
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an earlier test has caused the one warning")
+  void onlyWindowsIsWarnedOfAPowerCutAndOnlyOnce() throws Exception {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
+    Logger logger = Logger.getLogger("io.election");
+    String system = System.getProperty("os.name");
+    logger.addHandler(handler);
+    try {
+      NodeDirectory.open(temporary).close();
+      assertThat(written(handler, log)).doesNotContain("power cut");
+      System.setProperty("os.name", "Windows 11");
+      NodeDirectory.open(temporary).close();
+      NodeDirectory.open(temporary).close();
+      assertThat(written(handler, log)).containsOnlyOnce("power cut");
+    } finally {
+      System.setProperty("os.name", system);
+      logger.removeHandler(handler);
+    }
+  }
+
+  private static String written(StreamHandler handler, ByteArrayOutputStream log) {
+    assertThat(LogQueue.shared().flush(Duration.ofMinutes(1))).isTrue();
+    handler.flush();
+    return log.toString(UTF_8);
   }
 
   private static void assertRefused(Problem problem, Path directory) {

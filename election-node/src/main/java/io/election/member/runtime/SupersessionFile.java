@@ -1,19 +1,17 @@
 package io.election.member.runtime;
 
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.election.api.Configuration;
+import io.election.api.store.internal.DiskSync;
 import io.election.engine.Supersession;
 import io.election.member.keys.StartRefusedException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +64,7 @@ record SupersessionFile(Path directory) {
       String birth = HexFormat.of().toHexDigits(supersession.birth());
       String text = birth + "\n" + supersession.winner().toText() + "\n";
       Files.writeString(temporary, text, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel names = FileChannel.open(directory, READ)) {
-        names.force(true);
-      }
+      DiskSync.rename(temporary, file);
     } catch (IOException failure) {
       NodeLog.error(
           "%s cannot be written (%s); empty %s before this node is started again",

@@ -78,6 +78,27 @@ class FileElectionStoreTest {
     }
   }
 
+  @Test
+  void onWindowsASaveForcesTheRenamedFileAndNoDirectory() throws Exception {
+    String system = System.getProperty("os.name");
+    List<Operation> operations =
+        DiskActivity.during(
+            directory,
+            () -> {
+              System.setProperty("os.name", "Windows 11");
+              try (ElectionStore store = factory.open(location)) {
+                store.save(ExampleState.of(7, 3));
+              } finally {
+                System.setProperty("os.name", system);
+              }
+            });
+    assertThat(operations)
+        .containsExactly(
+            WRITE_TEMPORARY,
+            FORCE_TEMPORARY,
+            new Operation(Kind.FORCE, FileElectionStore.RECORD_FILE));
+  }
+
   /** The flight recorder does not see a rename; one that fails shows what comes before it. */
   @Test
   void theContentIsForcedBeforeTheRenameAndTheDirectoryAfterIt() throws Exception {

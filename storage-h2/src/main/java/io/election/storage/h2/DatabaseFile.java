@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
+import io.election.api.store.internal.DiskSync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -148,9 +146,7 @@ final class DatabaseFile {
 
   /** Syncs a database that is not open. */
   void sync() throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    DiskSync.file(path);
   }
 
   /**
@@ -166,8 +162,7 @@ final class DatabaseFile {
     } finally {
       closeQuietly(connection);
     }
-    Files.move(replacement.path, path, StandardCopyOption.ATOMIC_MOVE);
-    directory.sync();
+    DiskSync.rename(replacement.path, path);
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.election.cli.doctor;
 
+import io.election.api.store.internal.DiskSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,10 +62,7 @@ record DiskTrial(Path directory, String fileSystem, Spread writes) {
       file.write(ByteBuffer.allocate(RECORD_BYTES));
       file.force(true);
     }
-    Files.move(fresh, directory.resolve("record"), StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel file = FileChannel.open(directory, StandardOpenOption.READ)) {
-      file.force(true);
-    }
+    DiskSync.rename(fresh, directory.resolve("record"));
   }
 
   /** Whether what was written there stays there. */

@@ -1,0 +1,50 @@
+package io.election.api.store.internal;
+
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.election.api.internal.OperatingSystem;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * Puts files and their names on stable storage (rule T1). Java cannot open a directory on Windows,
+ * so the renamed file is synced there instead. A failed sync is an error on every system.
+ */
+public final class DiskSync {
+
+  private DiskSync() {}
+
+  /** Gives a synced file another name in its directory, atomically and durably. */
+  public static void rename(Path source, Path target) throws IOException {
+    Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+    if (OperatingSystem.isWindows()) {
+      file(target);
+    } else {
+      Path parent = target.getParent();
+      directory(parent == null ? target.resolveSibling("") : parent);
+    }
+  }
+
+  /** Syncs the names in a directory. Does nothing on Windows. */
+  public static void directory(Path directory) throws IOException {
+    if (!OperatingSystem.isWindows()) {
+      force(directory, READ);
+    }
+  }
+
+  /** Syncs the content of a file. Only Windows needs a writable handle for that. */
+  public static void file(Path file) throws IOException {
+    force(file, OperatingSystem.isWindows() ? WRITE : READ);
+  }
+
+  private static void force(Path path, OpenOption access) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, access)) {
+      channel.force(true);
+    }
+  }
+}
