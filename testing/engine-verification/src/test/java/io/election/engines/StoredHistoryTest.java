@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** This version continues on the tables that df2e8806 wrote; {@code release/stored} has them. */
+/** This version continues on the tables of df2e8806 and 64e649da in {@code release/stored}. */
 @Timeout(180)
 class StoredHistoryTest {
 
@@ -54,12 +54,7 @@ class StoredHistoryTest {
   @Test
   void leasesJobsHistoriesAndFencesOpenWhole() throws Exception {
     try (Server.Database server = new Server.Database()) {
-      String url = server.primary().url("postgres");
-      StoredJobs.execute(
-          Files.readString(OutsideBuild.ROOT.resolve("release/stored/df2e8806/postgresql.sql")),
-          url);
-      PGSimpleDataSource database = new PGSimpleDataSource();
-      database.setUrl(url);
+      DataSource database = load("df2e8806", server);
       try (RecordBackend backend = new RecordBackend(new LeaseTable(database, TTL), () -> 0)) {
         checkLeases(backend);
         JobStore store = backend.jobStore().orElseThrow();
@@ -68,6 +63,55 @@ class StoredHistoryTest {
       }
       checkFences(database);
     }
+  }
+
+  /** {@code ReleasedBankTest} runs the application on the same rows. */
+  @Test
+  void movedForgottenAndRetriedJobsOpenWhole() throws Exception {
+    try (Server.Database server = new Server.Database();
+        RecordBackend backend =
+            new RecordBackend(new LeaseTable(load("64e649da", server), TTL), () -> 0)) {
+      Map<String, Long> next = Map.of("bank", 3L, "accounts", 3L, "vault", 2L);
+      Owner eve = new Owner("eve", "", LeaderMarks.INSTANCE_PREFIX + 2);
+      assertThat(
+              backend.acquire(next.keySet(), eve, TTL).stream()
+                  .collect(Collectors.toMap(Grant::name, Grant::token)))
+          .isEqualTo(next);
+
+      JobStore store = backend.jobStore().orElseThrow();
+      assertThat(store.ids()).hasSize(8);
+      for (String id : store.ids()) {
+        Found found = find(store, id);
+        assertThat(found.record().paused()).as(id).isEqualTo(id.endsWith("/export"));
+        assertThat(store.write(found.record(), found.version())).isPresent();
+        assertThat(find(store, id).record()).isEqualTo(found.record());
+      }
+      JobRecord former = find(store, "bank/archive").record();
+      assertThat(former.claim().replica()).isEqualTo("bob for the election vault");
+      assertThat(former.nextDue()).isEqualTo("2076-12-18T06:52:15.210Z");
+      assertThat(find(store, "vault/archive").record().nextDue()).isEqualTo(former.nextDue());
+      assertThat(find(store, "bank/cleanup").record().schedule()).startsWith("forgotten: ");
+      assertThat(find(store, "bank/mail").record().claim().attempt()).isEqualTo(2);
+
+      Map<String, JobHistory> histories = store.history().orElseThrow().read(store.ids());
+      assertThat(histories.values()).allMatch(history -> history.note() == null);
+      assertThat(histories.values()).flatMap(JobHistory::events).hasSize(9);
+      assertThat(histories.get("bank/mail").events())
+          .extracting(JobHistoryEvent::detail)
+          .hasSize(2)
+          .containsOnly(
+              "java.lang.IllegalStateException: no mail; root cause: java.io.IOException: Zürich is down; at Mailer.connect(Mailer.java:35), Mailer.send(Mailer.java:30)");
+    }
+  }
+
+  private static DataSource load(String commit, Server.Database server) throws Exception {
+    String url = server.primary().url("postgres");
+    StoredJobs.execute(
+        Files.readString(OutsideBuild.ROOT.resolve("release/stored/" + commit + "/postgresql.sql")),
+        url);
+    PGSimpleDataSource database = new PGSimpleDataSource();
+    database.setUrl(url);
+    return database;
   }
 
   private static void checkLeases(RecordBackend backend) throws LeaseException {

@@ -1,0 +1,33 @@
+package org.acme.statements;
+
+import io.election.spring.ElectionAutoConfiguration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.annotation.EnableScheduling;
+
+/** A Spring Boot application. */
+@Configuration
+@EnableScheduling
+@ImportAutoConfiguration({AopAutoConfiguration.class, ElectionAutoConfiguration.class})
+@Import(Accounts.class)
+public class Bank {
+
+  @Bean
+  DataSource dataSource(@Value("${bank.database:jdbc:h2:mem:}") String url) {
+    return new DriverManagerDataSource(url);
+  }
+
+  /** Each run of a job adds its {@code LeaderCall}. */
+  @Bean
+  List<Object> runs() {
+    return new CopyOnWriteArrayList<>();
+  }
+}
