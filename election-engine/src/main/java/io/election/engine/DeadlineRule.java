@@ -37,12 +37,11 @@ final class DeadlineRule {
     if (leader != null && node.now() >= leader.lease().deadlineNanos()) {
       node.stepDown(overslept ? LossReason.SUSPENDED : LossReason.LOST_MAJORITY);
     }
-    boolean overdue = node.record.isOverdue(node.now());
-    if (overdue) {
-      node.record.giveUpWaiting(node.now());
-      storeFailed();
+    if (!node.record.isOverdue(node.now())) {
+      return false;
     }
-    return overdue;
+    node.record.giveUpWaiting();
+    return storeFailed();
   }
 
   /** D12: the lease was renewed too late for somebody who has been told that it is over. */
@@ -52,9 +51,18 @@ final class DeadlineRule {
     }
   }
 
-  /** T5: who cannot write can neither stand nor lead. */
-  void storeFailed() {
+  /**
+   * A node that cannot write can neither stand nor lead (rule T5), but a failed test changes
+   * nothing (rule T11).
+   *
+   * @return whether the store is given up
+   */
+  boolean storeFailed() {
+    if (node.record.isAvailable()) {
+      return false;
+    }
     node.standAside(LossReason.STORE_FAILED);
+    return true;
   }
 
   /**

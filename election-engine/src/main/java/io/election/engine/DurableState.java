@@ -10,29 +10,52 @@ import org.jspecify.annotations.Nullable;
  * The record, and how much of it is on disk. Writes go one at a time: what changes while one is
  * under way goes with the next. What was decided in memory is never taken back, also when it could
  * not be written (rule T3).
+ *
+ * <p>An idle store is given the unchanged record from time to time. A leader steps down if that
+ * fails (rule T5). Any other node only reports the result (rule T11).
  */
 final class DurableState {
 
+  private static final long TEST_EVERY_NANOS = 10_000_000_000L;
+  private static final long TEST_AGAIN_NANOS = 2_000_000_000L;
+
+  /** Nodes test at different times, so that no election or power cut finds them all writing. */
+  private static final long TEST_OFFSET_NANOS = 100_000_000L;
+
+  /** Why the write under way was started. */
+  private enum Purpose {
+    /** The node depends on its result. */
+    NEEDED,
+    /** It only tests the store. */
+    TEST,
+    /** The same, but a needed write waits behind it. */
+    TEST_AHEAD_OF_NEEDED
+  }
+
   private final long answerWithinNanos;
   private final long proofEveryNanos;
+  private final long testEveryNanos;
   private long patienceNanos;
   private PersistentState latest;
   private PersistentState durable;
   private @Nullable PersistentState underWay;
+  private Purpose purpose = Purpose.NEEDED;
   private long startedAtNanos;
   private long answeredAtNanos;
   private @Nullable String failure;
+  private @Nullable String trouble;
 
   /** The lowest that a restart may read: a write that failed may have reached the disk, too. */
   private long lowestCapMillis;
 
-  DurableState(PersistentState restored, Timings timings, long nowNanos) {
+  DurableState(int nodeId, PersistentState restored, Timings timings, long nowNanos) {
     this.latest = restored;
     this.durable = restored;
     this.lowestCapMillis = restored.promiseCapMillis();
     this.answerWithinNanos = timings.timeoutMinNanos();
     this.patienceNanos = answerWithinNanos;
     this.proofEveryNanos = timings.timeoutMaxNanos();
+    this.testEveryNanos = TEST_EVERY_NANOS + nodeId % 16 * TEST_OFFSET_NANOS;
     this.answeredAtNanos = nowNanos;
   }
 
@@ -69,13 +92,18 @@ final class DurableState {
     return isAvailable() && !isDurable();
   }
 
-  /** Whether the store did what it was last asked, in time. */
+  /** Whether the store did the last write that was needed, in time. */
   boolean isAvailable() {
     return failure == null;
   }
 
   @Nullable String failure() {
     return failure;
+  }
+
+  /** Why the last write or test failed or was late; null if it was neither. It decides nothing. */
+  @Nullable String trouble() {
+    return trouble;
   }
 
   void advanceTo(long term) {
@@ -127,27 +155,36 @@ final class DurableState {
   /**
    * The write that should start now, if any.
    *
-   * @param proveStore whether a store that has long had nothing to do must show that it still
-   *     works: a leader's (rule T5)
+   * @param leads whether this node leads, and so depends on its store even while nothing changes
    */
-  Optional<Effect> startWrite(long nowNanos, boolean proveStore) {
-    if (underWay != null || nowNanos < nextWriteAtNanos(proveStore)) {
+  Optional<Effect> startWrite(long nowNanos, boolean leads) {
+    boolean isNeeded = leads || failure != null || !isWritten();
+    if (purpose == Purpose.TEST && isNeeded) {
+      // T11: the needed write gets as much time as it would have had without the test.
+      purpose = Purpose.TEST_AHEAD_OF_NEEDED;
+      startedAtNanos = nowNanos;
+    }
+    if (underWay != null || nowNanos < nextWriteAtNanos(leads)) {
       return Optional.empty();
     }
+    purpose = isNeeded ? Purpose.NEEDED : Purpose.TEST;
     underWay = latest;
     lowestCapMillis = Math.min(lowestCapMillis, latest.promiseCapMillis());
     startedAtNanos = nowNanos;
     return Optional.of(new Effect.Store(latest));
   }
 
-  private long nextWriteAtNanos(boolean proveStore) {
+  private long nextWriteAtNanos(boolean leads) {
     if (failure != null) {
       return answeredAtNanos + answerWithinNanos;
     }
     if (!isWritten()) {
       return View.NEVER;
     }
-    return proveStore ? answeredAtNanos + proofEveryNanos : Long.MAX_VALUE;
+    if (leads) {
+      return answeredAtNanos + proofEveryNanos;
+    }
+    return answeredAtNanos + (trouble == null ? testEveryNanos : TEST_AGAIN_NANOS);
   }
 
   void stored(PersistentState state, long nowNanos) {
@@ -155,11 +192,15 @@ final class DurableState {
     durable = state;
     lowestCapMillis = state.promiseCapMillis();
     failure = null;
+    trouble = isLate(nowNanos) ? lateness() : null;
   }
 
   void failed(PersistentState state, String cause, long nowNanos) {
+    if (purpose == Purpose.NEEDED || failure != null) {
+      failure = cause;
+    }
     answered(state, nowNanos);
-    failure = cause;
+    trouble = cause;
   }
 
   private void answered(PersistentState state, long nowNanos) {
@@ -167,14 +208,28 @@ final class DurableState {
       throw new IllegalStateException("the store answered for " + state + ", not " + underWay);
     }
     underWay = null;
+    purpose = Purpose.NEEDED;
     answeredAtNanos = nowNanos;
   }
 
-  /**
-   * Whether the write under way has just become one that is not waited for any longer (rule T5).
-   */
+  /** Whether the time for the write under way has just run out (rules T5, T11). */
   boolean isOverdue(long nowNanos) {
-    return underWay != null && failure == null && nowNanos - startedAtNanos >= patienceNanos;
+    return isAwaited() && isLate(nowNanos);
+  }
+
+  private boolean isAwaited() {
+    return underWay != null && (purpose == Purpose.TEST ? trouble : failure) == null;
+  }
+
+  private boolean isLate(long nowNanos) {
+    return nowNanos - startedAtNanos >= patienceNanos;
+  }
+
+  private String lateness() {
+    return "no answer for "
+        + patienceNanos / 1_000_000
+        + " ms from the disk; check the disk of election.data-dir, and if it is only slow, use a"
+        + " faster one or raise election.timeout.min";
   }
 
   /**
@@ -185,15 +240,18 @@ final class DurableState {
     patienceNanos = Math.max(underWay == null ? answerWithinNanos : patienceNanos, nanos);
   }
 
-  void giveUpWaiting(long nowNanos) {
-    failure = "no answer for " + (nowNanos - startedAtNanos) / 1_000_000 + " ms";
+  void giveUpWaiting() {
+    trouble = lateness();
+    if (purpose != Purpose.TEST) {
+      failure = trouble;
+    }
   }
 
   /** When this has to be looked at again. */
-  long deadlineNanos(boolean proveStore) {
+  long deadlineNanos(boolean leads) {
     if (underWay == null) {
-      return nextWriteAtNanos(proveStore);
+      return nextWriteAtNanos(leads);
     }
-    return failure == null ? startedAtNanos + patienceNanos : Long.MAX_VALUE;
+    return isAwaited() ? startedAtNanos + patienceNanos : Long.MAX_VALUE;
   }
 }

@@ -179,6 +179,14 @@ public final class ElectionStateMachine {
         : View.NO_LEASE;
   }
 
+  /**
+   * Why the last write to the store failed or was late, even if it was only a test (rule T11); null
+   * if it succeeded in time.
+   */
+  public @Nullable String storeTrouble() {
+    return node.record.trouble();
+  }
+
   private boolean hasOverslept() {
     return node.now() - node.timings.heartbeatNanos() > wakeUpAtNanos;
   }
@@ -199,8 +207,9 @@ public final class ElectionStateMachine {
       recordIsWritten();
     } else if (input instanceof Input.StoreFailed failed) {
       node.record.failed(failed.state(), failed.cause(), node.now());
-      deadlineRule.storeFailed();
-      recordCannotBeWritten();
+      if (deadlineRule.storeFailed()) {
+        recordCannotBeWritten();
+      }
     } else if (input instanceof Input.HandOverRequested wish) {
       handOverRule.requested(wish);
     } else if (input instanceof Input.MembersChangeRequested wish) {

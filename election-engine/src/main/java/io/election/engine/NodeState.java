@@ -62,7 +62,7 @@ final class NodeState {
     this.timings = timings;
     this.pace = Pace.of(self.nodeId(), timings);
     this.nowNanos = nowNanos;
-    this.record = new DurableState(restored.state(), timings, nowNanos);
+    this.record = new DurableState(self.nodeId(), restored.state(), timings, nowNanos);
     this.priority = priority;
     this.random = random;
     this.timer = new ElectionTimer(timings, priority, random);

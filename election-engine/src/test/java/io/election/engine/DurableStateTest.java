@@ -12,7 +12,7 @@ class DurableStateTest {
 
   private static final PersistentState RESTORED = Node.record(3, 2);
 
-  private final DurableState state = new DurableState(RESTORED, Timings.DEFAULT, 0);
+  private final DurableState state = new DurableState(1, RESTORED, Timings.DEFAULT, 0);
 
   @Test
   void restoredRecordIsDurableAndNotWrittenAgain() {
@@ -103,8 +103,8 @@ class DurableStateTest {
     assertThat(state.deadlineNanos(false)).isEqualTo(nanos(500));
     assertThat(state.isOverdue(nanos(499))).isFalse();
     assertThat(state.isOverdue(nanos(500))).isTrue();
-    state.giveUpWaiting(nanos(500));
-    assertThat(state.failure()).isEqualTo("no answer for 500 ms");
+    state.giveUpWaiting();
+    assertThat(state.failure()).startsWith("no answer for 500 ms from the disk");
     assertThat(state.isOverdue(nanos(600))).isFalse();
     assertThat(state.startWrite(nanos(9999), false)).isEmpty();
   }

@@ -294,6 +294,10 @@ final class Node {
     return machine.view();
   }
 
+  @Nullable String storeTrouble() {
+    return machine.storeTrouble();
+  }
+
   long leaseNanos() {
     return machine.leaseNanos();
   }
@@ -355,6 +359,15 @@ final class Node {
         .filter(effect -> !isGreeting(effect) && !(effect instanceof Effect.HeirsNamed))
         .map(Node::asIfOfThree)
         .toList();
+  }
+
+  /** Wakes it up, and lets its store pass a test at once if one begins (rule T11). */
+  List<Effect> wakesUpWithAWorkingStore() {
+    List<Effect> effects = new ArrayList<>(wakesUp());
+    if (effects.remove(asIfOfThree(new Effect.Store(onDisk)))) {
+      effects.addAll(stored());
+    }
+    return effects;
   }
 
   /** What is written for the list of members alone is for tests of its own, and done at once. */

@@ -96,7 +96,8 @@ class PauseAndPriorityTest {
     Node witness = Node.withPriority(0, new ScriptedTimeouts()).started();
 
     for (long millis = 600; millis < 60_000; millis += 100) {
-      assertThat(witness.at(millis).wakesUp()).noneMatch(Effect.Send.class::isInstance);
+      assertThat(witness.at(millis).wakesUpWithAWorkingStore())
+          .noneMatch(Effect.Send.class::isInstance);
     }
     assertThat(witness.receives(NODE_2.asksForVote(1))).contains(store(1, 2));
   }

@@ -22,7 +22,8 @@ class PreVoteAndStickinessRulesTest {
     Node node = Node.follower(3, null);
 
     for (long millis = 0; millis < 60_000; millis += 50) {
-      assertThat(node.at(millis).wakesUp()).doesNotHaveAnyElementsOfTypes(Effect.Store.class);
+      assertThat(node.at(millis).wakesUpWithAWorkingStore())
+          .doesNotHaveAnyElementsOfTypes(Effect.Store.class);
     }
 
     assertThat(node.view().role()).isEqualTo(Role.PRE_CANDIDATE);

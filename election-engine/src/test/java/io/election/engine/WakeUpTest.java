@@ -24,6 +24,12 @@ import org.junit.jupiter.api.Test;
 /** What time alone brings about. */
 class WakeUpTest {
 
+  private static final Impediment SILENT_DISK =
+      new Impediment(
+          Impediment.Kind.STORE,
+          "no answer for 500 ms from the disk; check the disk of election.data-dir, and if it is"
+              + " only slow, use a faster one or raise election.timeout.min");
+
   @Test
   void nothingHappensBeforeTheElectionTimeout() {
     Node node = Node.among(3).started();
@@ -221,8 +227,7 @@ class WakeUpTest {
             noLeaderKnown(1, Role.FOLLOWER, "this node stepped down, STORE_FAILED"),
             wakeUpAt(2730));
 
-    assertThat(node.view().impediment())
-        .isEqualTo(new Impediment(Impediment.Kind.STORE, "no answer for 500 ms"));
+    assertThat(node.view().impediment()).isEqualTo(SILENT_DISK);
   }
 
   @Test
@@ -232,8 +237,7 @@ class WakeUpTest {
     assertThat(node.at(1100).wakesUp()).containsExactly(wakeUpAt(1220));
 
     assertThat(node.view().role()).isEqualTo(Role.FOLLOWER);
-    assertThat(node.view().impediment())
-        .isEqualTo(new Impediment(Impediment.Kind.STORE, "no answer for 500 ms"));
+    assertThat(node.view().impediment()).isEqualTo(SILENT_DISK);
   }
 
   @Test

@@ -25,7 +25,9 @@ public interface ElectionStore extends AutoCloseable {
   Optional<PersistentState> load() throws StoreException;
 
   /**
-   * Replaces the state as a whole and syncs it; see the class description.
+   * Replaces the state as a whole and syncs it; see the class description. Every node also saves an
+   * unchanged state from time to time, to test its store. A store that skips such a write hides a
+   * bad disk until the next election.
    *
    * @throws StoreException if it is not certain that the state is durable; the caller then treats
    *     it as not saved and may call again

@@ -204,6 +204,11 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
     return driver.shown().view().configuration();
   }
 
+  /** Returns why the last write or test of the store failed or was late, or null (rule T11). */
+  public @Nullable String storeTrouble() {
+    return driver.storeTrouble();
+  }
+
   /** Applies rule L6 to this node. To be called before {@link #start}. */
   public void expectColdStart() {
     driver.put(new Input.StartedCold());

@@ -55,6 +55,7 @@ public final class MachineDriver {
   private long nowNanos;
   private volatile boolean stopped;
   private volatile long leaseNanos;
+  private volatile @Nullable String storeTrouble;
 
   /** The term of the leadership whose begin was told and whose end was not. */
   private @Nullable Long toldTerm;
@@ -172,6 +173,11 @@ public final class MachineDriver {
   /** The length of a lease that was just renewed. */
   long leaseNanos() {
     return leaseNanos;
+  }
+
+  /** Returns {@link ElectionStateMachine#storeTrouble} as of the last step. */
+  public @Nullable String storeTrouble() {
+    return storeTrouble;
   }
 
   /** When the present drain ends at the latest, if there is one. For the thread that turns. */
@@ -301,6 +307,7 @@ public final class MachineDriver {
       forElection.addFirst(new Input.LeaseSeenOver(after.term()));
     }
     leaseNanos = machine.leaseNanos();
+    storeTrouble = machine.storeTrouble();
     surroundings.stepped(nowNanos, before, input, effects);
     carryOut(effects);
     if (named.isConcernedBy(machine.mandate())) {

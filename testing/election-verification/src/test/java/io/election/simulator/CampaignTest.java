@@ -103,7 +103,7 @@ class CampaignTest {
     Totals together = campaign.run(1, 120, 2, progress -> {});
 
     assertThat(together).isEqualTo(alone);
-    assertThat(alone.fingerprint()).isEqualTo(812921739330610367L);
+    assertThat(alone.fingerprint()).isEqualTo(-4542062359511305233L);
   }
 
   @Test

@@ -246,6 +246,11 @@ public final class SimulatedNode {
     return seen != null && seen.impediment() == null;
   }
 
+  /** Whether it runs and reports that its store failed or was late (rule T11). */
+  boolean reportsItsStore() {
+    return process != null && process.driver().storeTrouble() != null;
+  }
+
   /** Whether it leads at this instant (rule L2). Nobody asks it, which could make a difference. */
   public boolean isLeader() {
     return process != null && process.driver().shown().view().leadsAt(clock.read());

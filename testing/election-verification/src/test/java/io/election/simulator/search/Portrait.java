@@ -69,9 +69,11 @@ final class Portrait {
           "silentAtNanos",
           "successors",
           "terms",
+          "testEveryNanos",
           "timings",
           "token",
           "transferSeal",
+          "trouble",
           "wakeUpAtNanos");
 
   private static final String NOTHING = "-";
