@@ -11,6 +11,7 @@ import io.election.api.LeaderCall;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
 import io.election.api.lease.JobHistoryEvent;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,8 +32,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 class ReleasedBankTest {
 
   private static final Path DUMP = Path.of("../../release/stored/64e649da/postgresql.sql");
-  private static final Instant MAIL_DUE = Instant.parse("2026-12-31T06:52:09.987Z");
-  private static final Instant ARCHIVE_DUE = Instant.parse("2026-12-31T06:52:15.124Z");
+  private static final Instant MAIL_DUE = Instant.parse("2020-12-31T06:52:09.987Z");
+  private static final Instant ARCHIVE_DUE = Instant.parse("2020-12-31T06:52:15.124Z");
 
   @RegisterExtension final ReleasedJar bank = new ReleasedJar("64e649da", "org.acme.statements");
 
@@ -58,8 +59,7 @@ class ReleasedBankTest {
   void continuesOnItsStoredRows() throws Exception {
     String url = ReleasedJar.newDatabase();
     JdbcTemplate database = new JdbcTemplate(new DriverManagerDataSource(url));
-    database.execute(
-        Files.readString(DUMP).replace(" COLLATE pg_catalog.\"C\"", "").replace(" ONLY ", " "));
+    database.execute(storedRows());
     try (ConfigurableApplicationContext replica =
         (ConfigurableApplicationContext)
             bank.load("Stories")
@@ -108,6 +108,18 @@ class ReleasedBankTest {
       admin.resume("vault/export");
       assertThat(database.queryForList("select name from election_job where paused")).isEmpty();
     }
+  }
+
+  /**
+   * Returns the dump in the dialect of H2. Its day is moved from 2026 to 2020, in the records and
+   * in the epoch milliseconds of the histories, so that the rows are years old on every machine.
+   */
+  private static String storedRows() throws IOException {
+    return Files.readString(DUMP)
+        .replace(" COLLATE pg_catalog.\"C\"", "")
+        .replace(" ONLY ", " ")
+        .replace("'2026-12-31 ", "'2020-12-31 ")
+        .replace("\":17986999", "\":16093975");
   }
 
   private static List<JobHistoryEvent> awaitHistory(ElectionAdmin admin, String job, int events)
