@@ -24,7 +24,11 @@ record NodeArguments(Map<String, String> configuration, List<String> command) {
   static NodeArguments parse(String... arguments) {
     Map<String, String> configuration = new LinkedHashMap<>();
     List<String> command = new ArrayList<>();
-    for (String argument : arguments) {
+    for (int i = 0; i < arguments.length; i++) {
+      String argument = arguments[i];
+      if (command.isEmpty() && i + 1 < arguments.length && isSplit(argument, arguments[i + 1])) {
+        argument += arguments[++i];
+      }
       Matcher setting = SETTING.matcher(argument);
       if (command.isEmpty() && setting.matches()) {
         String property = setting.group("property");
@@ -35,6 +39,11 @@ record NodeArguments(Map<String, String> configuration, List<String> command) {
       }
     }
     return new NodeArguments(configuration, command);
+  }
+
+  /** PowerShell passes {@code -Dnode.id=2} as {@code -Dnode} and {@code .id=2}. */
+  private static boolean isSplit(String first, String second) {
+    return first.matches("-D[^=.]+") && second.matches("(?s)\\.[^=]+=.*");
   }
 
   /** Makes the keys system properties. One that was given to the JVM itself wins. */

@@ -48,4 +48,22 @@ class NodeArgumentsTest {
     assertThat(system)
         .containsExactlyInAnyOrderEntriesOf(Map.of("node.id", "1", "election.storage", "h2"));
   }
+
+  @Test
+  void aSettingThatPowerShellHasSplitIsJoined() {
+    NodeArguments parsed =
+        NodeArguments.parse("-Dnode", ".id=2", "-Delection", ".members.2=127.0.0.1:7102");
+
+    assertThat(parsed.configuration())
+        .containsExactly(entry("node.id", "2"), entry("election.members.2", "127.0.0.1:7102"));
+    assertThat(parsed.command()).isEmpty();
+  }
+
+  @Test
+  void otherArgumentsAreNotJoined() {
+    assertThat(NodeArguments.parse("-Dnode").command()).containsExactly("-Dnode");
+    assertThat(NodeArguments.parse("-Dnode", "id=2").command()).containsExactly("-Dnode", "id=2");
+    assertThat(NodeArguments.parse("run", "-Dnode", ".id=2").command())
+        .containsExactly("run", "-Dnode", ".id=2");
+  }
 }
