@@ -113,7 +113,11 @@ final class FenceTable implements FenceStore {
         return;
       }
     } catch (LeaseException failure) {
-      if (!SqlFailures.isOverdueStatement(failure)) {
+      // Either our limit for a statement or the database's limit for a lock ends the wait.
+      boolean isLocked =
+          SqlFailures.isOverdueStatement(failure)
+              || (failure.getCause() instanceof SQLException cause && SqlFailures.isLocked(cause));
+      if (!isLocked) {
         throw notRaised(name, failure);
       }
     }

@@ -67,7 +67,7 @@ final class SqlFailures {
     return has(failure, "22") || MYSQL_ENCODING.contains(failure.getErrorCode());
   }
 
-  private static boolean isLocked(SQLException failure) {
+  static boolean isLocked(SQLException failure) {
     return has(failure, "55P03", "HYT00", "90131") || MYSQL_LOCKED.contains(failure.getErrorCode());
   }
 

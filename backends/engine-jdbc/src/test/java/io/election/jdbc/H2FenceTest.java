@@ -41,4 +41,15 @@ class H2FenceTest extends FenceContract {
     fences.get(1).commit(uncommitted(url));
     ben.raise("billing", 1).commit(uncommitted(url));
   }
+
+  @Test
+  void exclusionNamesTheLockAlsoWhenTheDatabaseGivesUpFirst() throws Exception {
+    FenceTable table =
+        new FenceTable(pool(Pool.HIKARI, url + ";LOCK_TIMEOUT=1", 3, true), JdbcOptions.defaults());
+    closedLater(table::close);
+    ada.raise("job:billing", 1).check(uncommitted(url, "INSERT INTO entry VALUES (1)"));
+
+    assertThatThrownBy(() -> table.exclude("job:billing", 1))
+        .hasMessageContaining("has locked the fence");
+  }
 }
