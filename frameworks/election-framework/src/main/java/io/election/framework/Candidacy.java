@@ -4,8 +4,8 @@ import io.election.api.Election;
 import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
 import io.election.api.Registration;
+import io.election.framework.calls.ClassBytes;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -47,11 +47,10 @@ public final class Candidacy {
    * does. For a lambda, it reads the enclosing class.
    */
   public static boolean readsEvents(Class<?> listener) {
-    String file =
-        "/" + listener.getName().replaceFirst("\\$\\$.*", "").replace('.', '/') + ".class";
-    try (InputStream code = listener.getResourceAsStream(file)) {
-      String text =
-          code == null ? "" : new String(code.readAllBytes(), StandardCharsets.ISO_8859_1);
+    String file = listener.getName().replaceFirst("\\$\\$.*", "").replace('.', '/');
+    try {
+      byte[] code = ClassBytes.read(listener, file);
+      String text = code == null ? "" : new String(code, StandardCharsets.ISO_8859_1);
       return Stream.concat(
               Stream.of(ElectionEvent.class),
               Stream.of(ElectionEvent.class.getPermittedSubclasses()))

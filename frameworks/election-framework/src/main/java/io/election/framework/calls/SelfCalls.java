@@ -4,7 +4,6 @@ import io.election.api.Fenced;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.calls.ThisCallReader.Call;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
@@ -149,10 +148,10 @@ public final class SelfCalls {
   private static List<Body> read(Class<?> type, String file) {
     List<Body> bodies = new ArrayList<>();
     boolean isInner = !file.equals(internalName(type));
-    try (InputStream bytes = type.getResourceAsStream("/" + file + ".class")) {
-      // A generated class and a native image have no file.
+    try {
+      byte[] bytes = ClassBytes.read(type, file);
       if (bytes != null) {
-        ClassFile read = new ClassFile(bytes.readAllBytes());
+        ClassFile read = new ClassFile(bytes);
         for (ClassFile.Code method : read.methods()) {
           if (!Modifier.isStatic(method.access())) {
             Set<Call> calls = ThisCallReader.read(read, file, isInner, method.instructions());
