@@ -11,6 +11,7 @@ import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
 import io.election.storage.file.FileElectionStoreFactory;
 import io.election.storage.h2.H2ElectionStoreFactory;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +49,8 @@ class StoryIT {
     ClusterObserver observer = new ClusterObserver(ports);
     Set<Integer> running = new TreeSet<>(ALL);
     // The nodes that the command starts map the classes too.
-    Map<String, String> environment = Map.of("JDK_JAVA_OPTIONS", ClassDataArchive.option());
+    Map<String, String> environment =
+        Map.of("JDK_JAVA_OPTIONS", '"' + ClassDataArchive.option() + '"');
     try (LoggedProcess cluster =
         NodeJar.run(
             directory,
@@ -96,6 +98,14 @@ class StoryIT {
                   cluster
                       .output()
                       .contains("node " + present.nodeId() + " leads in term " + present.term()));
+      cluster.type("start all");
+      observer.awaitAgreement(new TreeSet<>(ALL));
+      cluster.type("start all");
+      cluster.awaitOutput("all nodes are already running");
+      File archive = NodeJar.PATH.resolveSibling("node.jsa").toFile();
+      assertThat(cluster.output().contains("./election class-data"))
+          .as("the hint at a missing or stale class archive")
+          .isEqualTo(archive.lastModified() <= NodeJar.PATH.toFile().lastModified());
       cluster.type("quit");
       assertThat(cluster.exitCode()).isZero();
     }

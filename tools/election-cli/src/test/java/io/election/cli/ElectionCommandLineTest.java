@@ -189,4 +189,17 @@ class ElectionCommandLineTest {
         .containsSubsequence(
             "Examples:", "Options:", "--election=", "--health-cmd", "--user", "--certificate");
   }
+
+  @Test
+  void runIsRefusedOnWindows() {
+    String system = System.setProperty("os.name", "Windows 11");
+    try {
+      Ran ran = Ran.election("run", "--", "no-such-program");
+
+      assertThat(ran.exitCode()).isEqualTo(1);
+      assertThat(ran.err()).startsWith("election: run does not work on Windows").hasLineCount(1);
+    } finally {
+      System.setProperty("os.name", system);
+    }
+  }
 }

@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
       "It takes commands from standard input, on a terminal and from a pipe:",
       "  kill N      end node N at once, as a crash would (SIGKILL)",
       "  start N     start it again from its data directory",
+      "  start all   start every node that does not run",
       "  freeze N    stop its process (SIGSTOP); thaw N continues it",
       "  transfer N  hand leadership over to node N",
       "  resign      hand leadership over to the best follower",

@@ -86,6 +86,11 @@ final class ClusterSession {
                 plan.storage().configuredName())));
     display.tell(
         ClusterEvent.plain("data and logs: " + plan.dataDirectory().resolve("node-N/node.log")));
+    if (!cluster.hasClassData()) {
+      display.tell(
+          ClusterEvent.plain(
+              "node.jar has no current class archive; './election class-data' makes nodes start faster"));
+    }
   }
 
   private void look() {
@@ -124,6 +129,7 @@ final class ClusterSession {
       execution.execute(forNode);
     } else if (command instanceof ForAll forAll) {
       switch (forAll) {
+        case START -> execution.startAll();
         case RESIGN -> execution.resign();
         case TRANSFER -> execution.transfer();
         case STATUS ->

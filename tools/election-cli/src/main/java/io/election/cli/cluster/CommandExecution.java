@@ -11,6 +11,7 @@ import io.election.client.NodeException;
 import io.election.client.NodeStatus;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -84,6 +85,16 @@ final class CommandExecution {
     } catch (IOException exception) {
       throw new CommandFailure(ExitCode.ERROR, String.valueOf(exception.getMessage()));
     }
+  }
+
+  /** Starts every node that does not run. */
+  void startAll() {
+    List<NodeView> stopped =
+        cluster.snapshot().nodes().stream().filter(node -> !node.isAlive()).toList();
+    if (stopped.isEmpty()) {
+      throw refusal("all nodes are already running");
+    }
+    stopped.forEach(node -> cluster.start(node.id()));
   }
 
   /**

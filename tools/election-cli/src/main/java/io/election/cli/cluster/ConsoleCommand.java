@@ -30,6 +30,8 @@ sealed interface ConsoleCommand {
 
   /** Something that concerns all nodes. */
   enum ForAll implements ConsoleCommand {
+    /** Start every node that does not run. */
+    START,
     /** Have the leader give leadership away. */
     RESIGN,
     /** Have the leader hand over to the best follower. */
@@ -54,6 +56,7 @@ sealed interface ConsoleCommand {
       List.of(
           "kill N      end node N at once, as a crash would (SIGKILL)",
           "start N     start it again from its data directory",
+          "start all   start every node that does not run",
           "freeze N    stop its process (SIGSTOP); thaw N continues it",
           "transfer N  hand leadership over to node N",
           "resign      hand leadership over to the best follower",
@@ -72,7 +75,7 @@ sealed interface ConsoleCommand {
                 .filter(verb -> verb != Verb.PAUSE && verb != Verb.RESUME)
                 .map(verb -> word(verb) + " N"),
             Arrays.stream(ForAll.values())
-                .filter(command -> command != ForAll.TRANSFER)
+                .filter(command -> command != ForAll.TRANSFER && command != ForAll.START)
                 .map(ConsoleCommand::word))
         .collect(Collectors.joining(", "));
   }
@@ -94,6 +97,9 @@ sealed interface ConsoleCommand {
     String first = words.get(0);
     if (words.equals(List.of("transfer"))) {
       return ForAll.TRANSFER;
+    }
+    if (words.equals(List.of("start", "all"))) {
+      return ForAll.START;
     }
     if (SHELL_ONLY.contains(first)) {
       throw refusal(

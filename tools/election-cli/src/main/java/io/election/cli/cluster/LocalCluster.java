@@ -44,6 +44,10 @@ final class LocalCluster implements AutoCloseable {
     }
   }
 
+  boolean hasClassData() {
+    return launcher.hasClassData();
+  }
+
   synchronized void kill(int id) {
     node(id).process().kill();
   }

@@ -75,12 +75,16 @@ final class NodeLauncher {
     return jar.resolveSibling("node.jsa");
   }
 
+  /** An archive that is older than the jar does not fit it. */
+  boolean hasClassData() {
+    return classDataOf(jar).toFile().lastModified() > jar.toFile().lastModified();
+  }
+
   List<String> commandFor(int id) {
     List<String> command = new ArrayList<>();
     command.add(java());
     command.addAll(jvmArguments());
-    // An archive that is older than the jar does not fit it.
-    if (classDataOf(jar).toFile().lastModified() > jar.toFile().lastModified()) {
+    if (hasClassData()) {
       command.add("-XX:SharedArchiveFile=" + classDataOf(jar));
     }
     command.add("-jar");

@@ -1,5 +1,6 @@
 package io.election.cli.cluster;
 
+import io.election.api.internal.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,15 +24,16 @@ final class NodeProcess {
   private final CompletableFuture<Ending> ending;
   private volatile long changedNanos = System.nanoTime();
   private volatile boolean frozen;
+  private volatile boolean killed;
 
-  private NodeProcess(Process process, LogTail log) {
+  NodeProcess(Process process, LogTail log) {
     this.process = process;
     this.ending = process.onExit().thenApply(ended -> ending(ended.exitValue(), log));
   }
 
   private Ending ending(int exitCode, LogTail log) {
     changedNanos = System.nanoTime();
-    return new Ending(exitCode == KILLED, exitCode, log.lastWords());
+    return new Ending(killed || exitCode == KILLED, exitCode, log.lastWords());
   }
 
   static NodeProcess start(List<String> command, Path log) throws IOException {
@@ -70,6 +72,10 @@ final class NodeProcess {
 
   /** Ends it as a crash would, frozen or not; it is gone when this returns. */
   void kill() {
+    // On Windows, the exit code does not show a kill.
+    if (process.isAlive()) {
+      killed = true;
+    }
     process.destroyForcibly();
     ending.join();
   }
@@ -109,6 +115,9 @@ final class NodeProcess {
 
   /** By the shell's own {@code kill}, which every POSIX system has; the program may be missing. */
   private void signal(String name) throws IOException, InterruptedException {
+    if (OperatingSystem.isWindows()) {
+      throw new IOException("Windows has no signal that freezes a process; try 'kill' instead");
+    }
     Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid()).start();
     if (kill.waitFor() != 0) {
       throw new IOException("kill -" + name + " " + pid() + " failed");
@@ -118,7 +127,7 @@ final class NodeProcess {
   /**
    * How a process ended.
    *
-   * @param killed whether by SIGKILL
+   * @param killed whether by {@link #kill} or another SIGKILL
    * @param exitCode its exit code, or 128 and the signal's number
    * @param lastWords the last line that it printed; empty if none
    */

@@ -1,5 +1,6 @@
 package io.election.cli.cluster;
 
+import io.election.api.internal.OperatingSystem;
 import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.client.NodeAccess;
@@ -78,6 +79,9 @@ final class TrainingRun {
             jar.toString()));
     if (java(arguments).waitFor() != 0) {
       throw failure("this Java cannot build a class archive");
+    }
+    if (OperatingSystem.isWindows() && !archive.toFile().setWritable(true)) {
+      throw failure("the archive stays read-only, so Windows could not replace it later");
     }
     return archive;
   }
@@ -160,7 +164,7 @@ final class TrainingRun {
     builder
         .environment()
         .keySet()
-        .retainAll(Set.of("PATH", "LD_LIBRARY_PATH", "LANG", "LC_ALL", "LC_CTYPE"));
+        .retainAll(Set.of("PATH", "LD_LIBRARY_PATH", "LANG", "LC_ALL", "LC_CTYPE", "TEMP", "TMP"));
     Process process = builder.start();
     processes.add(process);
     return process;

@@ -1,5 +1,6 @@
 package io.election.cli.run;
 
+import io.election.api.internal.OperatingSystem;
 import io.election.api.transport.PromiseRequest;
 import io.election.cli.option.AccessOptions;
 import io.election.cli.option.DurationOption;
@@ -136,6 +137,11 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (OperatingSystem.isWindows()) {
+      throw new CommandFailure(
+          ExitCode.ERROR,
+          "run does not work on Windows, because it stops a program with POSIX signals; use it in WSL or a Linux container");
+    }
     if (maxClockDrift >= 0.5) {
       throw new ParameterException(spec.commandLine(), "--max-clock-drift: less than 0.5 is taken");
     }

@@ -44,6 +44,7 @@ class ConsoleCommandTest {
 
   @Test
   void someConcernAll() {
+    assertThat(ConsoleCommand.parse("start all")).isEqualTo(ForAll.START);
     assertThat(ConsoleCommand.parse("resign")).isEqualTo(ForAll.RESIGN);
     assertThat(ConsoleCommand.parse("status")).isEqualTo(ForAll.STATUS);
     assertThat(ConsoleCommand.parse("quit")).isEqualTo(ForAll.QUIT);

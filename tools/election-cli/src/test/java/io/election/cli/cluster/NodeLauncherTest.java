@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.cli.cluster.ClusterPlan.Storage;
 import io.election.cli.cluster.ClusterPlan.Transport;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NodeLauncherTest {
 
@@ -29,5 +33,21 @@ class NodeLauncherTest {
             "-Delection.transport=stream",
             "-Delection.data-dir=some where",
             "-Dnode.stop-with=" + ProcessHandle.current().pid());
+  }
+
+  @Test
+  void onlyAnArchiveThatIsNewerThanTheJarCounts(@TempDir Path directory) throws IOException {
+    Path jar = Files.createFile(directory.resolve("node.jar"));
+    Files.setLastModifiedTime(jar, FileTime.fromMillis(20_000));
+    NodeLauncher launcher =
+        new NodeLauncher(new ClusterPlan(1, 9001, Storage.FILE, Transport.REST, directory), jar);
+    assertThat(launcher.hasClassData()).isFalse();
+
+    Path archive = Files.createFile(NodeLauncher.classDataOf(jar));
+    Files.setLastModifiedTime(archive, FileTime.fromMillis(10_000));
+    assertThat(launcher.hasClassData()).isFalse();
+
+    Files.setLastModifiedTime(archive, FileTime.fromMillis(30_000));
+    assertThat(launcher.hasClassData()).isTrue();
   }
 }

@@ -1,0 +1,22 @@
+@echo off
+rem Runs distribution\node.jar with the arguments given, and builds it first if it is missing.
+setlocal
+set "election_jar=%~dp0distribution\node.jar"
+set "election_java=java"
+if defined JAVA_HOME set "election_java=%JAVA_HOME%\bin\java.exe"
+if exist "%election_jar%" goto run
+
+echo election: distribution\node.jar is missing; building it, which takes a few minutes the first time 1>&2
+pushd "%~dp0"
+call mvn -B -q -DskipTests package -pl distribution -am 1>&2
+popd
+if not exist "%election_jar%" (
+  echo election: the build failed; it needs JDK 17 and Maven 3.8.7, or later ones 1>&2
+  exit /b 1
+)
+rem It says why if it fails, and everything works without it.
+"%election_java%" -jar "%election_jar%" class-data >nul
+
+:run
+"%election_java%" -jar "%election_jar%" %*
+exit /b %errorlevel%
