@@ -15,7 +15,7 @@ cd "$CHECKOUT"
 
 # Other tests keep this machine busy, which no guide means: nodes have more time, and compile and load less. Other
 # programs cannot use the classes of node.jar, and would say so.
-export JDK_JAVA_OPTIONS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${CLASS_DATA:+$CLASS_DATA -Xlog:disable}"
+export JDK_JAVA_OPTIONS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${CLASS_DATA:+\"$CLASS_DATA\" -Xlog:disable}"
 export ELECTION_HEARTBEAT_INTERVAL=300ms ELECTION_TIMEOUT_MIN=3s ELECTION_TIMEOUT_MAX=5s
 [ -z "${CLASS_DATA:-}" ] || export ELECTION_WARM_UP=false
 

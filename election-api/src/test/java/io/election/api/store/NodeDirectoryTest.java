@@ -23,6 +23,7 @@ class NodeDirectoryTest {
   @TempDir Path temporary;
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege there")
   void aDirectoryIsHeldOnceUnderAllOfItsNames() throws Exception {
     Path directory = temporary.resolve("node-2");
     try (NodeDirectory held = NodeDirectory.open(directory)) {
