@@ -1,20 +1,27 @@
 package io.election.cli.doctor;
 
 import io.election.api.store.internal.DiskSync;
+import io.election.api.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * How long this machine takes to keep a vote: a new file that is synced, put into the place of the
- * old one, and the directory synced too.
+ * How long this machine takes to keep a vote, with as many syncs as the nodes' store needs. The
+ * file store syncs a new file and, after renaming it, the directory. H2 first syncs its database.
  *
  * @param directory where it was tried
  * @param fileSystem its kind, such as {@code ext4}
@@ -28,48 +35,89 @@ record DiskTrial(Path directory, String fileSystem, Spread writes) {
    * Writes in a directory of its own, which is gone afterwards, on the file system of the data
    * directory: in it or, if it is not there yet, in the next one above that is.
    *
+   * @param patience how long to wait for each write
    * @throws IOException if it cannot be written there
+   * @throws TimeoutException if the disk hangs
    */
-  static DiskTrial in(Path dataDirectory, int times) throws IOException {
-    Path existing = dataDirectory.toAbsolutePath().normalize();
-    while (!Files.isDirectory(existing) && existing.getParent() != null) {
-      existing = existing.getParent();
-    }
-    Path own = Files.createTempDirectory(existing, "doctor");
+  static DiskTrial in(Path dataDirectory, boolean likeH2, int times, Duration patience)
+      throws IOException, TimeoutException, InterruptedException {
+    Path existing = within(patience, () -> nearestDirectory(dataDirectory));
+    Path own = within(patience, () -> Files.createTempDirectory(existing, "doctor"));
     try {
       List<Long> nanos = new ArrayList<>();
       for (int i = 0; i < times; i++) {
-        long start = System.nanoTime();
-        write(own);
-        nanos.add(System.nanoTime() - start);
+        nanos.add(within(patience, () -> timeWrite(own, likeH2)));
       }
       return new DiskTrial(existing, Files.getFileStore(own).type(), Spread.of(nanos));
     } finally {
-      Files.deleteIfExists(own.resolve("record"));
-      Files.deleteIfExists(own.resolve("record.new"));
-      Files.deleteIfExists(own);
+      within(patience, () -> delete(own));
     }
   }
 
-  private static void write(Path directory) throws IOException {
+  /** A call to a hanging disk cannot be interrupted, so its thread is left behind. */
+  static <T> T within(Duration patience, Callable<T> call)
+      throws IOException, TimeoutException, InterruptedException {
+    FutureTask<T> task = new FutureTask<>(call);
+    DaemonThreads.named("disk trial", task).start();
+    try {
+      return task.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException failure) {
+      if (failure.getCause() instanceof IOException cause) {
+        throw cause;
+      }
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  private static Path nearestDirectory(Path path) {
+    Path existing = path.toAbsolutePath().normalize();
+    while (!Files.isDirectory(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    return existing;
+  }
+
+  private static boolean delete(Path directory) throws IOException {
+    for (String name : List.of("database", "record", "record.new")) {
+      Files.deleteIfExists(directory.resolve(name));
+    }
+    return Files.deleteIfExists(directory);
+  }
+
+  private static long timeWrite(Path directory, boolean likeH2) throws IOException {
+    long start = System.nanoTime();
+    if (likeH2) {
+      writeAndSync(directory.resolve("database"));
+    }
     Path fresh = directory.resolve("record.new");
+    writeAndSync(fresh);
+    DiskSync.rename(fresh, directory.resolve("record"));
+    return System.nanoTime() - start;
+  }
+
+  private static void writeAndSync(Path path) throws IOException {
     try (FileChannel file =
-        FileChannel.open(
-            fresh,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
+        FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.allocate(RECORD_BYTES));
       file.force(true);
     }
-    DiskSync.rename(fresh, directory.resolve("record"));
   }
 
-  /** Whether what was written there stays there. */
-  Finding finding() {
+  /** Whether a vote is written in time (rule T5), and stays there. */
+  Finding finding(Duration timeoutMin) {
     String measured =
         String.format(
             Locale.ROOT, "a synced write in %s (%s): %s", directory, fileSystem, writes.text());
+    long limit = timeoutMin.toNanos();
+    if (writes.worstNanos() * TimingCheck.LITTLE > limit) {
+      String slow =
+          String.format(
+              Locale.ROOT,
+              "%s; a node neither votes nor leads when a write takes %s, so move election.data-dir to a faster disk, or raise election.timeout.min",
+              measured,
+              Spread.milliseconds(limit));
+      return writes.worstNanos() < limit ? Finding.warn("disk", slow) : Finding.fail("disk", slow);
+    }
     return IN_MEMORY.contains(fileSystem)
         ? Finding.warn(
             "disk", measured + "; it is kept in memory, so a power failure loses the vote")

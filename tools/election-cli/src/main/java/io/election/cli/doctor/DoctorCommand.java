@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +48,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private static final int MOST_SAMPLES = 10_000;
   private static final Duration BETWEEN_SAMPLES = Duration.ofMillis(100);
+  private static final Duration DISK_HANGS_AFTER = Duration.ofSeconds(10);
 
   @Spec private CommandSpec spec;
 
@@ -93,7 +95,7 @@ public final class DoctorCommand implements Callable<Integer> {
     nodes.forEach(
         node ->
             findings.add(Finding.ok("round trip", node.name() + ": " + node.roundTrips().text())));
-    DiskTrial disk = tryDisk(findings);
+    DiskTrial disk = tryDisk(findings, nodes, timings.timeoutMin());
     long worstRoundTrip =
         nodes.stream().mapToLong(node -> node.roundTrips().worstNanos()).max().orElseThrow();
     findings.addAll(
@@ -102,18 +104,32 @@ public final class DoctorCommand implements Callable<Integer> {
     return report(new Report(findings, nodes, disk)).number();
   }
 
-  private @Nullable DiskTrial tryDisk(List<Finding> findings) {
+  private @Nullable DiskTrial tryDisk(
+      List<Finding> findings, List<ExaminedNode> nodes, Duration timeoutMin)
+      throws InterruptedException {
+    boolean likeH2 = nodes.stream().anyMatch(node -> node.storage().equals("h2"));
+    Duration patience = DISK_HANGS_AFTER.plus(timeoutMin);
     try {
-      DiskTrial disk = DiskTrial.in(dataDirectory, samples);
-      findings.add(disk.finding());
+      DiskTrial disk = DiskTrial.in(dataDirectory, likeH2, samples, patience);
+      findings.add(disk.finding(timeoutMin));
       return disk;
+    } catch (TimeoutException hanging) {
+      findings.add(
+          Finding.fail(
+              "disk",
+              String.format(
+                  Locale.ROOT,
+                  "the disk of %s has not answered for %d s; repair it, or move election.data-dir to another disk",
+                  dataDirectory,
+                  patience.toSeconds())));
+      return null;
     } catch (IOException exception) {
       findings.add(
           Finding.skipped(
               "disk",
               String.format(
                   Locale.ROOT,
-                  "not measured: %s cannot be written (%s); name the data directory with --data-dir",
+                  "not measured: %s cannot be written (%s); check its disk, or name the data directory with --data-dir",
                   dataDirectory,
                   exception.getMessage())));
       return null;

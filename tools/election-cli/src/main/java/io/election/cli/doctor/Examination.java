@@ -133,7 +133,8 @@ record Examination(List<ExaminedNode> nodes, Map<URI, String> silent) {
                 answered.uptimeNanos(),
                 answered.status(),
                 Diagnosis.warnings(answered),
-                answered.json().at("/impediment/kind").asText()));
+                answered.json().at("/impediment/kind").asText(),
+                answered.json().path("storage").asText()));
       }
     }
     return List.copyOf(samples);

@@ -25,6 +25,10 @@ record ExaminedNode(URI url, List<Reading> samples) {
     return samples.get(samples.size() - 1).impedimentKind();
   }
 
+  String storage() {
+    return samples.get(samples.size() - 1).storage();
+  }
+
   int id() {
     return status().nodeId();
   }
@@ -45,6 +49,7 @@ record ExaminedNode(URI url, List<Reading> samples) {
    * @param uptimeNanos what the node's election clock showed in between; null if it does not say
    * @param warnings what the node says about its settings
    * @param impedimentKind empty if the node names none
+   * @param storage the name of its store; empty if it does not say
    */
   record Reading(
       long askedNanos,
@@ -52,9 +57,10 @@ record ExaminedNode(URI url, List<Reading> samples) {
       @Nullable Long uptimeNanos,
       NodeStatus status,
       List<String> warnings,
-      String impedimentKind) {
+      String impedimentKind,
+      String storage) {
     Reading(long askedNanos, long answeredNanos, @Nullable Long uptimeNanos, NodeStatus status) {
-      this(askedNanos, answeredNanos, uptimeNanos, status, List.of(), "");
+      this(askedNanos, answeredNanos, uptimeNanos, status, List.of(), "", "");
     }
 
     long roundTripNanos() {

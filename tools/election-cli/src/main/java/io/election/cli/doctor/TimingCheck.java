@@ -16,7 +16,7 @@ final class TimingCheck {
   private static final int TOO_LITTLE = 2;
 
   /** Below this, a single slow answer is enough for an election that nobody needed. */
-  private static final int LITTLE = 5;
+  static final int LITTLE = 5;
 
   private static final int PLENTY = 10;
 

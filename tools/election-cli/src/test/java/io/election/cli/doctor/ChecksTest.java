@@ -257,9 +257,12 @@ class ChecksTest {
   void aVoteInMemoryIsForgotten() {
     Spread quick = new Spread(1_000, 2_000);
 
-    assertThat(new DiskTrial(Path.of("/data"), "tmpfs", quick).finding().level())
+    assertThat(
+            new DiskTrial(Path.of("/data"), "tmpfs", quick)
+                .finding(Timings.DEFAULT.timeoutMin())
+                .level())
         .isEqualTo(Level.WARN);
-    assertThat(new DiskTrial(Path.of("/data"), "ext4", quick).finding())
+    assertThat(new DiskTrial(Path.of("/data"), "ext4", quick).finding(Timings.DEFAULT.timeoutMin()))
         .isEqualTo(
             Finding.ok("disk", "a synced write in /data (ext4): median 0.0 ms, worst 0.0 ms"));
   }
