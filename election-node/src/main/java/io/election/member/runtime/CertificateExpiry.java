@@ -12,8 +12,8 @@ final class CertificateExpiry {
 
   private static final Duration LONGEST_NOTICE = Duration.ofDays(30);
 
-  /** Tools that renew by themselves do so when a third is left, so they cause no warning. */
-  private static final int NOTICES_IN_A_LIFETIME = 4;
+  /** A renewal on schedule, such as 15 days before the end of 90, must cause no warning. */
+  private static final int NOTICES_IN_A_LIFETIME = 10;
 
   private CertificateExpiry() {}
 

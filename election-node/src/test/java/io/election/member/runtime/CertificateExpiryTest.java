@@ -24,8 +24,8 @@ class CertificateExpiryTest {
   private final CertificateAuthority authority = new CertificateAuthority("ours");
 
   @ParameterizedTest
-  @CsvSource({"P1D, PT6H", "P90D, PT540H", "P3650D, P30D"})
-  void noticeIsAQuarterOfTheLifetimeAndAtMostThirtyDays(Duration lifetime, Duration notice) {
+  @CsvSource({"P1D, PT144M", "P90D, P9D", "P365D, P30D", "P3650D, P30D"})
+  void noticeIsATenthOfTheLifetimeAndAtMostThirtyDays(Duration lifetime, Duration notice) {
     List<X509Certificate> own =
         List.of(authority.issue("CN=node-2", new Validity(END.minus(lifetime), END)).certificate());
 
