@@ -44,6 +44,9 @@ public interface Instruments extends AutoCloseable {
       LongSupplier missingTasks,
       NamedTally named) {}
 
+  /** Shows the peers among these members, in place of those shown before. It does not block. */
+  default void showMembers(List<Member> members) {}
+
   /** Measures no longer. Closing twice does no harm. */
   @Override
   default void close() {}

@@ -22,7 +22,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All that is measured of one node. Every meter is there with every value of its tags, at zero,
@@ -32,11 +31,9 @@ public class MicrometerInstruments implements Instruments {
 
   private final NodeMeters meters;
   private final ExecutorService recording;
-  private final List<Member> peers;
   private final ElectionMeter electionMeter;
-  private final PeerCallMeter peerCallMeter;
+  private final PeerMeters peerMeters;
   private final Timer storeWrites;
-  private volatile @Nullable ElectionMonitor shown;
 
   /**
    * Registers the meters that count and time; {@link #show} registers those that look at the node.
@@ -52,9 +49,8 @@ public class MicrometerInstruments implements Instruments {
       MeterRegistry registry, int nodeId, List<Member> peers, ExecutorService recording) {
     this.meters = new NodeMeters(registry, nodeId);
     this.recording = recording;
-    this.peers = List.copyOf(peers);
     this.electionMeter = new CountingElectionMeter(meters, recording);
-    this.peerCallMeter = new PeerCallMeter(meters, this.peers, recording, this::show);
+    this.peerMeters = new PeerMeters(registry, nodeId, peers, recording);
     this.storeWrites =
         meters.timer(
             "election.store.write",
@@ -184,7 +180,7 @@ public class MicrometerInstruments implements Instruments {
 
   @Override
   public PeerTransport timed(PeerTransport transport) {
-    return new ObservedTransport(transport, peerCallMeter);
+    return new ObservedTransport(transport, peerMeters);
   }
 
   @Override
@@ -198,23 +194,21 @@ public class MicrometerInstruments implements Instruments {
       LongSupplier listenerFailures,
       LongSupplier missingTasks,
       NamedTally named) {
-    shown = monitor;
-    StateMeters.register(meters, peers, monitor, listenerFailures, missingTasks);
+    peerMeters.show(monitor);
+    StateMeters.register(meters, monitor, listenerFailures, missingTasks);
     StateMeters.register(meters, named);
   }
 
-  /** A member was added while this node runs. */
-  private void show(int peer) {
-    ElectionMonitor monitor = shown;
-    if (monitor != null) {
-      StateMeters.register(meters, peer, monitor);
-    }
+  @Override
+  public void showMembers(List<Member> members) {
+    peerMeters.follow(members);
   }
 
   /** Takes all meters out of the registry. Closing twice does no harm. */
   @Override
   public void close() {
     recording.shutdown();
+    peerMeters.close();
     meters.close();
   }
 }

@@ -4,7 +4,6 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
-import io.election.api.Member;
 import io.election.api.log.LogQueue;
 import io.election.engine.driver.NamedTally;
 import io.election.tasks.NameLock;
@@ -100,12 +99,10 @@ final class StateMeters {
 
   static void register(
       NodeMeters meters,
-      List<Member> peers,
       ElectionMonitor monitor,
       LongSupplier listenerFailures,
       LongSupplier missingTasks) {
     register(meters, monitor);
-    peers.forEach(peer -> register(meters, peer.id(), monitor));
     meters.gauge(
         "election.members.unjoined",
         "Voters that have never joined; above 0, one lost data directory could cause two leaders",

@@ -264,6 +264,7 @@ public final class MemberRuntime implements AutoCloseable {
 
   private void lookAtPeers() {
     monitor.look();
+    metrics.showMembers(loop.configuration().members());
     lookForRisks();
   }
 

@@ -261,6 +261,37 @@ class MicrometerInstrumentsTest {
   }
 
   @Test
+  void peersAreShownWhileTheyAreMembers() throws Exception {
+    metrics.show(
+        new FixedMonitor(new AtomicReference<>()), () -> 0, () -> 0, new NamedTally(() -> 0));
+    CompletableFuture<PeerResponse> late = new CompletableFuture<>();
+    metrics.timed(new FixedTransport(late)).send(PEER, HEARTBEAT);
+
+    metrics.showMembers(
+        List.of(new Member(1, "127.0.0.1", 7101), new Member(4, "127.0.0.1", 7104)));
+    untilRecorded();
+    late.completeExceptionally(new TimeoutException());
+    untilRecorded();
+
+    assertThat(peersOf("election.peer.reachable")).containsExactly("4");
+    assertThat(peersOf("election.peer.rpc")).hasSize(25).containsOnly("4");
+
+    metrics.showMembers(List.of(PEER));
+    untilRecorded();
+    metrics.timed(new FixedTransport(late)).send(PEER, HEARTBEAT);
+    untilRecorded();
+
+    assertThat(peersOf("election.peer.reachable")).containsExactly("2");
+    assertThat(calls("append-entries", "timeout").count()).isOne();
+  }
+
+  private List<String> peersOf(String metric) {
+    return registry.get(metric).meters().stream()
+        .map(meter -> meter.getId().getTag("peer"))
+        .toList();
+  }
+
+  @Test
   void metersGoWithTheNode() {
     metrics.close();
     metrics.close();
