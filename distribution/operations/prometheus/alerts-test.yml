@@ -181,6 +181,22 @@ tests:
               description: No majority answers Prometheus. If it is really down, nobody can be elected.
               runbook: docs/howto/monitor.md#electionmajoritydown
 
+  - name: Two of three targets are down, but they are no voters, and the third leads
+    interval: 5s
+    input_series:
+      - series: 'up{job="election", instance="a"}'
+        values: "1x30"
+      - series: 'election_leader{job="election", instance="a", node="1"}'
+        values: "1x30"
+      - series: 'up{job="election", instance="b"}'
+        values: "0x30"
+      - series: 'up{job="election", instance="c"}'
+        values: "0x30"
+    alert_rule_test:
+      - eval_time: 60s
+        alertname: ElectionMajorityDown
+        exp_alerts: []
+
   - name: Two nodes lead for more than a minute
     interval: 5s
     input_series:
@@ -249,8 +265,8 @@ tests:
     input_series:
       - series: 'election_term{job="election", instance="a", node="1"}'
         values: "7x20 11 15x10"
-      - series: 'election_peer_reachable{job="election", instance="a", node="1", peer="2"}'
-        values: "1x32"
+      - series: 'election_elections_total{job="election", instance="a", node="1", outcome="timed-out"}'
+        values: "0x20 4 8x10"
     alert_rule_test:
       - eval_time: 25m
         alertname: ElectionUnstable
@@ -260,6 +276,61 @@ tests:
               summary: 8 new terms in election within 15 minutes
               description: Leaders are replaced again and again.
               runbook: docs/howto/monitor.md#electionunstable
+
+  - name: The term of a forced cluster leaps, which takes one election
+    interval: 1m
+    input_series:
+      - series: 'election_term{job="election", instance="a", node="1"}'
+        values: "7x20 _ 1048584x10"
+      - series: 'election_elections_total{job="election", instance="a", node="1", outcome="won"}'
+        values: "3x20 _ 1x10"
+      - series: 'election_peer_reachable{job="election", instance="a", node="1", peer="4"}'
+        values: "_x22 1x8"
+    alert_rule_test:
+      - eval_time: 25m
+        alertname: ElectionUnstable
+        exp_alerts: []
+
+  - name: A follower misses a quick fail-over and returns soon, or much later; in a third cluster nobody led
+    interval: 10s
+    input_series:
+      - series: 'election_leader{job="election-soon", instance="a", node="1"}'
+        values: "0x26 1x10"
+      - series: 'election_term{job="election-soon", instance="a", node="1"}'
+        values: "7x26 8x10"
+      - series: 'election_failover_seconds_max{job="election-soon", instance="a", node="1"}'
+        values: "0x26 0.7x10"
+      - series: 'election_failover_seconds_max{job="election-soon", instance="b", node="2"}'
+        values: "0x29 40x7"
+      - series: 'election_leader{job="election-later", instance="c", node="1"}'
+        values: "0x2 1x34"
+      - series: 'election_term{job="election-later", instance="c", node="1"}'
+        values: "7x2 8x34"
+      - series: 'election_failover_seconds_max{job="election-later", instance="c", node="1"}'
+        values: "0x2 0.7x12 0x21"
+      - series: 'election_term{job="election-later", instance="d", node="2"}'
+        values: "7x29 8x7"
+      - series: 'election_failover_seconds_max{job="election-later", instance="d", node="2"}'
+        values: "0x29 280x7"
+      - series: 'election_leader{job="election", instance="e", node="1"}'
+        values: "_x30 1x7"
+      - series: 'election_term{job="election", instance="e", node="1"}'
+        values: "_x30 8x7"
+      - series: 'election_failover_seconds_max{job="election", instance="e", node="1"}'
+        values: "_x30 0x7"
+      - series: 'election_term{job="election", instance="f", node="2"}'
+        values: "7x29 8x7"
+      - series: 'election_failover_seconds_max{job="election", instance="f", node="2"}'
+        values: "0x29 280x7"
+    alert_rule_test:
+      - eval_time: 330s
+        alertname: ElectionFailoverSlow
+        exp_alerts:
+          - exp_labels: {job: election, severity: warning}
+            exp_annotations:
+              summary: A fail-over in election took 4m 40s
+              description: Many rounds were needed to elect a leader, or no majority could.
+              runbook: docs/howto/monitor.md#electionfailoverslow
 
   - name: A slow fail-over, and a usual one
     interval: 5s
@@ -519,6 +590,44 @@ tests:
           - exp_labels: {job: election, node: "1", reason: duplicate-id, severity: warning}
             exp_annotations:
               summary: "Node 1 of election refuses messages: duplicate-id"
+              description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
+              runbook: docs/howto/monitor.md#electionmessagesrefused
+
+  - name: A lost disk is replaced, and a removed node is stopped a minute later
+    interval: 15s
+    input_series:
+      - series: 'election_messages_refused_total{job="election", instance="a", node="1", reason="other-directory"}'
+        values: "0x4 9x40"
+      - series: 'election_messages_refused_total{job="election", instance="c", node="3", reason="forgotten-term"}'
+        values: "0x3 1x41"
+      - series: 'election_messages_refused_total{job="election", instance="a", node="1", reason="not-a-member"}'
+        values: "0x4 150+150x3 600x36"
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertname="ElectionMessagesRefused", alertstate="firing"}[10m])
+        eval_time: 10m
+        exp_samples: []
+
+  - name: A removed node keeps running, and a directory is restored from an old copy
+    interval: 15s
+    input_series:
+      - series: 'election_messages_refused_total{job="election", instance="a", node="1", reason="not-a-member"}'
+        values: "0x4 150+150x40"
+      - series: 'election_messages_refused_total{job="election", instance="a", node="1", reason="other-directory"}'
+        values: "0x44"
+      - series: 'election_messages_refused_total{job="election", instance="c", node="3", reason="forgotten-term"}'
+        values: "0x20 1x24"
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: ElectionMessagesRefused
+        exp_alerts:
+          - exp_labels: {job: election, node: "1", reason: not-a-member, severity: warning}
+            exp_annotations:
+              summary: "Node 1 of election refuses messages: not-a-member"
+              description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
+              runbook: docs/howto/monitor.md#electionmessagesrefused
+          - exp_labels: {job: election, node: "3", reason: forgotten-term, severity: warning}
+            exp_annotations:
+              summary: "Node 3 of election refuses messages: forgotten-term"
               description: A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched.
               runbook: docs/howto/monitor.md#electionmessagesrefused
 

@@ -19,7 +19,10 @@ groups:
           runbook: docs/howto/monitor.md#electionnoleader
 
       - alert: ElectionMajorityDown
-        expr: sum by (job) (up{job=~"election.*"}) <= count by (job) (up{job=~"election.*"}) / 2
+        # Targets may be learners or former members. A lease shows that a majority of the voters is up.
+        expr: >-
+          sum by (job) (up{job=~"election.*"}) <= count by (job) (up{job=~"election.*"}) / 2
+          unless on (job) election_leader == 1
         for: 30s
         labels:
           severity: critical
@@ -44,9 +47,11 @@ groups:
       # Led, but not well
 
       - alert: ElectionUnstable
-        # Terms of nodes rise by one. Tokens of other engines leap, so only their changes are counted.
+        # Terms of nodes rise by one with each election; a forced cluster or a token floor makes them leap without one.
+        # Tokens of other engines always leap, so only their changes are counted.
         expr: >-
-          (max by (job) (election_term) - max by (job) (election_term offset 15m) > 5 and on (job) election_peer_reachable)
+          (max by (job) (election_term) - max by (job) (election_term offset 15m) > 5
+          and sum by (job) (increase(election_elections_total[15m])) > 5)
           or changes(max by (job) (election_term > 0)[15m:15s]) > 5
         labels:
           severity: warning
@@ -56,7 +61,12 @@ groups:
           runbook: docs/howto/monitor.md#electionunstable
 
       - alert: ElectionFailoverSlow
-        expr: max by (job) (election_failover_seconds_max) > 5
+        # A follower that was away during a change of leader reports its whole absence. Its report does not count
+        # if the leader took over quickly, or if the term is not new.
+        expr: >-
+          max by (job) (election_failover_seconds_max) > 5
+          unless on (job) (election_leader == 1 and election_failover_seconds_max > 0 <= 5)
+          unless max by (job) (election_term) == max by (job) (election_term offset 90s)
         labels:
           severity: warning
         annotations:
@@ -214,7 +224,15 @@ groups:
           runbook: docs/howto/monitor.md#electionwarning
 
       - alert: ElectionMessagesRefused
-        expr: sum by (job, node, reason) (increase(election_messages_refused_total{reason!="unavailable"}[5m])) > 0
+        # One refusal is enough, except for those that a change of the members causes. A node that is being added, removed
+        # or given a new data directory is refused for a while, so these must go on for minutes. A new directory has also
+        # forgotten its term.
+        expr: >-
+          sum by (job, node, reason) (
+          increase(election_messages_refused_total{reason!~"unavailable|not-a-member|other-directory|forgotten-term"}[5m]) > 0
+          or count_over_time((increase(election_messages_refused_total{reason=~"not-a-member|other-directory"}[2m]) > 0)[5m:1m]) >= 5
+          or (increase(election_messages_refused_total{reason="forgotten-term"}[5m]) > 0
+          unless on (job) increase(election_messages_refused_total{reason="other-directory"}[10m]) > 0))
         for: 1m
         labels:
           severity: warning
