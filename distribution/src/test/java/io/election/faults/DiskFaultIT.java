@@ -3,8 +3,13 @@ package io.election.faults;
 import static io.election.faults.Agreement.ledBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.process.Patiently;
 import io.election.simulator.invariant.Answer;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Disks that are full, and disks whose syncs hang. */
 @Tag("faults")
 class DiskFaultIT {
+
+  private static final NodeOptions ON_H2 = NodeOptions.PLAIN.with(Map.of("election.storage", "h2"));
 
   @RegisterExtension private static final SharedCluster SHARED = new SharedCluster();
 
@@ -54,7 +61,7 @@ class DiskFaultIT {
     Answer next;
     try (SlowCalls hanging = cluster.hangSyncs(slow)) {
       cluster.hold(
-          "a follower has nothing to write", Duration.ofSeconds(3), Cluster.ALL, ledBy(old));
+          "T11: no heartbeat waits for a disk", Duration.ofSeconds(3), Cluster.ALL, ledBy(old));
       cluster.node(old.node()).process().kill();
       next = cluster.awaitLeader(Cluster.without(old.node(), slow));
       assertThat(cluster.history().since(Long.MIN_VALUE))
@@ -64,5 +71,69 @@ class DiskFaultIT {
       cluster.awaitLeader(Cluster.without(slow));
     }
     assertThat(cluster.awaitLeader()).matches(ledBy(next), "the new leader is kept");
+  }
+
+  @Test
+  @Tag("long")
+  void followersReportBadDisksAndTheirRecoveryWithoutAnElection() {
+    Answer leader = cluster.awaitLeader();
+    List<Integer> sick = Cluster.without(leader.node()).stream().limit(3).toList();
+    cluster.restart(sick.get(0), ON_H2);
+    cluster.awaitLeader();
+    long from = System.nanoTime();
+    cluster.node(sick.get(0)).disk().fill();
+    cluster.node(sick.get(1)).disk().fill();
+    try (SlowCalls hanging = cluster.hangSyncs(sick.get(2))) {
+      for (int id : sick) {
+        awaitPage(id, "/election/status", "cannot write to its store in");
+        assertThat(get(id, "/q/health/ready")).contains("200 OK");
+        assertThat(get(id, "/q/metrics")).contains(failing(id, 1));
+      }
+      assertThat(get(sick.get(0), "/election/status")).contains("has space");
+      assertThat(get(sick.get(1), "/election/status")).contains("No space left");
+      assertThat(get(sick.get(2), "/election/status")).contains("from the disk");
+      sick.forEach(id -> awaitPage(id, "/q/health/ready", "503 Service Unavailable"));
+    }
+    cluster.heal();
+    for (int id : sick) {
+      awaitPage(id, "/q/metrics", failing(id, 0));
+      assertThat(get(id, "/q/health/ready")).contains("200 OK");
+      assertThat(get(id, "/election/status")).doesNotContain("its store");
+    }
+    cluster.held("T11: all follow the same leader", from, Cluster.ALL, ledBy(leader));
+    cluster.restart(sick.get(0), NodeOptions.PLAIN);
+  }
+
+  @Test
+  @Tag("long")
+  void anH2NodeWhoseSyncsHangEndsOnSigterm() {
+    int id = Cluster.without(cluster.awaitLeader().node()).iterator().next();
+    cluster.restart(id, ON_H2);
+    cluster.handOverTo(id);
+    try (SlowCalls hanging = cluster.hangSyncs(id)) {
+      cluster.awaitLeader(Cluster.without(id));
+
+      cluster.node(id).process().terminate();
+    }
+    assertThat(cluster.node(id).output()).contains("stops without waiting for its store");
+    cluster.node(id).configure(NodeOptions.PLAIN);
+  }
+
+  private static String failing(int id, int value) {
+    return "election_store_failing{node=\"%d\"} %d".formatted(id, value);
+  }
+
+  private void awaitPage(int id, String path, String text) {
+    Patiently.await("%s of node %d has %s".formatted(path, id, text))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> get(id, path).contains(text));
+  }
+
+  private String get(int id, String path) {
+    String script =
+        "exec 3<>/dev/tcp/%s; printf 'GET %s HTTP/1.0\\r\\nHost: node\\r\\n\\r\\n' >&3; cat <&3"
+            .formatted(Network.address(id).replace(':', '/'), path);
+    return LoggedProcess.run(
+        Path.of("."), cluster.network().inNode(id, List.of("bash", "-c", script)));
   }
 }

@@ -11,7 +11,8 @@ import java.util.Optional;
  * older one.
  *
  * <p><b>Threading.</b> An open store is used by one thread at a time. {@code save} may block; it is
- * never called on the thread that runs the election.
+ * never called on the thread that runs the election. A node that stops waits a few seconds for the
+ * last {@code save} and for {@code close}, and then leaves both to a daemon thread.
  */
 public interface ElectionStore extends AutoCloseable {
 

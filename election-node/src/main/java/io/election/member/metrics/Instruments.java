@@ -10,6 +10,7 @@ import io.election.engine.driver.ElectionMeter;
 import io.election.engine.driver.NamedTally;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** What is measured of one node: nothing, unless the application has Micrometer. */
@@ -24,6 +25,9 @@ public interface Instruments extends AutoCloseable {
   default PeerTransport timed(PeerTransport transport) {
     return transport;
   }
+
+  /** Shows whether the last write to the store failed or was late. To be called once. */
+  default void showStore(BooleanSupplier isFailing) {}
 
   /** The same store with every write timed. */
   default ElectionStore timed(ElectionStore store) {

@@ -184,6 +184,15 @@ public class MicrometerInstruments implements Instruments {
   }
 
   @Override
+  public void showStore(BooleanSupplier isFailing) {
+    meters.gauge(
+        "election.store.failing",
+        "1 from a write or test of the store that fails or is late, until one succeeds in time",
+        Tags.empty(),
+        () -> isFailing.getAsBoolean() ? 1 : 0);
+  }
+
+  @Override
   public ElectionStore timed(ElectionStore store) {
     return new TimedStore(store, storeWrites, recording);
   }

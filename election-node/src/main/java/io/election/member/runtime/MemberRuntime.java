@@ -60,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberRuntime implements AutoCloseable {
 
+  private static final Duration STORE_CLOSES_WITHIN = Duration.ofSeconds(5);
+
   private final ElectionStore store;
   private final PeerTransport transport;
   private final Instruments metrics;
@@ -144,7 +146,11 @@ public final class MemberRuntime implements AutoCloseable {
         throw new StartRefusedException(unusable, "%s", unusable.getMessage());
       }
       store =
-          openedStore = new StoreSwitch(storeFactory, stores, configuration.storeLocation()).open();
+          openedStore =
+              new PromptlyClosedStore(
+                  new StoreSwitch(storeFactory, stores, configuration.storeLocation()).open(),
+                  configuration.nodeId(),
+                  STORE_CLOSES_WITHIN);
       RandomGenerator random = new SecureRandom();
       NodeRecord record = NodeRecord.countStart(store, configuration, floor.floor().term(), random);
       if (record.isFresh()) {
@@ -177,6 +183,8 @@ public final class MemberRuntime implements AutoCloseable {
               monitor,
               new FoundingWatch(configuration),
               new PeerComparison(transport, configuration.members()),
+              new StoreWatch(
+                  loop::storeTrouble, configuration.directory(), configuration.isStandalone()),
               loop.namedTally(),
               tls.isPresent() ? () -> certificatesInFiles : transport::certificates);
       listensFirst = record.restored().listensAlone(configuration.nodeId());
@@ -184,6 +192,7 @@ public final class MemberRuntime implements AutoCloseable {
         loop.keepSupersessionBy(new SupersessionFile(configuration.directory())::write);
       }
       metrics.show(warnings, loop.listenerFailures(), loop::missingTasks, loop.namedTally());
+      metrics.showStore(() -> loop.storeTrouble() != null);
       ready = true;
     } catch (StoreException refused) {
       throw new StartRefusedException(refused, "%s", refused.getMessage());

@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
  *     that they may
  * @param endpoint the port, unless a server of the application owns it
  * @param directory {@code node-ID} below {@code election.data-dir}
+ * @param isStandalone whether the process serves no application beside this node
  */
 public record NodeConfiguration(
     String clusterId,
@@ -54,7 +55,11 @@ public record NodeConfiguration(
     TermFloor tokenFloor,
     Hosting.Mode mode,
     MemberEndpoint endpoint,
-    boolean warmsUp) {
+    boolean warmsUp,
+    boolean isStandalone) {
+
+  /** Set by {@code node.jar} for itself. */
+  private static final String STANDALONE = "io.election.standalone";
 
   /** Set by the test kit, for a node of its own in an application that lists members. */
   private static final String ALONE = "io.election.alone";
@@ -139,7 +144,8 @@ public record NodeConfiguration(
           NodeTokenFloor.read(keys),
           mode,
           endpoint,
-          keys.flag("election.warm-up") && mode == Hosting.Mode.NORMAL && !isAlone);
+          keys.flag("election.warm-up") && mode == Hosting.Mode.NORMAL && !isAlone,
+          keys.optional(STANDALONE, KeyFormat::flag).orElse(false));
     } catch (StartRefusedException refused) {
       secret.ifPresent(SharedSecret::stopReloading);
       throw refused;

@@ -157,7 +157,7 @@ final class PeerWatch implements ElectionMonitor {
         member.id(), member.address(), member.self(), false, member.lastContact());
   }
 
-  private static ElectionStatus with(
+  static ElectionStatus with(
       ElectionStatus status, @Nullable Impediment impediment, List<MemberStatus> members) {
     return new ElectionStatus(
         status.clusterId(),

@@ -24,6 +24,7 @@ final class Warnings implements ComparingMonitor {
   private final ElectionMonitor node;
   private final FoundingWatch founding;
   private final PeerComparison peers;
+  private final StoreWatch store;
   private final NamedTally names;
   private final Supplier<List<X509Certificate>> certificates;
   private volatile List<String> ofCertificates = List.of();
@@ -33,18 +34,21 @@ final class Warnings implements ComparingMonitor {
       ElectionMonitor node,
       FoundingWatch founding,
       PeerComparison peers,
+      StoreWatch store,
       NamedTally names,
       Supplier<List<X509Certificate>> certificates) {
     this.names = names;
     this.node = node;
     this.founding = founding;
     this.peers = peers;
+    this.store = store;
     this.certificates = certificates;
   }
 
   synchronized void look(ElectionStatus status, Instant now) {
     founding.look(status);
     peers.look(status);
+    store.look(status);
     ofCertificates = CertificateExpiry.warnings(status.nodeId(), certificates.get(), now);
     List<String> warnings = warnings(status);
     warnings.stream()
@@ -55,7 +59,8 @@ final class Warnings implements ComparingMonitor {
 
   @Override
   public List<String> warnings() {
-    return warnings(node.status());
+    ElectionStatus status = status();
+    return Stream.concat(store.warnings(status).stream(), warnings(status).stream()).toList();
   }
 
   private List<String> warnings(ElectionStatus status) {
@@ -73,7 +78,7 @@ final class Warnings implements ComparingMonitor {
 
   @Override
   public ElectionStatus status() {
-    return node.status();
+    return store.addTo(node.status());
   }
 
   @Override

@@ -291,6 +291,7 @@ class NodeRecordTest {
             floor.floor(),
             mode,
             MemberEndpoint.NONE,
+            false,
             false);
     return new MemberRuntime(
         configuration,

@@ -85,7 +85,8 @@ class NodeConfigurationTest {
                 new TermFloor(0),
                 Hosting.Mode.NORMAL,
                 MemberEndpoint.NONE,
-                true));
+                true,
+                false));
   }
 
   @Test
