@@ -68,6 +68,7 @@ final class NamedElectionsBenchmark {
   private final int minutesToHold;
   private final List<String> contenders;
   private final List<String> flags;
+  private final ProcessCluster.Launcher launcher;
 
   private final List<String> grants = new ArrayList<>();
   private final List<String> rest = new ArrayList<>();
@@ -87,14 +88,22 @@ final class NamedElectionsBenchmark {
     transport = options.choices("--transport", "stream", "stream,rest").get(0);
     minutesToHold = options.number("--hold", 0);
     contenders = options.choices("--contenders", "election,etcd", "election,etcd");
-    flags = List.of(options.text("--flags", FLAGS).split(" "));
+    // This jar runs without node.flags, and by default without a flag for the compilers.
+    String plainJar = options.text("--plain-jar", "");
+    String usualFlags = plainJar.isEmpty() ? FLAGS : FLAGS.replace(" -XX:TieredStopAtLevel=1", "");
+    flags = List.of(options.text("--flags", usualFlags).split(" "));
     options.check();
+    List<String> settings = List.of("election.transport=" + transport);
+    launcher =
+        plainJar.isEmpty()
+            ? Programs.node(flags, settings)
+            : Programs.plainNode(Path.of(plainJar), flags, settings);
     VERTX_LOG.setLevel(Level.OFF);
   }
 
   void run() throws Exception {
     if (minutesToHold > 0) {
-      try (SessionLoad nodes = new NodeSessions(flags, transport, vertx, sessions, ttlMillis)) {
+      try (SessionLoad nodes = new NodeSessions(launcher, vertx, sessions, ttlMillis)) {
         hold(nodes, names.get(names.size() - 1), minutesToHold);
       }
       return;
@@ -107,7 +116,7 @@ final class NamedElectionsBenchmark {
         try (SessionLoad cluster =
             contender.equals("etcd")
                 ? new EtcdSessions(vertx, sessions, ttlMillis)
-                : new NodeSessions(flags, transport, vertx, sessions, ttlMillis)) {
+                : new NodeSessions(launcher, vertx, sessions, ttlMillis)) {
           measure(cluster, count);
           own += cluster.end();
         }

@@ -36,13 +36,9 @@ final class NodeSessions extends SessionLoad {
   private int leader;
   private long reigns;
 
-  NodeSessions(List<String> flags, String transport, Vertx vertx, int sessions, int ttlMillis)
+  NodeSessions(ProcessCluster.Launcher launcher, Vertx vertx, int sessions, int ttlMillis)
       throws IOException {
-    super(
-        Programs.node(flags, List.of("election.transport=" + transport)),
-        vertx,
-        sessions,
-        ttlMillis);
+    super(launcher, vertx, sessions, ttlMillis);
   }
 
   /**

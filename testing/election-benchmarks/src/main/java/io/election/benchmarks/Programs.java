@@ -49,6 +49,12 @@ final class Programs {
     return member(flags, List.of(NODE_FLAGS, "-jar", JAR.toString()), settings);
   }
 
+  /** The same from any jar, without {@code node.flags}. */
+  static ProcessCluster.Launcher plainNode(Path jar, List<String> flags, List<String> settings) {
+    require(jar, "name a node.jar by its absolute path");
+    return member(flags, List.of("-jar", jar.toAbsolutePath().toString()), settings);
+  }
+
   /** A node with default settings, from a command that takes the arguments of node.jar. */
   static ProcessCluster.Launcher nodeOf(String... program) {
     return (cluster, node) ->
