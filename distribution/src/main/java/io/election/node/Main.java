@@ -51,6 +51,7 @@ public final class Main {
     }
     Runnable stopped = QueuedOutput.install();
     OutOfMemoryExit.install();
+    FirstCompilerOnly.install();
     return stopped;
   }
 
