@@ -228,6 +228,7 @@ paths:
       parameters:
         - {name: workId, in: path, required: true, description: From the start event., schema: {type: string}}
         - {name: failedAfterMs, in: query, description: "How long the work ran, if it has failed by itself. After three failures in a row, each within 30 s, the node hands over.", schema: {type: integer, minimum: 0}}
+        - {name: counted, in: query, description: "false: this end neither counts as a failure nor ends a row of failures.", schema: {type: boolean, default: true}}
       responses:
         "204": {description: "The node no longer waits for this work. An unknown id changes nothing."}
         "401": {$ref: "#/components/responses/WhoAsks"}

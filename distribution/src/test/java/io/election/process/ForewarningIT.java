@@ -189,8 +189,34 @@ class ForewarningIT {
 
       cluster.await("node 3 leads", () -> cluster.leader().filter(id -> id == 3).isPresent());
 
-      assertThat(cluster.node(2).output()).contains("three times in a row");
+      assertThat(cluster.node(2).output()).contains("three times in a row", "--ignore-failures");
     }
+  }
+
+  @Test
+  void programWhoseFailuresAreIgnoredMovesNothing() {
+    try (SecuredCluster cluster = founded(Way.NOTHING)) {
+      cluster.letLead(2);
+      assertIgnoredFailuresMoveNothing(cluster, 2);
+
+      cluster.stop(1);
+      Path released = Path.of(System.getProperty("released.jar", NodeJar.PATH.toString()));
+      cluster.start(1, released, cluster.settings(1));
+      cluster.letLead(1);
+      assertIgnoredFailuresMoveNothing(cluster, 1);
+    }
+  }
+
+  private static void assertIgnoredFailuresMoveNothing(SecuredCluster cluster, int leader) {
+    List<String> words = List.of("run", "--ignore-failures", "--no-wait");
+    for (int failures = 0; failures < 4; failures++) {
+      LoggedProcess run = cluster.command(NodeJar.PATH, "", List.of(leader), words, "--", "false");
+      assertThat(run.exitCode()).as(run.report()).isEqualTo(1);
+      assertThat(run.errors()).contains("false starts");
+    }
+
+    assertThat(cluster.leader()).contains(leader);
+    assertThat(cluster.node(leader).output()).doesNotContain("three times in a row");
   }
 
   @Test

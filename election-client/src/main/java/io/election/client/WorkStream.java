@@ -86,6 +86,14 @@ public final class WorkStream implements AutoCloseable {
     acknowledge("?failedAfterMs=" + after.toMillis());
   }
 
+  /**
+   * The same for work whose end says nothing about the machine. It neither counts as a failure nor
+   * ends a row of other work's failures; a node of version 0.5.0 takes it for a stop.
+   */
+  public void acknowledgeUncounted() {
+    acknowledge("?counted=false");
+  }
+
   private void acknowledge(String query) {
     String id = workId;
     if (!id.isEmpty()) {

@@ -102,10 +102,11 @@ class LeaderWork {
    * A program says that it has stopped. An id that is not known, or no longer, changes nothing.
    *
    * @param failedAfter how long it ran if it has failed by itself, else null
+   * @param isCounted false if its end neither adds to a row of failures nor ends one (rule R5)
    */
-  void acknowledge(String workId, @Nullable Duration failedAfter) {
+  void acknowledge(String workId, @Nullable Duration failedAfter, boolean isCounted) {
     RemoteTask task = running.get(workId);
-    if (task == null || !task.acknowledge()) {
+    if (task == null || !task.acknowledge() || !isCounted) {
       return;
     }
     ElectionStatus status = monitor.status();
@@ -117,7 +118,7 @@ class LeaderWork {
           Level.WARNING,
           "the program beside node "
               + status.nodeId()
-              + " has failed soon after its start three times in a row, so the node hands over if another can lead");
+              + " has failed soon after its start three times in a row, so the node hands over if another can lead; if these failures are normal, start that program with election run --ignore-failures");
       // In turn by id: the best follower could pass leadership back and forth with this node.
       handOver(
           status.configuration().members().stream()

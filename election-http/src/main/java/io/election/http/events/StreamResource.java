@@ -58,10 +58,15 @@ public class StreamResource {
   @Path(WORK + "/{workId}")
   @Takes(value = Demand.WORK, withoutNode = true)
   public Response workHasStopped(
-      @PathParam("workId") String workId, @QueryParam("failedAfterMs") @Nullable String millis) {
+      @PathParam("workId") String workId,
+      @QueryParam("failedAfterMs") @Nullable String millis,
+      @QueryParam("counted") @Nullable String counted) {
     // The stop counts even if the time is unreadable, or a hand-over would wait for the lease.
     boolean hasFailed = millis != null && millis.matches("[0-9]{1,18}");
-    work.acknowledge(workId, hasFailed ? Duration.ofMillis(Long.parseLong(millis)) : null);
+    work.acknowledge(
+        workId,
+        hasFailed ? Duration.ofMillis(Long.parseLong(millis)) : null,
+        !"false".equals(counted));
     return Response.noContent().build();
   }
 

@@ -174,11 +174,14 @@ class LeaderWorkTest {
     }
   }
 
-  /** Rule R5. Node 2 cannot take over, so node 3 is asked. */
+  /**
+   * Rule R5. Node 2 cannot take over, so node 3 is asked. An uncounted end neither adds to the row
+   * nor ends it.
+   */
   @Test
   void theThirdQuickFailureInARowAsksEachOtherVoterToLead() throws Exception {
     control.answerWith(new HandOverResult.NotHandedOver("it does not answer"));
-    for (String report : List.of("5", "5", "", "5", "5")) {
+    for (String report : List.of("5", "5", "", "5", "5", "5&counted=false", "&counted=false")) {
       runAndReport(report);
     }
     assertThat(control.wishes()).isEmpty();

@@ -11,9 +11,13 @@ import java.util.function.Predicate;
  *
  * @param healthChecks each is given the variables of the leadership, and may block
  * @param holdAtLeast how long the leadership is kept from the start of the program
+ * @param ignoresFailures whether the node leaves this program out of its count (rule R5)
  */
 record Job(
-    WorkProgram program, List<Predicate<Map<String, String>>> healthChecks, Duration holdAtLeast) {
+    WorkProgram program,
+    List<Predicate<Map<String, String>>> healthChecks,
+    Duration holdAtLeast,
+    boolean ignoresFailures) {
 
   /**
    * Runs the program to its end, and holds the leadership for as long as is asked.

@@ -134,7 +134,11 @@ final class LedWork {
         if (first instanceof Start start) {
           OptionalInt exitCode = underLease(stream, start, endWatch);
           // Not after an exception: the program may then be alive (rule R1).
-          failedAfter.ifPresentOrElse(stream::acknowledgeFailure, stream::acknowledgeStop);
+          if (job.ignoresFailures()) {
+            stream.acknowledgeUncounted();
+          } else {
+            failedAfter.ifPresentOrElse(stream::acknowledgeFailure, stream::acknowledgeStop);
+          }
           if (exitCode.isPresent()) {
             return exitCode.getAsInt();
           }

@@ -118,6 +118,13 @@ public final class RunCommand implements Callable<Integer> {
   private Duration holdAtLeast = Duration.ZERO;
 
   @Option(
+      names = "--ignore-failures",
+      description =
+          "Without --election: the node does not count failures of CMD. Otherwise it hands over"
+              + " after three quick ones in a row, which stops all programs beside it.")
+  private boolean ignoresFailures;
+
+  @Option(
       names = "--max-clock-drift",
       paramLabel = "SHARE",
       defaultValue = "0.05",
@@ -154,11 +161,15 @@ public final class RunCommand implements Callable<Integer> {
     if (lease != null && lease.compareTo(PromiseRequest.LONGEST) > 0) {
       throw new ParameterException(spec.commandLine(), "--lease: the longest lease is 10s");
     }
+    if (ignoresFailures && election != null) {
+      throw new ParameterException(
+          spec.commandLine(), "with --election, no failures are counted; omit --ignore-failures");
+    }
     if (noWait && wait != null) {
       throw new ParameterException(spec.commandLine(), "give --no-wait or --wait, not both");
     }
     List<URI> nodes = addresses.toAsk();
-    Job job = new Job(WorkProgram.of(command), health.checks(), holdAtLeast);
+    Job job = new Job(WorkProgram.of(command), health.checks(), holdAtLeast, ignoresFailures);
     job.program().requireInstalled();
     ForwardedSignals.prepare();
     Reaper.reapOrphansIfInit();

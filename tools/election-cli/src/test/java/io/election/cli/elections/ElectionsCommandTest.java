@@ -141,6 +141,7 @@ class ElectionsCommandTest {
           elections                          | say what to do: list, show, watch, release, transfer or partitions
           elections show a/release           | the name of an election must not end with 'release'
           run --ttl 5s true                  | --ttl belongs to --election NAME
+          run --election a --ignore-failures true | with --election, no failures are counted; omit --ignore-failures
           run --election a/events true       | the name of an election must not end with 'events'
           run --election a --ttl 10ms true   | the ttl must be at least 1000 ms, not 10 ms
           """)
