@@ -4,6 +4,7 @@ import static io.election.member.LocalMembers.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.election.api.Configuration;
 import io.election.api.ElectionMonitor;
 import io.election.api.Member;
 import io.election.api.file.Reloading;
@@ -16,6 +17,7 @@ import io.election.api.transport.LocalNode;
 import io.election.api.transport.MemberTlsFiles;
 import io.election.api.transport.PeerRequestHandler;
 import io.election.api.transport.PeerSecurity;
+import io.election.api.transport.SharedSecret;
 import io.election.api.transport.TransportSettings;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
@@ -107,6 +109,66 @@ class CertifiedMembersTest {
         () -> operator.addMember(2, second, "LEARNER"));
 
     assertThat(two.elections().election("billing").awaitLeadership(Awaiting.LIMIT)).isPresent();
+  }
+
+  /** The secret lets all members have certificates for one host. */
+  @Test
+  void aVoterThatMissedANewMemberAcceptsItOnlyWithItsAddress() throws Exception {
+    String[] first = {members.address(1), members.address(2), members.address(3)};
+    ElectionNode one = startOnHost(members.builder(1, first));
+    ElectionNode two = startOnHost(members.builder(2, first).set("election.priority", "0"));
+    ElectionNode three = startOnHost(members.builder(3, first).set("election.priority", "0"));
+    Awaiting.await("all have joined", () -> hasSettled(three, 1, 2, 3));
+    three.close();
+    ElectionNode four =
+        startOnHost(
+            members
+                .builder(4, first)
+                .members("4=" + members.address(4))
+                .set("election.join", String.join(",", first)));
+    MemberTlsFiles files = issue("127.0.0.1");
+    NodeClient operator =
+        NodeClient.of(
+            URI.create("https://" + members.address(1)),
+            NodeAccess.ANONYMOUS
+                .withCertificateFiles(files.authorities(), files.certificate(), files.privateKey())
+                .withOperatorSecret(SharedSecret.inFile(members.secret())));
+    until(
+        () -> hasSettled(four, 1, 2, 3, 4),
+        () -> operator.addMember(4, members.address(4), "VOTER"));
+    until(() -> hasSettled(four, 1, 3, 4), () -> operator.removeMember(2));
+    two.close();
+    one.close();
+
+    ElectionNode unaware = startOnHost(members.builder(3, first));
+
+    Awaiting.await(
+        "node 3 reports the claim",
+        () -> String.valueOf(unaware.monitor().status().impediment()).contains("to be node 4"));
+    assertThat(unaware.monitor().status().configuration().member(4)).isEmpty();
+
+    unaware.close();
+    ElectionNode told =
+        startOnHost(members.builder(3, first).set("election.members.4", members.address(4)));
+
+    Awaiting.await("nodes 3 and 4 elect", () -> told.monitor().status().leader() != null);
+  }
+
+  private ElectionNode startOnHost(ElectionNode.Builder builder) throws IOException {
+    return start(
+        builder.set("election.security.shared-secret-file", members.secret().toString()),
+        "127.0.0.1");
+  }
+
+  private static boolean hasSettled(ElectionNode node, Integer... voters) {
+    Configuration listed = node.monitor().status().configuration();
+    return listed.hasSettledBirth()
+        && listed.settled()
+        && listed.members().stream()
+            .filter(member -> member.votes() && member.directory() != null)
+            .map(Member::id)
+            .toList()
+            .equals(List.of(voters));
   }
 
   @Test

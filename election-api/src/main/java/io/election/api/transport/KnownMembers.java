@@ -27,6 +27,14 @@ public interface KnownMembers {
   }
 
   /**
+   * The same for a caller that claims this id. A node without a majority shows the claims that it
+   * has refused in its status.
+   */
+  default boolean acceptClaim(MemberCertificate certificate, int nodeId) {
+    return identifies(certificate, nodeId);
+  }
+
+  /**
    * Whether this node, which has the given id, can use a certificate. The first one that it accepts
    * decides which kinds {@link #identifies} accepts.
    */

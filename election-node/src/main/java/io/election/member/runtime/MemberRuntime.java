@@ -177,7 +177,8 @@ public final class MemberRuntime implements AutoCloseable {
               random,
               application);
       identities.follow(loop::configuration);
-      monitor = new PeerWatch(loop.monitor(), peers, configuration.timings().timeoutMax());
+      monitor =
+          new PeerWatch(loop.monitor(), peers, identities, configuration.timings().timeoutMax());
       warnings =
           new Warnings(
               monitor,

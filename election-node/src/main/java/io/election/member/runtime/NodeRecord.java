@@ -90,7 +90,7 @@ record NodeRecord(RestoredState restored, boolean isFresh) {
     // Where others join, the files give the first list, and nobody expects more of them.
     if (configuration.join().isEmpty() && !listed.idsInWords().equals(filed)) {
       NodeLog.warn(
-          "configuration %s on record in %s has the members %s; the files of node %s list %s and are ignored: change the members with `election members`",
+          "configuration %s on record in %s has the members %s; the files of node %s list %s and are ignored except for their addresses: change the members with `election members`",
           listed.version(),
           configuration.directory(),
           listed.idsInWords(),

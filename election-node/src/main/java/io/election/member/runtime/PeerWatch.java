@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ final class PeerWatch implements ElectionMonitor {
   private final ElectionMonitor node;
   private final LeaseRecorder leases = new LeaseRecorder();
   private final PeerHealth troubles;
+  private final MemberIdentities identities;
   private final Duration patience;
   private final FailedCampaigns campaigns;
   private final Set<String> toldCauses = new HashSet<>();
@@ -51,7 +53,9 @@ final class PeerWatch implements ElectionMonitor {
    * @param troubles what is wrong with each peer
    * @param timeoutMax the longest election timeout
    */
-  PeerWatch(ElectionMonitor node, PeerHealth troubles, Duration timeoutMax) {
+  PeerWatch(
+      ElectionMonitor node, PeerHealth troubles, MemberIdentities identities, Duration timeoutMax) {
+    this.identities = identities;
     this.node = node;
     this.troubles = troubles;
     Duration threeElections = timeoutMax.multipliedBy(3);
@@ -66,6 +70,7 @@ final class PeerWatch implements ElectionMonitor {
     if (hearsMajority(status)) {
       campaigns.look(status);
       missingSince = null;
+      identities.forgetClaims();
       if (impediment != null) {
         impediment = null;
         toldCauses.clear();
@@ -79,7 +84,12 @@ final class PeerWatch implements ElectionMonitor {
     if (lasts(missingSince, status)) {
       campaigns.reset();
       List<String> causes =
-          status.members().stream().filter(member -> !isHeard(member)).map(this::cause).toList();
+          Stream.concat(
+                  status.members().stream().filter(member -> !isHeard(member)).map(this::cause),
+                  identities.refusedClaims().stream()
+                      .filter(id -> id != status.nodeId())
+                      .map(PeerWatch::claim))
+              .toList();
       Impediment found =
           new Impediment(
               Impediment.Kind.NO_MAJORITY, causes.stream().collect(Collectors.joining("; ")));
@@ -128,6 +138,14 @@ final class PeerWatch implements ElectionMonitor {
   private String cause(MemberStatus member) {
     String trouble = troubles.troubleWith(member.id()).orElse("it was not heard");
     return String.format(Locale.ROOT, "node %d at %s: %s", member.id(), member.address(), trouble);
+  }
+
+  /** C12: the address must come from the operator, and never from the caller. */
+  private static String claim(int id) {
+    return String.format(
+        Locale.ROOT,
+        "an unverified caller claims to be node %1$d, with a certificate for a host that this node does not know as node %1$d's; if you added or moved node %1$d while this node was away, set election.members.%1$d here to the address that you gave it, and restart this node",
+        id);
   }
 
   @Override

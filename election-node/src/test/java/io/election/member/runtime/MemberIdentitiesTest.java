@@ -2,10 +2,13 @@ package io.election.member.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Configuration;
 import io.election.api.Member;
 import io.election.api.transport.MemberCertificate;
 import io.election.fixtures.certificates.CertificateAuthority;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,5 +57,43 @@ class MemberIdentitiesTest {
 
     assertThat(identities.acceptOwn(of(own), 1)).isTrue();
     assertThat(identities.identifies(of(shown), 2)).isEqualTo(isNodeTwo);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a.shop.test, d.shop.test, false, false, true",
+    "a.shop.test, b.shop.test, false, false, true",
+    "a.shop.test, d.shop.test, true, true, false",
+    "a.shop.test, other.shop.test, true, false, true",
+    "a.shop.test, node-5, false, false, false",
+    "node-1, d.shop.test, true, false, false"
+  })
+  void anUnlistedIdNeedsItsHostInTheFilesAndIsRememberedIfThatWouldHelp(
+      String own, String shown, boolean hasLine, boolean isAccepted, boolean isRemembered) {
+    List<Member> files = new ArrayList<>(MEMBERS);
+    if (hasLine) {
+      files.add(Member.of(4, "d.shop.test:7101"));
+    }
+    MemberIdentities identities = new MemberIdentities("shop", files, List.of(), false);
+    identities.follow(() -> Configuration.first(MEMBERS));
+    assertThat(identities.acceptOwn(of(own), 1)).isTrue();
+
+    assertThat(identities.acceptClaim(of(shown), 4)).isEqualTo(isAccepted);
+
+    assertThat(identities.refusedClaims()).isEqualTo(isRemembered ? List.of(4) : List.of());
+    assertThat(identities.isListed(4)).isFalse();
+  }
+
+  @Test
+  void onlyTheLatestClaimsAreKept() {
+    MemberIdentities identities = new MemberIdentities("shop", MEMBERS, List.of(), false);
+    assertThat(identities.acceptOwn(of("a.shop.test"), 1)).isTrue();
+    MemberCertificate stranger = of("other.shop.test");
+
+    for (int id = 100; id > 3; id--) {
+      assertThat(identities.acceptClaim(stranger, id)).isFalse();
+    }
+
+    assertThat(identities.refusedClaims()).containsExactly(4, 5, 6, 7, 8);
   }
 }

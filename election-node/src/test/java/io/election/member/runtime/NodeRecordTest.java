@@ -152,7 +152,7 @@ class NodeRecordTest {
     assertThat(record.configuration()).isEqualTo(listing(3));
     assertThat(story())
         .contains(
-            "WARNING configuration 0 on record in data/node-1 has the members 1, 2, 3; the files of node 1 list 1, 2, 3, 4, 5 and are ignored: change the members with `election members`");
+            "WARNING configuration 0 on record in data/node-1 has the members 1, 2, 3; the files of node 1 list 1, 2, 3, 4, 5 and are ignored except for their addresses: change the members with `election members`");
   }
 
   @Test

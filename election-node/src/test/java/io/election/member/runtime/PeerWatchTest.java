@@ -13,6 +13,7 @@ import io.election.api.Role;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.HeartbeatResponse;
 import io.election.api.transport.Incarnation;
+import io.election.api.transport.MemberCertificate;
 import io.election.api.transport.PeerRequest;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.PeerTransport;
@@ -22,6 +23,7 @@ import io.election.api.transport.Sender;
 import io.election.api.transport.VoteRequest;
 import io.election.api.transport.VoteResponse;
 import io.election.fixtures.LogLines;
+import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.member.peer.ObservedTransport;
 import java.net.ConnectException;
 import java.net.ProtocolException;
@@ -52,7 +54,9 @@ class PeerWatchTest {
   private final Transport transport = new Transport();
   private final PeerHealth troubles = new PeerHealth(1);
   private final Node node = new Node();
-  private final PeerWatch watch = new PeerWatch(node, troubles, Duration.ofSeconds(1));
+  private final MemberIdentities identities =
+      new MemberIdentities("test", List.of(Member.of(1, "host-1:7101")), List.of(), false);
+  private final PeerWatch watch = new PeerWatch(node, troubles, identities, Duration.ofSeconds(1));
 
   private final LogLines log = LogLines.open();
   private long round;
@@ -145,6 +149,29 @@ class PeerWatchTest {
     watch.look();
     node.uptime = node.uptime.plus(time);
     watch.look();
+  }
+
+  @Test
+  void aRefusedClaimIsShownWithoutItsHostUntilAMajorityIsHeard() {
+    CertificateAuthority authority = new CertificateAuthority("members");
+    MemberCertificate own = new MemberCertificate(authority.issue("host-1").certificate());
+    MemberCertificate other = new MemberCertificate(authority.issue("stranger").certificate());
+    assertThat(identities.acceptOwn(own, 1)).isTrue();
+    assertThat(identities.acceptClaim(other, 4)).isFalse();
+    assertThat(identities.acceptClaim(other, 1)).isFalse();
+
+    lookFor(Duration.ofSeconds(5));
+
+    assertThat(watch.status().impediment().detail())
+        .contains("an unverified caller claims to be node 4", "set election.members.4 here")
+        .doesNotContain("stranger", "claims to be node 1");
+
+    node.heard = Set.of(2);
+    watch.look();
+    node.heard = Set.of();
+    lookFor(Duration.ofSeconds(5));
+
+    assertThat(watch.status().impediment().detail()).doesNotContain("claims");
   }
 
   @Test

@@ -114,7 +114,7 @@ final class InboundConnections {
       return unproven(
           connection + " came with a certificate valid until " + certificate.get().validUntil());
     }
-    if (certificate.isPresent() && !members.identifies(certificate.get(), offer.from())) {
+    if (certificate.isPresent() && !members.acceptClaim(certificate.get(), offer.from())) {
       String detail =
           connection + " came with the certificate of " + certificate.get().description();
       return StreamUpgrade.refused(

@@ -138,7 +138,8 @@ final class MembershipCheck {
                 .map(member -> member.getKey() + "=" + member.getValue())
                 .collect(Collectors.joining(", ")),
         "all nodes know the members %s",
-        "nodes that list different ids elect nobody; give all the same election.members, and empty"
+        "a node that has missed a change learns it from the others, and must keep its data directory;"
+            + " if the cluster has never had a leader, give all the same election.members, and empty"
             + " the data directory of a node that keeps another list");
   }
 

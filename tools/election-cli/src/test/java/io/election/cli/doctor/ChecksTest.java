@@ -115,7 +115,10 @@ class ChecksTest {
             finding -> {
               assertThat(finding.level()).isEqualTo(Level.FAIL);
               assertThat(finding.topic()).isEqualTo("members");
-              assertThat(finding.text()).contains("node 3 says 1=127.0.0.1:7101, 2=10.0.0.2:7102");
+              assertThat(finding.text())
+                  .contains(
+                      "node 3 says 1=127.0.0.1:7101, 2=10.0.0.2:7102",
+                      "must keep its data directory");
             });
   }
 

@@ -29,7 +29,7 @@ public record ProvenSender(
    */
   public void mustBe(int nodeId) {
     certificate
-        .filter(shown -> !members.identifies(shown, nodeId))
+        .filter(shown -> !members.acceptClaim(shown, nodeId))
         .ifPresent(
             shown -> {
               throw new UnprovenSenderException(
