@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +26,9 @@ public final class ClusterClient {
   private final SearchDriver driver;
   private final NodeAccess access;
 
-  private ClusterClient(List<URI> urls, NodeAccess access) {
+  private ClusterClient(List<URI> urls, List<URI> named, NodeAccess access) {
     this.driver = new SearchDriver(urls, NodeClient.USUAL_TIMEOUT, null);
-    this.access = access.onlyAt(urls);
+    this.access = access.onlyAt(named);
   }
 
   /**
@@ -36,7 +37,17 @@ public final class ClusterClient {
    * @param urls of nodes or balancers, at least one. A login goes to their hosts only
    */
   public static ClusterClient of(List<URI> urls, NodeAccess access) {
-    return new ClusterClient(urls, access);
+    return of(urls, List.of(), access);
+  }
+
+  /**
+   * The same, and the login goes to further hosts too.
+   *
+   * @param alsoNamed nodes that are asked only once a member lists them, such as one to be added
+   */
+  public static ClusterClient of(List<URI> urls, List<URI> alsoNamed, NodeAccess access) {
+    return new ClusterClient(
+        urls, Stream.concat(urls.stream(), alsoNamed.stream()).toList(), access);
   }
 
   /**

@@ -305,7 +305,8 @@ public final class MembersCommand implements Runnable {
     @Override
     void execute() throws NodeException, InterruptedException {
       Member moved = at(id, address);
-      Optional<String> before = awaitLeader().status().member(id).map(NodeStatus.Member::address);
+      NodeStatus listed = awaitLeader().status();
+      Optional<String> before = listed.member(id).map(NodeStatus.Member::address);
       change(
           status -> false, // To say it twice does no harm.
           leader -> leader.node().moveMember(id, moved.address()));
@@ -316,6 +317,7 @@ public final class MembersCommand implements Runnable {
               .filter(address -> !address.equals(moved.address()))
               .map(address -> "election members move " + id + " " + address + " undoes this")
               .orElse("the address was the same before"));
+      warnOfUnknownHost(moved, listed);
     }
   }
 

@@ -73,6 +73,9 @@ abstract class MembersOrder implements Callable<Integer> {
 
   private @Nullable NodeClient latestLeader;
 
+  /** The URL of the member in the arguments, if any. It may come to lead, so it gets the login. */
+  private List<URI> typed = List.of();
+
   private final Set<Integer> warnedOf = new HashSet<>();
 
   abstract void execute() throws NodeException, InterruptedException;
@@ -109,7 +112,7 @@ abstract class MembersOrder implements Callable<Integer> {
   Leading leader() throws NodeException, InterruptedException {
     if (cluster == null) {
       List<URI> nodes = addresses.toAsk();
-      cluster = ClusterClient.of(nodes, login.access(nodes));
+      cluster = ClusterClient.of(nodes, typed, login.access(nodes));
     }
     Survey survey = cluster.findLeader();
     NodeClient node = cluster.at(CommandFailure.requireLeader(survey));
@@ -177,12 +180,16 @@ abstract class MembersOrder implements Callable<Integer> {
     return at(Integer.parseInt(parts.group(1)), parts.group(2));
   }
 
+  /** Reads a member from the arguments, before any node is asked. Its host counts as named (K9). */
   Member at(int id, String address) {
+    Member member;
     try {
-      return Member.of(id, address);
+      member = Member.of(id, address);
     } catch (IllegalArgumentException unusable) {
       throw usage("'" + address + "' cannot be used: " + unusable.getMessage());
     }
+    typed = Survey.urlOfMember(member.address(), addresses.toAsk().get(0)).stream().toList();
+    return member;
   }
 
   /**
@@ -192,12 +199,10 @@ abstract class MembersOrder implements Callable<Integer> {
    * @param remedy what to do if the address is wrong
    */
   void checkPresence(Member member, String remedy) {
-    List<URI> nodes = addresses.toAsk();
-    URI url = Survey.urlOfMember(member.address(), nodes.get(0)).orElse(null);
-    if (url == null) {
+    if (typed.isEmpty()) {
       return;
     }
-    NodeReply reply = NodeClient.of(url, login.access(nodes)).ask();
+    NodeReply reply = NodeClient.of(typed.get(0), login.access(typed)).ask();
     if (reply instanceof Answered answered && answered.status().nodeId() == member.id()) {
       say("node %d answers there", member.id());
     } else if (reply instanceof Unanswered unanswered
@@ -276,6 +281,7 @@ abstract class MembersOrder implements Callable<Integer> {
       if (!waits || kind.equals("LEARNER")) {
         checkPresence(member, "election members remove " + member.id() + " undoes this");
       }
+      warnOfUnknownHost(member, before);
       warnOfOldLists(before, before.nodeId());
     }
     if (waits && !kind.equals("LEARNER")) {
@@ -358,6 +364,23 @@ abstract class MembersOrder implements Callable<Integer> {
   }
 
   /**
+   * C12: a voter that misses a new host refuses its certificate. The status does not show the kind
+   * of the certificates, but members that have any speak https.
+   */
+  void warnOfUnknownHost(Member changed, NodeStatus status) {
+    if (typed.stream().noneMatch(url -> "https".equalsIgnoreCase(url.getScheme()))) {
+      return;
+    }
+    for (NodeStatus.Member member : status.members()) {
+      if (member.id() != changed.id() && isSilentVoter(member.id(), status)) {
+        hint(
+            "warning: node %1$d is away. If the members' certificates name hosts and not node-ID, it refuses node %2$d until another member tells it of this change, and the two cannot elect a leader. Set this key on node %1$d before it starts: election.members.%2$d=%3$s",
+            member.id(), changed.id(), changed.address());
+      }
+    }
+  }
+
+  /**
    * B5: a voter that misses a change keeps its list, and the leader cannot know which one that is.
    */
   private void warnOfOldLists(NodeStatus status, int leader) {
@@ -366,7 +389,7 @@ abstract class MembersOrder implements Callable<Integer> {
           && isSilentVoter(member.id(), status)
           && warnedOf.add(member.id())) {
         hint(
-            "warning: node %d missed this change. Unless members init founded the cluster, or that node ran after all first members had joined, it and one lost data directory could elect a second leader; start it now if it stays a member, and otherwise empty its directory and set election.bootstrap=false on all nodes",
+            "warning: this risk does not apply if members init founded the cluster: node %d missed this change. Unless that node ran after all first members had joined, it and one lost data directory could elect a second leader; start it now if it stays a member, and otherwise empty its directory and set election.bootstrap=false on all nodes",
             member.id());
       }
     }

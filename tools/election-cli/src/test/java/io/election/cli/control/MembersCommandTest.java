@@ -2,14 +2,24 @@ package io.election.cli.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.file.Pem;
+import io.election.api.file.TextFile;
+import io.election.api.internal.PemTls;
 import io.election.cli.Ran;
+import io.election.fixtures.Awaiting;
+import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,9 +101,13 @@ class MembersCommandTest {
     String[] add = {"members", "add", "4", moved, "--no-wait", "--url", node.url()};
     String[] remove = {"members", "remove", "2", "--even-if-unreachable", "--url", node.url()};
 
-    assertThat(Ran.election(add).err()).containsOnlyOnce("warning: node 2 missed this change");
+    assertThat(Ran.election(add).err())
+        .containsOnlyOnce("node 2 missed this change")
+        .as("without TLS")
+        .doesNotContain("election.members.4");
     assertThat(Ran.election(remove).err())
         .hasLineCount(1)
+        .startsWith("warning: this risk does not apply if members init founded the cluster")
         .contains("node 2 missed this change", "a second leader", "empty its directory");
 
     node.says(status.replace("\"reachable\":false", "\"reachable\":true"));
@@ -296,6 +310,111 @@ class MembersCommandTest {
             "node 1 leads and hands over", "node 1 was removed; the majority is 2 of 2 voters");
     assertThat(leader.orders()).startsWith("/election/transfer {}");
     assertThat(successor.orders()).containsExactly("/election/members/1 ");
+  }
+
+  @Test
+  void theNewMemberGetsTheLoginWhenItSucceedsTheReplacedLeader(@TempDir Path directory)
+      throws Exception {
+    String ada = "Basic YWRhOnMzY3JldA==";
+    ScriptedNode successor =
+        nodes
+            .node()
+            .knowsOnly(ada)
+            .says(ScriptedNodes.leading(4, 9))
+            .answers("/election/members/1", 200, CHANGED);
+    String address = onAnotherHost(successor);
+    String status = ScriptedNodes.leading(1, 8);
+    String added =
+        "{\"id\":4,\"address\":\"" + address + "\",\"kind\":\"VOTER\",\"reachable\":true},";
+    ScriptedNode leader =
+        nodes
+            .node()
+            .knowsOnly(ada)
+            .says(status)
+            .answers("/election/members", 200, CHANGED)
+            .answers("/election/transfer", 200, "{\"leaderId\":4,\"term\":9}")
+            .answers("/election/members/1", 409, "{\"detail\":\"node 1 does not lead\"}");
+    onceOrdered(
+        leader,
+        () ->
+            leader.says(
+                leader.orders().size() == 1
+                    ? status.replace("\"members\":[", "\"members\":[" + added)
+                    : ScriptedNodes.following(1, 9, 4, address)));
+
+    Ran ran = asAda(directory, "members", "replace", "1", "4=" + address, "--url", leader.url());
+
+    assertThat(ran.exitCode()).as(ran.err()).isZero();
+    assertThat(successor.orders()).containsExactly("/election/members/1 ");
+  }
+
+  /** It may lead a cluster of its own, if it was started without {@code election.join}. */
+  @Test
+  void theNewMemberIsNotAskedWhoLeads(@TempDir Path directory) throws Exception {
+    ScriptedNode alone = nodes.node().says(ScriptedNodes.leading(4, 1));
+
+    Ran ran =
+        asAda(
+            directory,
+            "members",
+            "add",
+            "4=" + onAnotherHost(alone),
+            "--url",
+            ScriptedNodes.nobody());
+
+    assertThat(ran.exitCode()).isEqualTo(5);
+    assertThat(alone.heard()).isEmpty();
+  }
+
+  /** This spelling of 127.0.0.1 is another host to the rule for logins. */
+  private static String onAnotherHost(ScriptedNode node) {
+    return "[::ffff:7f00:1]:" + node.port();
+  }
+
+  private static Ran asAda(Path directory, String... words) throws Exception {
+    Path password = Files.writeString(directory.resolve("password"), "s3cret");
+    return Ran.election(
+        words(String.join(" ", words), "--user", "ada", "--password-file", password.toString()));
+  }
+
+  private static String[] words(String line, String... more) {
+    return Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toArray(String[]::new);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "add 4=ADDRESS --no-wait, election.members.4=",
+    "move 1=ADDRESS, election.members.1="
+  })
+  void withTlsAVoterThatIsAwayGetsTheLineForTheNewHost(
+      String change, String key, @TempDir Path directory) throws Exception {
+    CertificateAuthority authority = new CertificateAuthority("members");
+    authority.write(directory.resolve("ca.crt"));
+    authority.issue("127.0.0.1").write(directory, "node");
+    SSLContext tls =
+        PemTls.context(
+            PemTls.keys(
+                Pem.certificates(TextFile.read(directory.resolve("node.crt"))),
+                Pem.privateKey(TextFile.read(directory.resolve("node.key")))),
+            null);
+    String status = ScriptedNodes.leading(1, 9);
+    try (ScriptedNode node = new ScriptedNode(tls)) {
+      node.says(status).otherwise(request -> new ScriptedNode.Answer(200, "", CHANGED));
+      String closed = URI.create(ScriptedNodes.nobody()).getAuthority();
+      String[] access = {"--url", node.url(), "--certificate-authority", directory + "/ca.crt"};
+      String[] words = words("members " + change.replace("ADDRESS", closed), access);
+      Awaiting.await(
+          "the first handshake, which can outlast a command's timeout, is over",
+          () -> Ran.election(words("status", access)).exitCode() == 0);
+
+      assertThat(Ran.election(words).err())
+          .contains("warning: node 2 is away")
+          .containsOnlyOnce(key + closed + System.lineSeparator());
+
+      node.says(status.replace("\"reachable\":false", "\"reachable\":true"));
+
+      assertThat(Ran.election(words).err()).doesNotContain(key);
+    }
   }
 
   @Test
