@@ -57,6 +57,9 @@ abstract class MembersOrder implements Callable<Integer> {
 
   private static final Duration PAUSE = Duration.ofMillis(200);
 
+  /** Each may stop the leader's work. */
+  private static final int MOST_HAND_OVERS = 3;
+
   /** After these a change may be asked for again. */
   private static final Set<Problem> PASSING =
       EnumSet.of(
@@ -354,13 +357,29 @@ abstract class MembersOrder implements Callable<Integer> {
           if (leader.status().nodeId() == id) {
             // C9: a leader that is to go hands over first, and its successor is asked then.
             say("node %d leads and hands over", id);
-            leader.node().transfer();
+            handOver(leader.node());
           }
           leader.node().removeMember(id);
         });
     NodeStatus after = awaitLeader().status();
     warnOfOldLists(before, after.nodeId());
     say("node %d was removed; %s", id, majority(after));
+  }
+
+  /** A successor that has just started may lose its first election. */
+  private void handOver(NodeClient leader) throws NodeException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        leader.transfer();
+        return;
+      } catch (NodeException failure) {
+        if (failure.problem() != Problem.FAILED || attempt == MOST_HAND_OVERS) {
+          throw failure;
+        }
+        hint("the hand-over has failed (%s); trying again", failure.reason());
+      }
+      Thread.sleep(FIRST_ANSWERS.toMillis());
+    }
   }
 
   /**
@@ -421,6 +440,6 @@ abstract class MembersOrder implements Callable<Integer> {
   record Leading(NodeClient node, NodeStatus status) {}
 
   interface Change {
-    void makeBy(Leading leader) throws NodeException;
+    void makeBy(Leading leader) throws NodeException, InterruptedException;
   }
 }

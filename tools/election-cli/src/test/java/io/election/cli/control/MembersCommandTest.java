@@ -313,6 +313,21 @@ class MembersCommandTest {
   }
 
   @Test
+  void aFailedHandOverIsTriedThreeTimes() throws Exception {
+    ScriptedNode leader =
+        nodes
+            .node()
+            .says(ScriptedNodes.leading(1, 8))
+            .answers("/election/transfer", 504, "{\"detail\":\"node 1 was elected\"}");
+
+    Ran ran = Ran.election("members", "remove", "1", "--url", leader.url());
+
+    assertThat(ran.exitCode()).isEqualTo(1);
+    assertThat(ran.err()).hasLineCount(3).contains("(node 1 was elected); trying again");
+    assertThat(leader.orders()).hasSize(3).containsOnly("/election/transfer {}");
+  }
+
+  @Test
   void theNewMemberGetsTheLoginWhenItSucceedsTheReplacedLeader(@TempDir Path directory)
       throws Exception {
     String ada = "Basic YWRhOnMzY3JldA==";
