@@ -663,6 +663,26 @@ tests:
               description: Heartbeats that take this long leave little of the lease.
               runbook: docs/howto/monitor.md#electionpeerslow
 
+  - name: One store keeps failing, and another is late once
+    interval: 5s
+    input_series:
+      - series: 'election_store_failing{job="election", instance="a", node="1"}'
+        values: "0 1x10"
+      - series: 'election_store_failing{job="election", instance="b", node="2"}'
+        values: "0x2 1 1 0x6"
+    alert_rule_test:
+      - eval_time: 15s
+        alertname: ElectionStoreFailing
+        exp_alerts: []
+      - eval_time: 20s
+        alertname: ElectionStoreFailing
+        exp_alerts:
+          - exp_labels: {job: election, node: "1", severity: warning}
+            exp_annotations:
+              summary: Node 1 of election cannot write to its store
+              description: Its disk is full, fails, hangs or is too slow. The node can neither vote nor lead.
+              runbook: docs/howto/monitor.md#electionstorefailing
+
   - name: A slow write of a vote, and a usual one
     interval: 5s
     input_series:

@@ -241,6 +241,17 @@ groups:
           description: "A node is set up wrongly, or a stranger knows the port. Terms and votes are not touched."
           runbook: docs/howto/monitor.md#electionmessagesrefused
 
+      - alert: ElectionStoreFailing
+        # A node repeats a failed test within seconds, so a single late write is no alarm.
+        expr: max by (job, node) (election_store_failing) == 1
+        for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} of {{ $labels.job }} cannot write to its store"
+          description: "Its disk is full, fails, hangs or is too slow. The node can neither vote nor lead."
+          runbook: docs/howto/monitor.md#electionstorefailing
+
       - alert: ElectionStoreSlow
         # Half of the default election.timeout.min: a vote takes so long that its election is nearly over.
         expr: max by (job, node) (election_store_write_seconds_max) > 0.25

@@ -36,6 +36,7 @@ class PrometheusRulesIT {
           "election_peer_rpc_seconds_(count|sum|max)",
           "election_peer_reachable",
           "election_store_write_seconds_(count|sum|max)",
+          "election_store_failing",
           "election_listener_failures_total",
           "election_tasks_missing",
           "election_impediment",
