@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.client.NodeException;
 import io.election.fixtures.certificates.CertificateAuthority;
+import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.process.SecuredCluster.Way;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The procedures of the guides in combination, under each way of securing a cluster. Clients hold
  * names throughout, and one member is down during each change. With {@code -Dreleased.jar}, node 1
  * and one client are of that version. {@code -Dways} selects ways by a regular expression.
+ *
+ * <p>Prometheus watches with the shipped rules. After each procedure no alert's condition holds,
+ * and the series describe the present members.
  */
 @Tag("long")
 class RehearsalIT {
@@ -31,6 +38,7 @@ class RehearsalIT {
       Path.of(System.getProperty("released.jar", NodeJar.PATH.toString()));
 
   private static final List<Integer> LAST = List.of(3, 4, 5);
+  private static final String NEXT_USER = "shop-2";
   private static final String NEXT_SECRET = "the second secret of this cluster";
 
   @TempDir private Path directory;
@@ -44,57 +52,141 @@ class RehearsalIT {
   @ParameterizedTest
   @MethodSource("ways")
   void holdersKeepTheirNamesThroughEveryChange(Way way) {
-    try (SecuredCluster cluster = new SecuredCluster(directory, way)) {
-      new Rehearsal(cluster, way).run();
+    try (SecuredCluster cluster = new SecuredCluster(directory, way);
+        Monitoring monitoring = new Monitoring(directory, cluster, RehearsalIT::isOfReleasedNode)) {
+      new Rehearsal(cluster, monitoring, way).run();
     }
+  }
+
+  /** Up to 0.5.0, a node's series of peers do not follow changes of the members. */
+  private static boolean isOfReleasedNode(String finding) {
+    return !RELEASED.equals(NodeJar.PATH) && finding.matches(".* node=1 peer=[245]\\b.*");
+  }
+
+  /** The procedures that {@link #holdersKeepTheirNamesThroughEveryChange} leaves out. */
+  @Test
+  void noAlertOutlastsARepair() {
+    try (SecuredCluster cluster = new SecuredCluster(directory, Way.CERTIFICATES);
+        Monitoring monitoring = new Monitoring(directory, cluster, finding -> false)) {
+      cluster.found(NodeJar.PATH);
+      cluster.letLead(1);
+
+      // Each has been valid for a day, so a twenty-fifth and then a seventh of its life is left.
+      cluster.issueCertificate(2, Duration.ofHours(1));
+      monitoring.expectOnly("a certificate expires soon", "ElectionWarning");
+      cluster.issueCertificate(2, Duration.ofHours(4));
+      monitoring.expectHealth("the certificate is renewed", 0);
+
+      cluster.kill(3);
+      LocalHost.delete(cluster.home(3).resolve("data"));
+      cluster.start(3);
+      cluster.awaitReady(3);
+      monitoring.expectHealth("a lost disk is replaced", 0);
+
+      cluster.stop(2);
+      cluster.move(2);
+      cluster.order(0, "members move 2 " + cluster.address(2));
+      List<String> onH2 = new ArrayList<>(cluster.settings(2));
+      onH2.add("quarkus.profile=h2");
+      cluster.start(2, NodeJar.PATH, onH2);
+      monitoring.add(2);
+      cluster.awaitReady(2);
+      monitoring.expectHealth("a member has another address and store", 0);
+
+      SecuredCluster.FIRST.forEach(cluster::kill);
+      cluster.forceNewCluster(1);
+      cluster.start(1);
+      Stream.of(2, 3).forEach(monitoring::remove);
+      monitoring.expectHealth("a new cluster is forced", 0);
+      monitoring.expectNotRaised("a new cluster is forced", "ElectionUnstable");
+
+      startNew(cluster, monitoring, 4);
+      cluster.order(0, "members add 4=" + cluster.address(4) + " --learner");
+      monitoring.expectHealth("a learner is added", 0);
+      cluster.order(0, "members promote 4");
+      monitoring.expectHealth("the learner is promoted", 0);
+
+      cluster.order(0, "members remove 4");
+      monitoring.remove(4);
+      monitoring.expectOnly(
+          "a removed node still runs", "ElectionMessagesRefused node=1 reason=not-a-member");
+      cluster.stop(4);
+      monitoring.expectHealth("the removed node is stopped", 0);
+    }
+  }
+
+  private static void startNew(SecuredCluster cluster, Monitoring monitoring, int id) {
+    cluster.start(id);
+    monitoring.add(id);
+    cluster.await("node " + id + " answers", () -> cluster.status(id).isPresent());
   }
 
   /** One run through all procedures. */
   private static final class Rehearsal {
 
     private final SecuredCluster cluster;
+    private final Monitoring monitoring;
     private final Way way;
     private final Map<String, LoggedProcess> holders = new TreeMap<>();
 
-    Rehearsal(SecuredCluster cluster, Way way) {
+    Rehearsal(SecuredCluster cluster, Monitoring monitoring, Way way) {
       this.cluster = cluster;
+      this.monitoring = monitoring;
       this.way = way;
     }
 
     void run() {
       cluster.found(RELEASED);
-      startHolders("");
+      startHolders("shop", "");
+      expectHealth("the cluster is founded");
       add();
+      expectHealth("a member is added");
       replace();
+      expectHealth("a member is replaced");
       remove();
+      expectHealth("a member is removed");
       rotate();
+      // A client's password is changed by way of a second user.
+      cluster.admitClients("shop", NEXT_USER);
       LAST.forEach(this::restart);
       LAST.forEach(this::letLead);
       if (way.hasSecret) {
         dropOldSecret();
+      } else if (way.hasPasswords()) {
+        restartHolders();
       }
+      expectHealth("credentials are rotated, and all members are restarted");
+      cluster.admitClients(NEXT_USER);
       LAST.forEach(this::electWithout);
+      expectHealth("each member was killed while it led");
+      if (way.hasPasswords()) {
+        LoggedProcess old =
+            cluster.command(
+                NodeJar.PATH, "shop", LAST, List.of("run", "--election", "old"), "--", "true");
+        assertThat(old.exitCode()).as(old.report()).isNotZero();
+        assertThat(old.errors()).contains("login is not accepted");
+      }
       String status = cluster.order(0, "status").output();
       assertThat(status).doesNotContain("warning");
     }
 
     /** A client of 0.4.0 needs the URL of every member that may lead. */
-    private void startHolders(String suffix) {
-      hold("new" + suffix, NodeJar.PATH, SecuredCluster.FIRST);
-      hold("released" + suffix, RELEASED, List.of(1, 2, 3, 4, 5));
+    private void startHolders(String user, String suffix) {
+      hold(user, "new" + suffix, NodeJar.PATH, SecuredCluster.FIRST);
+      hold(user, "released" + suffix, RELEASED, List.of(1, 2, 3, 4, 5));
       holders.values().forEach(holder -> holder.await(() -> holder.errors().contains("starts")));
       checkHolders();
     }
 
-    private void hold(String name, Path jar, List<Integer> named) {
+    private void hold(String user, String name, Path jar, List<Integer> named) {
       List<String> run = List.of("run", "--election", name, "--ttl", "30s");
-      holders.put(name, cluster.command(jar, "shop", named, run, "--", "sleep", "3600"));
+      holders.put(name, cluster.command(jar, user, named, run, "--", "sleep", "3600"));
     }
 
     private void add() {
       cluster.letLead(1);
       cluster.kill(3);
-      startNew(4);
+      startNew(cluster, monitoring, 4);
       cluster.order(0, "members add 4=" + cluster.address(4));
       letLead(4);
       startAgain(3);
@@ -102,8 +194,9 @@ class RehearsalIT {
 
     private void replace() {
       cluster.kill(2);
-      startNew(5);
+      startNew(cluster, monitoring, 5);
       LoggedProcess replace = cluster.order(0, "members replace 2 5=" + cluster.address(5));
+      monitoring.remove(2);
       assertThat(replace.errors()).doesNotContain("logins");
       letLead(5);
     }
@@ -112,6 +205,7 @@ class RehearsalIT {
       cluster.kill(4);
       cluster.order(0, "members remove 1");
       cluster.stop(1);
+      monitoring.remove(1);
       startAgain(4);
       checkHolders();
     }
@@ -155,11 +249,16 @@ class RehearsalIT {
     /** The guide keeps the old secret until the holders from before the swap have restarted. */
     private void dropOldSecret() {
       cluster.await("the leader warns", this::warnsOfOldSecret);
-      holders.values().forEach(LoggedProcess::stop);
-      holders.clear();
-      startHolders("-restarted");
+      monitoring.expectOnly("clients need the old secret", "ElectionWarning");
+      restartHolders();
       cluster.await("the warning ends", () -> !warnsOfOldSecret());
       reloading("secret", () -> cluster.write("secret", NEXT_SECRET));
+    }
+
+    private void restartHolders() {
+      holders.values().forEach(LoggedProcess::stop);
+      holders.clear();
+      startHolders(way.hasPasswords() ? NEXT_USER : "shop", "-restarted");
     }
 
     private boolean warnsOfOldSecret() {
@@ -193,9 +292,8 @@ class RehearsalIT {
       startAgain(id);
     }
 
-    private void startNew(int id) {
-      cluster.start(id);
-      cluster.await("node " + id + " answers", () -> cluster.status(id).isPresent());
+    private void expectHealth(String step) {
+      monitoring.expectHealth(step, holders.size());
     }
 
     private void startAgain(int id) {

@@ -12,6 +12,7 @@ import io.election.fixtures.Awaiting;
 import io.election.fixtures.certificates.CertificateAuthority;
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.Ports;
+import io.election.operations.Prometheus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -46,7 +47,6 @@ final class SecuredCluster implements AutoCloseable {
   static final String SECRET = "the first secret of this cluster";
 
   private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
-  private static final String PASSWORD = "a password of the tests";
 
   /** How members, clients and operators prove who they are. */
   enum Way {
@@ -72,11 +72,12 @@ final class SecuredCluster implements AutoCloseable {
 
   private final Path directory;
   private final Way way;
-  private final List<Integer> ports = Ports.consecutive(ALL.size());
+  private final List<Integer> ports = new ArrayList<>(Ports.consecutive(ALL.size()));
   private final NodeProcesses running = new NodeProcesses();
   private final StartedProcesses others = new StartedProcesses();
   private final TokenIssuer tokens = new TokenIssuer();
   private final NodeAccess admin;
+  private List<String> clients = List.of("shop");
   private CertificateAuthority authority = new CertificateAuthority("first authority");
   private HttpClient probes = TlsClient.anonymous(authority.certificate());
 
@@ -105,7 +106,7 @@ final class SecuredCluster implements AutoCloseable {
               logsIn ? directory.resolve("ada.crt") : null,
               logsIn ? directory.resolve("ada.key") : null);
     }
-    admin = way.hasPasswords() ? access.withPassword("ada", PASSWORD) : access;
+    admin = way.hasPasswords() ? access.withPassword("ada", password("ada")) : access;
   }
 
   /** Replaces a file that all nodes and clients read. */
@@ -169,6 +170,15 @@ final class SecuredCluster implements AutoCloseable {
     return host(id) + ":" + ports.get(id - 1);
   }
 
+  String loopbackAddress(int id) {
+    return "127.0.0.1:" + ports.get(id - 1);
+  }
+
+  /** Gives a node another address, from its next start on. */
+  void move(int id) {
+    ports.set(id - 1, Ports.free());
+  }
+
   private String scheme() {
     return way.hasTls ? "https://" : "http://";
   }
@@ -179,6 +189,7 @@ final class SecuredCluster implements AutoCloseable {
     lines.addAll(List.of("node.id=" + id, "election.bootstrap=false"));
     lines.addAll(List.of("election.timeout.min=2s", "election.timeout.max=4s"));
     lines.add("election.named.max-ttl=30s");
+    lines.add(Prometheus.SHORT_MAXIMUM.getKey() + "=" + Prometheus.SHORT_MAXIMUM.getValue());
     // Only the JDK's resolver reads our hosts file, and it then asks no name server.
     lines.add("quarkus.vertx.use-async-dns=false");
     (FIRST.contains(id) ? FIRST : List.of(id))
@@ -201,7 +212,7 @@ final class SecuredCluster implements AutoCloseable {
     }
     if (way.hasPasswords()) {
       lines.addAll(user("ada", "admin"));
-      lines.addAll(user("shop", "elect,worker"));
+      clients.forEach(client -> lines.addAll(user(client, "elect,worker")));
     }
     lines.addAll(
         switch (way) {
@@ -226,11 +237,32 @@ final class SecuredCluster implements AutoCloseable {
     return directory.resolve(name).toString();
   }
 
+  /** Sets the users with passwords that a node has for clients, from its next start on. */
+  void admitClients(String... users) {
+    clients = List.of(users);
+  }
+
+  private static String password(String user) {
+    return "the password of " + user;
+  }
+
+  /** Returns the lines by which Prometheus reads the metrics. */
+  List<String> scrapeAccess() {
+    List<String> lines = new ArrayList<>();
+    if (way.hasTls) {
+      lines.addAll(List.of("scheme: https", "tls_config: {ca_file: '" + file("ca.crt") + "'}"));
+    }
+    if (way == Way.EVERYTHING_ON_STREAM) {
+      lines.add("basic_auth: {username: ada, password: '" + password("ada") + "'}");
+    }
+    return lines;
+  }
+
   private static List<String> user(String name, String roles) {
     try {
       byte[] hash =
           MessageDigest.getInstance("SHA-512")
-              .digest((name + ":Quarkus:" + PASSWORD).getBytes(UTF_8));
+              .digest((name + ":Quarkus:" + password(name)).getBytes(UTF_8));
       String prefix = "quarkus.security.users.embedded.";
       return List.of(
           prefix + "users." + name + "=" + HexFormat.of().formatHex(hash),
@@ -305,7 +337,7 @@ final class SecuredCluster implements AutoCloseable {
     words.addAll(List.of(last));
     Map<String, String> login =
         way.hasPasswords()
-            ? Map.of("ELECTION_USER", user, "ELECTION_PASSWORD", PASSWORD)
+            ? Map.of("ELECTION_USER", user, "ELECTION_PASSWORD", password(user))
             : Map.of();
     LoggedProcess command = LoggedProcess.start(directory, login, java(jar, words));
     others.add(command);
@@ -320,8 +352,14 @@ final class SecuredCluster implements AutoCloseable {
     return command;
   }
 
+  /** Makes a new cluster out of a node that is stopped. */
+  void forceNewCluster(int id) {
+    List<String> words = List.of("members", "force-new-cluster", "--yes-i-lose-the-other-members");
+    LoggedProcess.run(home(id), java(NodeJar.PATH, words));
+  }
+
   NodeClient ask(int id) {
-    URI url = URI.create(scheme() + "127.0.0.1:" + ports.get(id - 1));
+    URI url = URI.create(scheme() + loopbackAddress(id));
     return new NodeClient(url, admin, Duration.ofSeconds(10));
   }
 
@@ -333,7 +371,7 @@ final class SecuredCluster implements AutoCloseable {
 
   /** Returns the answer to an anonymous request; empty if there is none. */
   Optional<HttpResponse<String>> get(int id, String path) {
-    URI url = URI.create(scheme() + "127.0.0.1:" + ports.get(id - 1) + path);
+    URI url = URI.create(scheme() + loopbackAddress(id) + path);
     try {
       return Optional.of(
           probes.send(
