@@ -8,6 +8,7 @@ import io.quarkus.runtime.annotations.StaticInitSafe;
 import io.smallrye.config.AbstractLocationConfigSourceLoader;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigSourceFactory;
+import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Converters;
 import io.smallrye.config.EnvConfigSource;
@@ -33,9 +34,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes {@code node.jar} read its configuration files through {@link PropertiesFile}. Their places,
@@ -46,6 +50,10 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer {
 
   static final String MAIN_FILE = "config/application.properties";
+
+  /** Two names of one key. */
+  private static final List<String> LOCATIONS =
+      List.of("quarkus.config.locations", SmallRyeConfig.SMALLRYE_CONFIG_LOCATIONS);
 
   private static final int DOT_ENV_ORDINAL = 295;
   private static final int MAIN_FILE_ORDINAL = 260;
@@ -84,7 +92,8 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
     String replaced = PropertiesLocationConfigSourceFactory.class.getName();
     builder.getSources().removeIf(source -> replaced.equals(source.getName()));
     builder.withSources((ConfigSourceFactory) context -> refusing(() -> locations(context)));
-    builder.withInterceptors(new RoleLists(), MovedDataDirectory.interceptor());
+    builder.withInterceptors(
+        new RoleLists(), MovedDataDirectory.interceptor(), ConfigurationFiles::withLocationsAsUris);
   }
 
   /**
@@ -171,19 +180,37 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
     ConfigValue written = context.getValue(SmallRyeConfig.SMALLRYE_CONFIG_LOCATIONS);
     List<ConfigSource> sources = new ArrayList<>();
     if (written != null && written.getValue() != null && !written.getValue().isBlank()) {
-      for (String location :
-          Converters.newArrayConverter(
-                  Converters.getImplicitConverter(String.class), String[].class)
-              .convert(written.getValue())) {
-        sources.addAll(location(location.strip(), written.getConfigSourceOrdinal()));
+      for (URI location : asUris(written.getValue())) {
+        sources.addAll(location(location, written.getConfigSourceOrdinal()));
       }
     }
     return sources;
   }
 
-  private List<ConfigSource> location(String location, int ordinal) {
+  /** Quarkus converts this key to URIs too, and would refuse a path with a space. */
+  private static @Nullable ConfigValue withLocationsAsUris(
+      ConfigSourceInterceptorContext context, String name) {
+    ConfigValue written = context.proceed(name);
+    return written == null || written.getValue() == null || !LOCATIONS.contains(name)
+        ? written
+        : written.withValue(
+            asUris(written.getValue()).stream()
+                .map(uri -> uri.toString().replace(",", "%2C"))
+                .collect(Collectors.joining(",")));
+  }
+
+  private static List<URI> asUris(String list) {
+    String[] locations =
+        Converters.newArrayConverter(Converters.getImplicitConverter(String.class), String[].class)
+            .convert(list);
+    return Stream.ofNullable(locations)
+        .flatMap(Stream::of)
+        .map(each -> asUri(each.strip()))
+        .toList();
+  }
+
+  private List<ConfigSource> location(URI uri, int ordinal) {
     Loader loader = new Loader("properties");
-    URI uri = asUri(location);
     if (uri.getScheme() != null && !uri.getScheme().equals("file")) {
       return loader.location(uri, ordinal);
     }
@@ -199,7 +226,7 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
 
   private static URI asUri(String location) {
     try {
-      return new URI(location);
+      return new URI(location.startsWith("file:") ? location.replace(" ", "%20") : location);
     } catch (URISyntaxException pathWithBlanks) {
       return Path.of(location).toUri();
     }

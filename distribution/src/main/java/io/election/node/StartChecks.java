@@ -16,14 +16,15 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /** Checks the keys of Quarkus that {@code node.jar} depends on, and logs which files it read. */
 @Singleton
 class StartChecks {
 
+  private static final String H2 = "h2";
   private static final String SKIPPED = "the configuration file ";
 
   /** The roles are a parameter so that their file is read now, and not on an event loop. */
@@ -46,7 +47,26 @@ class StartChecks {
     List<String> warnings = new ArrayList<>();
     ConfigurationFiles.skippedFor(config).forEach(cause -> warnings.add(SKIPPED + cause));
     MovedDataDirectory.warning(config).ifPresent(warnings::add);
+    text(config, "quarkus.profile")
+        .filter(profiles -> Stream.of(profiles.split(",", -1)).anyMatch(StartChecks::meansH2))
+        .filter(
+            profiles ->
+                !usesH2(config) && !config.unwrap(SmallRyeConfig.class).getProfiles().contains(H2))
+        .map(
+            profiles ->
+                "quarkus.profile='"
+                    + profiles
+                    + "' does not choose a store, because Quarkus takes no profile from the files in quarkus.config.locations; write election.storage=h2 there")
+        .ifPresent(warnings::add);
     return warnings;
+  }
+
+  private static boolean meansH2(String profile) {
+    return profile.replaceAll("[\\h\"']|#.*", "").equalsIgnoreCase(H2);
+  }
+
+  private static boolean usesH2(Config config) {
+    return text(config, "election.storage").orElse("").equalsIgnoreCase(H2);
   }
 
   static void refuseMistakes(SmallRyeConfig config) {
@@ -58,10 +78,7 @@ class StartChecks {
       throw new StartRefused("%s%s", SKIPPED, skipped.get(0));
     }
     for (String profile : config.getProfiles()) {
-      String store = profile.replaceAll("[\\h\"']|#.*", "").toLowerCase(Locale.ROOT);
-      if (store.equals("h2")
-          && !profile.equals(store)
-          && !text(config, "election.storage").orElse("").equalsIgnoreCase(store)) {
+      if (meansH2(profile) && !profile.equals(H2) && !usesH2(config)) {
         throw new StartRefused("quarkus.profile='%s' does not choose a store; write h2", profile);
       }
     }

@@ -22,6 +22,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SysPropConfigSource;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -222,6 +223,36 @@ class AsSavedTest {
         .isEqualTo(
             "node 1 read its configuration from %s, %s, %s, %s",
             location, inFolder, profile, mainFile);
+  }
+
+  /** Quarkus converts this key too, and refuses what is no URI. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLocationWithASpaceIsAUriForQuarkus(boolean isUrl) throws IOException {
+    Path file = Files.writeString(directory.resolve("a, b.properties"), "election.cluster-id=shop");
+    String written = isUrl ? "file:" + file.toUri().getPath() : file.toString();
+    arguments.put("quarkus.config.locations", written.replace("\\", "/").replace(",", "\\,"));
+
+    assertThat(node()).startsWith("shop");
+    for (String key : List.of("quarkus.config.locations", "smallrye.config.locations")) {
+      assertThat(config().getValues(key, URI.class)).map(Path::of).containsExactly(file);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"h2", "H2", "prod, h2"})
+  void aProfileInALocationKeepsTheStoreAndGetsAWarning(String profile) throws IOException {
+    Files.writeString(directory.resolve("node.properties"), "quarkus.profile=" + profile);
+    arguments.put("quarkus.config.locations", "node.properties");
+
+    assertThat(node()).contains(" file ");
+    assertThat(StartChecks.warnings(config()))
+        .singleElement()
+        .asString()
+        .contains("quarkus.profile='" + profile + "'", "write election.storage=h2");
+
+    arguments.put("election.storage", "h2");
+    assertThat(StartChecks.warnings(config())).isEmpty();
   }
 
   @Test

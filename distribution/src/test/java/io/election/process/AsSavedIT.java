@@ -86,6 +86,18 @@ class AsSavedIT {
   }
 
   @Test
+  void aLocationMayHaveASpaceAndItsProfileGetsAWarning() throws IOException {
+    Path folder = Files.createDirectory(directory.resolve("my settings"));
+    Path file = Files.writeString(folder.resolve("node.properties"), "quarkus.profile=H2");
+
+    LoggedProcess node =
+        run(Map.of(), NodeJar.node(1, ports.subList(0, 1), "-Dquarkus.config.locations=" + file));
+
+    node.awaitOutput("write election.storage=h2");
+    assertThat(node.output()).contains("in store file", "read its configuration from " + file);
+  }
+
+  @Test
   void aFileThatCannotBeUsedEndsTheStartWithOneLine() throws IOException {
     authority.write(directory.resolve("ca.crt"));
     authority.issue("node-1").write(directory, "node-1");
