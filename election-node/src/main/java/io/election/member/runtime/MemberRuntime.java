@@ -263,7 +263,8 @@ public final class MemberRuntime implements AutoCloseable {
               }
             });
     // The members on record may differ from those in the settings.
-    transport.membersChanged(loop.monitor().status().configuration().members());
+    transport.membersChanged(loop.configuration().members());
+    metrics.showMembers(loop.configuration().members());
     transport.prepare();
     if (configuration.warmsUp()) {
       loop.expectColdStart();
