@@ -4,6 +4,7 @@ import io.election.api.Member;
 import io.election.api.transport.TransportSettings;
 import io.election.http.access.Endpoints;
 import io.election.transport.rest.security.RequestSignature;
+import io.netty.channel.ChannelOption;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.runtime.config.TlsConfigUtils;
 import io.smallrye.mutiny.Uni;
@@ -14,10 +15,12 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.impl.ConnectionBase;
 import jakarta.ws.rs.core.MediaType;
 import java.net.URI;
 import java.util.Locale;
@@ -28,7 +31,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The connections to one peer. It is reached directly, whatever proxy the JVM is told to use. */
+/**
+ * The connections to one peer. It is reached directly, whatever proxy the JVM is told to use.
+ *
+ * <p>A connection outlives a call that fails on time (rule M6). Otherwise a distant peer would
+ * never be heard, because each call would spend its timeout on a new handshake.
+ */
 final class PeerClient implements AutoCloseable {
 
   /** A vote, a pre-vote and a hand-over may be under way beside the heartbeats. */
@@ -42,6 +50,11 @@ final class PeerClient implements AutoCloseable {
   /** The first TLS handshake of a JVM can take longer than a call, and serves a later one. */
   private static final long SHORTEST_HANDSHAKE_MILLIS = 3_000;
 
+  /** A connection is silent when its request has been unanswered for so many timeouts. */
+  private static final int TIMEOUTS_UNTIL_SILENT = 2;
+
+  private final Vertx vertx;
+  private final long silenceNanos;
   private final Executor eventLoop;
   private final HttpClient http;
 
@@ -59,6 +72,8 @@ final class PeerClient implements AutoCloseable {
    * @throws IllegalArgumentException if the peer's host cannot stand in a URL
    */
   PeerClient(Vertx vertx, Member peer, TransportSettings settings, Optional<TlsConfiguration> tls) {
+    this.vertx = vertx;
+    silenceNanos = TIMEOUTS_UNTIL_SILENT * settings.rpcTimeout().toNanos();
     eventLoop = task -> runOn(vertx, task);
     long timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
     URI address = address(peer, tls.isPresent());
@@ -75,7 +90,8 @@ final class PeerClient implements AutoCloseable {
     tls.ifPresent(configuration -> TlsConfigUtils.configure(options, configuration));
     PoolOptions pool =
         new PoolOptions()
-            .setHttp1MaxSize(CallSpacing.MOST_CALLS + CONNECTIONS_BESIDE_HEARTBEATS)
+            .setHttp1MaxSize(
+                TIMEOUTS_UNTIL_SILENT * CallSpacing.MOST_CALLS + CONNECTIONS_BESIDE_HEARTBEATS)
             // A call that finds no connection free fails at once: queueing sends it out of turn.
             .setMaxWaitQueueSize(0);
     http =
@@ -164,16 +180,36 @@ final class PeerClient implements AutoCloseable {
     if (signature != null) {
       request.putHeader(RequestSignature.HEADER, signature);
     }
+    long silentAtNanos = System.nanoTime() + silenceNanos;
     Future<Answer> answer = request.send(body).compose(PeerClient::read);
     result.exceptionallyAsync(
         failure -> {
-          if (!answer.isComplete()) {
-            request.connection().close();
-          }
+          closeUnlessAnswered(request.connection(), answer, silentAtNanos);
           return null;
         },
         eventLoop);
     return answer;
+  }
+
+  private void closeUnlessAnswered(HttpConnection connection, Future<?> answer, long atNanos) {
+    vertx.setTimer(
+        Math.max(1, TimeUnit.NANOSECONDS.toMillis(atNanos - System.nanoTime())),
+        timer -> {
+          if (!answer.isComplete()) {
+            abort(connection);
+          }
+        });
+  }
+
+  /**
+   * After a plain close, TCP would deliver the request when the network returns. An old heartbeat
+   * then delays the election, because its receiver makes a new promise.
+   */
+  private static void abort(HttpConnection connection) {
+    if (connection instanceof ConnectionBase base && base.channel().isOpen()) {
+      base.channel().config().setOption(ChannelOption.SO_LINGER, 0);
+    }
+    connection.close();
   }
 
   private static Future<Answer> read(HttpClientResponse response) {

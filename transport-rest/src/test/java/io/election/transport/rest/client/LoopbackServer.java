@@ -9,7 +9,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 
 /**
  * A peer made of a bare socket: what it reads it hands to the test, and it writes only what the
@@ -18,7 +17,7 @@ import java.util.concurrent.Semaphore;
 final class LoopbackServer implements AutoCloseable {
 
   private final SocketServer server;
-  private final Semaphore disconnects = new Semaphore(0);
+  private final BlockingQueue<IOException> disconnects = new LinkedBlockingQueue<>();
   private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
 
   /** One request that waits for an answer. */
@@ -69,9 +68,9 @@ final class LoopbackServer implements AutoCloseable {
     return calls.take();
   }
 
-  /** Waits until the other side has closed a connection. */
-  void awaitDisconnect() throws InterruptedException {
-    disconnects.acquire();
+  /** Waits until the other side has closed a connection, and returns how the read failed. */
+  IOException awaitDisconnect() throws InterruptedException {
+    return disconnects.take();
   }
 
   private void read(Socket connection) {
@@ -81,7 +80,7 @@ final class LoopbackServer implements AutoCloseable {
         calls.add(new Call(request.head(), request.body(), connection));
       }
     } catch (IOException e) {
-      disconnects.release();
+      disconnects.add(e);
     }
   }
 

@@ -7,6 +7,8 @@ import io.election.api.transport.PeerResponse;
 import io.election.fixtures.servers.Ports;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +62,30 @@ class RestPeerIsolationTest extends RestPeerFixture {
     CompletableFuture<PeerResponse> answer = heartbeatTo(server);
     server.nextCall().write(HALF_AN_ANSWER);
     assertThat(failureOf(answer)).isNotInstanceOf(RejectedExecutionException.class);
-    server.awaitDisconnect();
+    assertThat(server.awaitDisconnect())
+        .as("a reset, after which TCP repeats nothing")
+        .isInstanceOf(SocketException.class);
+  }
+
+  /** Far from its peer, a first call is always late, because it includes the handshake. */
+  @Test
+  void aConnectionThatAnswersLateServesTheNextCall() throws Exception {
+    open(SHORT, NEVER, server.asMember(2));
+    CompletableFuture<PeerResponse> late = heartbeatTo(server);
+    LoopbackServer.Call call = server.nextCall();
+    assertThat(failureOf(late)).isInstanceOf(TimeoutException.class);
+    call.answer(200, "application/json", YES);
+
+    // A call opens another connection until the transport has read the late answer.
+    Socket used = null;
+    for (int round = 0; round < 100 && !call.connection().equals(used); round++) {
+      CompletableFuture<PeerResponse> answer = heartbeatTo(server);
+      LoopbackServer.Call next = server.nextCall();
+      next.answer(200, "application/json\r\nConnection: close", YES);
+      assertThat(answer.get()).isEqualTo(YES_VALUE);
+      used = next.connection();
+    }
+    assertThat(used).isSameAs(call.connection());
   }
 
   /** A host application may keep every worker busy; that must not start an election (S3). */
