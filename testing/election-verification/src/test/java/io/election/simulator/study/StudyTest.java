@@ -94,11 +94,16 @@ class StudyTest {
   @Test
   void theLongerProcessesPauseTheLongerAreTheTimeoutsThatAreAdvised() {
     TimingAdvice.Advice still = advice(Duration.ZERO);
-    TimingAdvice.Advice pausing = advice(Duration.ofSeconds(2));
+    TimingAdvice.Advice pausing = advice(Duration.ofSeconds(4));
 
     assertThat(pausing.timings().timeoutMin()).isGreaterThan(still.timings().timeoutMin());
     assertThat(pausing.calm().changes()).isZero();
     assertThat(pausing.nextShorter()).isNotNull();
+  }
+
+  @Test
+  void aCallWithBothHandshakesFitsIntoTheAdvisedTimeout() {
+    assertThat(advice(Duration.ZERO).timings().rpcTimeout()).isEqualTo(Duration.ofMillis(3 * 500));
   }
 
   @Test

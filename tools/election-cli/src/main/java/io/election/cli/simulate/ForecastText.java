@@ -205,7 +205,7 @@ final class ForecastText {
 
   private static String whyNotShorter(@Nullable Rejected rejected, double mostADay) {
     return rejected == null
-        ? "no shorter timeout.min fits the round trips and the disk"
+        ? "no shorter timeout.min fits the handshakes and the disk"
         : String.format(
             Locale.ROOT,
             "timeout.min %s would have about %s false elections a day, more than %s",

@@ -56,9 +56,9 @@ class SimulateCommandTest {
     assertThat(ran.out())
         .contains("False elections, with nothing crashed: none in 1 h")
         .containsPattern("election\\.heartbeat-interval=\\d+ms")
-        .contains("election.timeout.min=3000ms")
+        .contains("election.timeout.min=7500ms")
         .containsPattern("election\\.timeout\\.max=\\d+ms")
-        .contains("Why: no shorter timeout.min fits the round trips and the disk");
+        .contains("Why: no shorter timeout.min fits the handshakes and the disk");
   }
 
   @Test
@@ -73,7 +73,7 @@ class SimulateCommandTest {
     assertThat(json.at("/failover/medianMs").asDouble()).isBetween(4000.0, 15_000.0);
     assertThat(json.at("/falseElections/seen").asInt()).isZero();
     assertThat(json.at("/falseElections/watchedHours").asDouble()).isEqualTo(1);
-    assertThat(json.at("/recommendation/timings/timeoutMinMs").asDouble()).isEqualTo(3000);
+    assertThat(json.at("/recommendation/timings/timeoutMinMs").asDouble()).isEqualTo(7500);
   }
 
   @Test

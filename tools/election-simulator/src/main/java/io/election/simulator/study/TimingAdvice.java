@@ -25,6 +25,9 @@ public final class TimingAdvice {
   private static final Shape USUAL = new Shape(5, 2);
   private static final int CRASHES = 300;
 
+  /** The handshakes of TCP and TLS, and the call itself. The simulation has no connections. */
+  private static final int ROUND_TRIPS_OF_A_FIRST_CALL = 3;
+
   private final Conditions conditions;
   private final double maxClockDrift;
   private final int calmHours;
@@ -86,12 +89,16 @@ public final class TimingAdvice {
   }
 
   /**
-   * The slowest usual call has to end within {@code rpc-timeout}, half of this, and the slowest
-   * usual write within the store's time limit (rule T5).
+   * The slowest usual call has to end within {@code rpc-timeout}, half of this. So should a call on
+   * a new connection, if any timeout allows it. The slowest usual write has to end within the
+   * store's time limit (rule T5).
    */
   private Duration shortestThatCouldWork() {
-    return Duration.ofNanos(
-        Math.max(3 * conditions.roundTrips().longestNanos(), 2 * conditions.disk().toNanos()));
+    long roundTrip = conditions.roundTrips().longestNanos();
+    long longest = Duration.ofMillis(TIMEOUTS_MILLIS[TIMEOUTS_MILLIS.length - 1]).toNanos();
+    long forCalls =
+        Math.max(3 * roundTrip, Math.min(2 * ROUND_TRIPS_OF_A_FIRST_CALL * roundTrip, longest));
+    return Duration.ofNanos(Math.max(forCalls, 2 * conditions.disk().toNanos()));
   }
 
   /** The mean and not the median decides: it also counts what second rounds cost. */
