@@ -52,11 +52,20 @@ final class Cluster implements AutoCloseable {
    * @param options in what each node differs from the others
    */
   Cluster(String name, IntFunction<NodeOptions> options) {
+    this(name, options, List.of());
+  }
+
+  /**
+   * The same for nodes that may speak TLS.
+   *
+   * @param trust the JVM options that name the trust store; empty for plain HTTP
+   */
+  Cluster(String name, IntFunction<NodeOptions> options, List<String> trust) {
     logs = LogDirectory.empty(name);
     for (int id : ALL) {
       nodes.put(id, new Node(id, id, sandbox, network, options.apply(id), logs));
     }
-    observer = new Observer(sandbox, SPARE);
+    observer = new Observer(sandbox, SPARE, trust);
   }
 
   Sandbox sandbox() {

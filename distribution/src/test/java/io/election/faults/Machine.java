@@ -27,13 +27,22 @@ public final class Machine {
 
   /** Skips the test where something is missing; on CI, where all is installed, it fails. */
   public static void assumeReady() {
-    MISSING.ifPresent(
-        missing -> {
-          if ("true".equals(System.getenv("CI"))) {
-            throw new AssertionError("Fault tests cannot run here: " + missing);
-          }
-          Assumptions.abort("skipped: " + missing);
-        });
+    MISSING.ifPresent(Machine::skip);
+  }
+
+  /** The same for a test that needs further programs. */
+  static void assumeReadyWith(List<String> programs) {
+    assumeReady();
+    programs.stream()
+        .filter(program -> !LocalHost.has(program))
+        .forEach(program -> skip("not installed: " + program));
+  }
+
+  private static void skip(String missing) {
+    if ("true".equals(System.getenv("CI"))) {
+      throw new AssertionError("Fault tests cannot run here: " + missing);
+    }
+    Assumptions.abort("skipped: " + missing);
   }
 
   /** Fakes a program's clocks from inside its process. */

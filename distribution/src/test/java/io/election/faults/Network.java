@@ -1,5 +1,6 @@
 package io.election.faults;
 
+import io.election.fixtures.servers.SlowLink;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -51,7 +52,11 @@ final class Network {
 
   /** The address at which the observer finds a node. */
   static String watchedAddress(int node) {
-    return "10.99.0." + node + ":" + PORT;
+    return watchedHost(node) + ":" + PORT;
+  }
+
+  static String watchedHost(int node) {
+    return "10.99.0." + node;
   }
 
   /** The command that runs this one as a program of the node. */
@@ -84,6 +89,26 @@ final class Network {
   private static Stream<String> links(Collection<Integer> from, Collection<Integer> to) {
     return from.stream()
         .flatMap(sender -> to.stream().map(receiver -> host(sender) + " . " + host(receiver)));
+  }
+
+  /** Puts the node at a distance from its peers for good. The observer stays near. */
+  void slowDown(int node, SlowLink link) {
+    sandbox.run(link.script("peers" + node, "peers"));
+  }
+
+  /**
+   * The connections that these nodes have opened so far stay silent for good, as behind a firewall
+   * that has lost its state. Later ones come from other ports. It works once.
+   */
+  void forgetConnections(Collection<Integer> nodes) {
+    for (int node : nodes) {
+      sandbox.run(
+          "ip netns exec node%d sh -c 'echo 10000 19999 >/proc/sys/net/ipv4/ip_local_port_range'"
+              .formatted(node));
+      sandbox.run(
+          "nft add rule bridge faults passing ip saddr %s tcp dport %d tcp sport '>=' 20000 drop"
+              .formatted(host(node), PORT));
+    }
   }
 
   /** Pulls the node's cable to its peers. */

@@ -27,16 +27,21 @@ final class Observer implements AutoCloseable {
   private final History history = new History();
   private volatile boolean closed;
 
-  /** Begins to watch the hosts 1 to {@code size}, on each of which runs the node of that id. */
-  Observer(Sandbox sandbox, int size) {
+  /**
+   * Begins to watch the hosts 1 to {@code size}, on each of which runs the node of that id.
+   *
+   * @param trust the JVM options that name the trust store; empty for plain HTTP
+   */
+  Observer(Sandbox sandbox, int size, List<String> trust) {
     hostByAddress =
         IntStream.rangeClosed(1, size)
             .boxed()
             .collect(Collectors.toMap(Network::watchedAddress, Function.identity()));
     List<String> addresses =
         IntStream.rangeClosed(1, size).mapToObj(Network::watchedAddress).toList();
-    SandboxProcess pollers =
-        SandboxProcess.startTalking(sandbox.inside(JavaProgram.of(Poller.class, addresses)));
+    List<String> command = JavaProgram.of(Poller.class, addresses);
+    command.addAll(1, trust);
+    SandboxProcess pollers = SandboxProcess.startTalking(sandbox.inside(command));
     pollers.preferToOthers();
     Thread reader = new Thread(() -> read(pollers.streams()), "observer");
     reader.setDaemon(true);

@@ -22,6 +22,9 @@ final class Poller implements Runnable {
 
   private static final List<String> PATHS = List.of("/election", "/leader");
 
+  private static final String SCHEME =
+      System.getProperty("javax.net.ssl.trustStore") == null ? "http://" : "https://";
+
   private final String address;
 
   private Poller(String address) {
@@ -53,7 +56,7 @@ final class Poller implements Runnable {
     try {
       long invokedAt = System.nanoTime();
       HttpURLConnection question =
-          (HttpURLConnection) URI.create("http://" + address + path).toURL().openConnection();
+          (HttpURLConnection) URI.create(SCHEME + address + path).toURL().openConnection();
       question.setConnectTimeout(PATIENCE_MILLIS);
       question.setReadTimeout(PATIENCE_MILLIS);
       question.setInstanceFollowRedirects(false);
