@@ -9,6 +9,7 @@ public final class Benchmarks {
       """
       usage: testing/election-benchmarks/run BENCHMARK [--OPTION VALUE]...
         beside-etcd  fail-over, hand-over, start and idle cost of several contenders, in turns
+        distance     fail-over after a freeze on a slow network, beside etcd; needs root
         steadiness   unwanted elections of several contenders, at the same time
         small-share  start, fail-over and steadiness of three nodes that share a busy core
         load         requests, half-open connections and watchers on the leader
@@ -35,6 +36,7 @@ public final class Benchmarks {
       BenchmarkOptions options = new BenchmarkOptions(Stream.of(arguments).skip(1).toList());
       switch (arguments.length == 0 ? "" : arguments[0]) {
         case "beside-etcd" -> new BesideEtcdBenchmark(options).run();
+        case "distance" -> new DistanceBenchmark(options).run();
         case "steadiness" -> new SteadinessBenchmark(options).run();
         case "small-share" -> new SmallShareBenchmark(options).run();
         case "load" -> new LoadBenchmark(options).run();

@@ -71,13 +71,11 @@ record ClusterKind(
 
   /** The same cluster, with all of its processes on one core. */
   ClusterKind pinnedTo(int core) {
-    return new ClusterKind(
-        name,
-        (cluster, node) -> Programs.pinned(core, launcher.command(cluster, node)),
-        leads,
-        handsOver,
-        follows,
-        transfer);
+    return launchedBy((cluster, node) -> Programs.pinned(core, launcher.command(cluster, node)));
+  }
+
+  ClusterKind launchedBy(ProcessCluster.Launcher other) {
+    return new ClusterKind(name, other, leads, handsOver, follows, transfer);
   }
 
   private static ClusterKind ours(

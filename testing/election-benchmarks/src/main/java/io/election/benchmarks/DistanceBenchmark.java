@@ -1,0 +1,98 @@
+package io.election.benchmarks;
+
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.ProcessCluster;
+import io.election.fixtures.servers.SlowLink;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Freezes the leaders of clusters whose nodes are far apart. All contenders have a heartbeat of 100
+ * ms and timeouts from 500 to 1000 ms, and run one after the other.
+ */
+final class DistanceBenchmark {
+
+  private static final String BRIDGE =
+      """
+      mount -t tmpfs tmpfs /run
+      ip link set lo up
+      ip link add name peers type bridge
+      ip address add 10.98.0.254/24 dev peers
+      ip link set peers up
+      """;
+
+  private static final String HOST =
+      """
+      ip netns add node%1$d
+      ip link add name peers%1$d type veth peer name peers netns node%1$d
+      ip link set peers%1$d up
+      ip -n node%1$d address add 10.98.0.%1$d/24 dev peers
+      ip -n node%1$d link set peers up
+      ip -n node%1$d link set lo up
+      """;
+
+  private final int roundTripMillis;
+  private final int trials;
+  private final List<String> contenders;
+
+  DistanceBenchmark(BenchmarkOptions options) {
+    roundTripMillis = options.number("--rtt", 150);
+    trials = options.number("--trials", 20);
+    contenders = options.choices("--contenders", "etcd,rest,stream", "etcd,rest,stream");
+    options.check();
+    SlowLink.PROGRAMS.forEach(Programs::require);
+    if (ProcessHandle.current().pid() != 1) {
+      throw new BenchmarkOptions.Unusable("start it by `run`, which gives it its own network");
+    }
+  }
+
+  void run() throws Exception {
+    SlowLink link = new SlowLink(Duration.ofMillis(roundTripMillis).dividedBy(2), 0);
+    LoggedProcess.run("sh", "-ec", BRIDGE);
+    for (int node : ProcessCluster.NODES) {
+      LoggedProcess.run("sh", "-ec", HOST.formatted(node) + link.script("peers" + node, "peers"));
+    }
+    Markdown.line(
+        "%s, a round trip of %d ms, %d trials", Readings.machine(), roundTripMillis, trials);
+    Markdown.table("SIGSTOP, until another leads | median (ms) | worst (ms) | needless elections");
+    for (String name : contenders) {
+      ClusterKind near = ClusterKind.of(name, false, false);
+      measure(near.launchedBy(new Apart(near.launcher())));
+    }
+  }
+
+  private void measure(ClusterKind contender) throws Exception {
+    try (LoggedCluster cluster = new LoggedCluster(contender, new Random(1))) {
+      cluster.boot();
+      Samples millis = new Samples();
+      for (int trial = 1; trial <= trials; trial++) {
+        millis.add(cluster.failOverAndRecover("STOP"));
+      }
+      Markdown.row(
+          "%s | %,.0f | %,.0f | %d",
+          contender.name(),
+          millis.median(),
+          millis.quantile(1),
+          cluster.leaderships() - 1 - trials);
+    }
+  }
+
+  /** Runs each node on a host of its own. */
+  private record Apart(ProcessCluster.Launcher near) implements ProcessCluster.Launcher {
+
+    @Override
+    public List<String> command(ProcessCluster cluster, int node) {
+      List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", "node" + node));
+      command.addAll(List.of("env", "ELECTION_SECURITY_INSECURE=true"));
+      command.addAll(near.command(cluster, node));
+      return command;
+    }
+
+    @Override
+    public String host(int node) {
+      return "10.98.0." + node;
+    }
+  }
+}
