@@ -88,7 +88,7 @@ class MetricsFromTheStartTest {
   void whatHasNotHappenedIsZero() {
     Metrics metrics = Metrics.scrape();
 
-    // Nobody hears it, so all that it can do is to ask for pre-votes, in vain.
+    // Nobody hears it, so all that it can do is to ask for pre-votes, and to test its store.
     metrics
         .values()
         .forEach(
@@ -96,6 +96,7 @@ class MetricsFromTheStartTest {
               // A busy machine may stall a thread that loads its first classes, and is late here.
               if (series.contains("=pre-")
                   || series.contains("=no-majority")
+                  || series.startsWith("election_store_write")
                   || series.startsWith("election_stalls")) {
                 assertThat(value).as(series).isNotNegative().isFinite();
               } else {
