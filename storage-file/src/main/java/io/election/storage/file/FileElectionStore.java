@@ -6,6 +6,7 @@ import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.api.store.internal.BuiltInStore;
+import io.election.api.store.internal.DiskSync;
 import io.election.api.store.internal.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ final class FileElectionStore implements ElectionStore {
     try {
       directory.discardInterruptedReplace(RECORD_FILE);
       if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-        directory.sync();
+        DiskSync.renamed(file);
       }
     } catch (IOException e) {
       throw StoreException.unavailable(file, "be made ready", e);

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileElectionStoreTest {
@@ -43,6 +45,7 @@ class FileElectionStoreTest {
 
   /** T4: a link into a volume that is not mounted, say. */
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege there")
   void recordThatCannotBeReachedIsNotTakenForNone() throws Exception {
     Files.createSymbolicLink(record, Path.of("not-mounted", "election.record"));
 
@@ -71,6 +74,7 @@ class FileElectionStoreTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot sync a directory there")
   void aSaveWritesThenForcesThenRenamesThenForcesTheDirectory() throws Exception {
     try (ElectionStore store = factory.open(location)) {
       assertThat(DiskActivity.during(directory, () -> store.save(ExampleState.of(7, 3))))
@@ -79,7 +83,11 @@ class FileElectionStoreTest {
   }
 
   @Test
-  void onWindowsASaveForcesTheRenamedFileAndNoDirectory() throws Exception {
+  void onWindowsOpeningAndSavingForceTheRenamedFileAndNoDirectory() throws Exception {
+    try (ElectionStore store = factory.open(location)) {
+      store.save(ExampleState.of(6, 3));
+    }
+    Operation forceRecord = new Operation(Kind.FORCE, FileElectionStore.RECORD_FILE);
     String system = System.getProperty("os.name");
     List<Operation> operations =
         DiskActivity.during(
@@ -93,10 +101,7 @@ class FileElectionStoreTest {
               }
             });
     assertThat(operations)
-        .containsExactly(
-            WRITE_TEMPORARY,
-            FORCE_TEMPORARY,
-            new Operation(Kind.FORCE, FileElectionStore.RECORD_FILE));
+        .containsExactly(forceRecord, WRITE_TEMPORARY, FORCE_TEMPORARY, forceRecord);
   }
 
   /** The flight recorder does not see a rename; one that fails shows what comes before it. */
@@ -159,6 +164,9 @@ class FileElectionStoreTest {
   }
 
   @Test
+  @DisabledOnOs(
+      value = OS.WINDOWS,
+      disabledReason = "a directory with an open file cannot be moved there")
   void aDirectoryRemovedUnderTheStoreFailsTheSave() throws Exception {
     List<Path> elsewhere = List.of(directory.resolve("node-2"), directory.resolve("moved"));
     location = new StoreLocation("local", 2, elsewhere.get(0));

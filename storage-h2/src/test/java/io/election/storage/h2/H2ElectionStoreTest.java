@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +63,7 @@ class H2ElectionStoreTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot sync a directory there")
   void aSaveForcesTheDatabaseThenCountsTheSave() throws Exception {
     try (ElectionStore store = factory.open(location)) {
       store.save(ExampleState.of(1, 2));
@@ -76,6 +79,7 @@ class H2ElectionStoreTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot sync a directory there")
   void theDatabaseIsForcedOnOpeningBeforeItIsBelieved() throws Exception {
     save(1);
     List<Operation> operations =
@@ -85,6 +89,7 @@ class H2ElectionStoreTest {
 
   /** What H2 does when the newest part of its file is damaged: it shows the part before. */
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a locked file cannot be read there")
   void anOlderVoteThatH2FallsBackToIsRefused() throws Exception {
     byte[] older;
     try (ElectionStore store = factory.open(location)) {

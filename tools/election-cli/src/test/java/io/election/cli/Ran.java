@@ -41,7 +41,12 @@ public record Ran(int exitCode, String out, String err) {
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err));
     int exitCode = commandLine.execute(arguments);
-    return new Ran(exitCode, out.toString(), withoutEarlierCommands(err.toString(), arguments));
+    return new Ran(exitCode, text(out), withoutEarlierCommands(text(err), arguments));
+  }
+
+  /** Lines end as in a text block, also on Windows. */
+  private static String text(Writer written) {
+    return written.toString().replace(System.lineSeparator(), "\n");
   }
 
   /**

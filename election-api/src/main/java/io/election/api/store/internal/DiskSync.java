@@ -22,6 +22,11 @@ public final class DiskSync {
   /** Gives a synced file another name in its directory, atomically and durably. */
   public static void rename(Path source, Path target) throws IOException {
     Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+    renamed(target);
+  }
+
+  /** Makes the last rename to this name durable. */
+  public static void renamed(Path target) throws IOException {
     if (OperatingSystem.isWindows()) {
       file(target);
     } else {

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * What every {@link ElectionStore} does. To test a store of your own, depend on this module with
@@ -183,6 +185,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a locked file cannot be read there")
   void aTruncatedRecordIsNeverReadAsAnotherState() throws Exception {
     DamageTrial trial = trialOfAKilledStore();
     int length = trial.recordLength();
@@ -193,6 +196,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a locked file cannot be read there")
   void aFlippedBitAfterAKillIsNeverReadAsAnotherState() throws Exception {
     trialOfAKilledStore().flipBits();
   }
@@ -307,6 +311,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot sync a directory there")
   void theDirectoryOfANewRecordIsForced() throws Exception {
     Files.createDirectories(location.directory());
     List<Operation> operations = DiskActivity.during(location.directory(), () -> saveAndClose(OLD));
@@ -314,6 +319,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot sync a directory there")
   void aNewDirectoryIsForcedIntoItsParent() throws Exception {
     List<Operation> operations = DiskActivity.during(temporary, () -> open().close());
     assertThat(operations)
