@@ -1,9 +1,9 @@
 package io.election.api.store;
 
+import io.election.api.internal.DiskSync;
 import io.election.api.internal.OperatingSystem;
 import io.election.api.log.QueuedLogger;
 import io.election.api.store.StoreException.Problem;
-import io.election.api.store.internal.DiskSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -6,7 +6,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.election.api.Configuration;
-import io.election.api.store.internal.DiskSync;
+import io.election.api.internal.DiskSync;
 import io.election.engine.Supersession;
 import io.election.member.keys.StartRefusedException;
 import java.io.IOException;

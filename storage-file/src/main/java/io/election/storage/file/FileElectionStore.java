@@ -1,12 +1,12 @@
 package io.election.storage.file;
 
+import io.election.api.internal.DiskSync;
 import io.election.api.store.ElectionStore;
 import io.election.api.store.NodeDirectory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.api.store.internal.BuiltInStore;
-import io.election.api.store.internal.DiskSync;
 import io.election.api.store.internal.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;

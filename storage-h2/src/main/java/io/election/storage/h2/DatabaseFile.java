@@ -2,9 +2,9 @@ package io.election.storage.h2;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.election.api.internal.DiskSync;
 import io.election.api.store.NodeDirectory;
 import io.election.api.store.StoreException;
-import io.election.api.store.internal.DiskSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.election.cli.doctor;
 
-import io.election.api.store.internal.DiskSync;
+import io.election.api.internal.DiskSync;
 import io.election.api.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,8 @@
-package io.election.api.store.internal;
+package io.election.api.internal;
 
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.election.api.internal.OperatingSystem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
