@@ -144,11 +144,6 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (OperatingSystem.isWindows()) {
-      throw new CommandFailure(
-          ExitCode.ERROR,
-          "run does not work on Windows, because it stops a program with POSIX signals; use it in WSL or a Linux container");
-    }
     if (maxClockDrift >= 0.5) {
       throw new ParameterException(spec.commandLine(), "--max-clock-drift: less than 0.5 is taken");
     }
@@ -167,6 +162,11 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (noWait && wait != null) {
       throw new ParameterException(spec.commandLine(), "give --no-wait or --wait, not both");
+    }
+    if (OperatingSystem.isWindows()) {
+      throw new CommandFailure(
+          ExitCode.ERROR,
+          "run does not work on Windows, because it stops a program with POSIX signals; use it in WSL or a Linux container");
     }
     List<URI> nodes = addresses.toAsk();
     Job job = new Job(WorkProgram.of(command), health.checks(), holdAtLeast, ignoresFailures);
