@@ -98,7 +98,7 @@ class PrometheusRulesIT {
 
   private static List<JsonNode> expectations(JsonNode tests, String alert) {
     return children(tests.get("tests"))
-        .flatMap(test -> children(test.get("alert_rule_test")))
+        .flatMap(test -> children(test.path("alert_rule_test")))
         .filter(rule -> rule.get("alertname").textValue().equals(alert))
         .map(rule -> rule.get("exp_alerts"))
         .toList();
