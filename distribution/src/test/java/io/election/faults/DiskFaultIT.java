@@ -85,20 +85,20 @@ class DiskFaultIT {
     cluster.node(sick.get(1)).disk().fill();
     try (SlowCalls hanging = cluster.hangSyncs(sick.get(2))) {
       for (int id : sick) {
-        awaitPage(id, "/election/status", "cannot write to its store in");
+        awaitPage(id, "/election", "cannot write to its store in");
         assertThat(get(id, "/q/health/ready")).contains("200 OK");
         assertThat(get(id, "/q/metrics")).contains(failing(id, 1));
       }
-      assertThat(get(sick.get(0), "/election/status")).contains("has space");
-      assertThat(get(sick.get(1), "/election/status")).contains("No space left");
-      assertThat(get(sick.get(2), "/election/status")).contains("from the disk");
+      assertThat(get(sick.get(0), "/election")).contains("has space");
+      assertThat(get(sick.get(1), "/election")).contains("No space left");
+      assertThat(get(sick.get(2), "/election")).contains("from the disk");
       sick.forEach(id -> awaitPage(id, "/q/health/ready", "503 Service Unavailable"));
     }
     cluster.heal();
     for (int id : sick) {
       awaitPage(id, "/q/metrics", failing(id, 0));
       assertThat(get(id, "/q/health/ready")).contains("200 OK");
-      assertThat(get(id, "/election/status")).doesNotContain("its store");
+      assertThat(get(id, "/election")).doesNotContain("its store");
     }
     cluster.held("T11: all follow the same leader", from, Cluster.ALL, ledBy(leader));
     cluster.restart(sick.get(0), NodeOptions.PLAIN);
@@ -110,13 +110,20 @@ class DiskFaultIT {
     int id = Cluster.without(cluster.awaitLeader().node()).iterator().next();
     cluster.restart(id, ON_H2);
     cluster.handOverTo(id);
+    Node node = cluster.node(id);
     try (SlowCalls hanging = cluster.hangSyncs(id)) {
       cluster.awaitLeader(Cluster.without(id));
+      int before = node.output().length();
 
-      cluster.node(id).process().terminate();
+      // The JVM exits, but its process cannot be reaped while strace holds a thread.
+      ProcessHandle.of(node.process().pid()).orElseThrow().destroy();
+
+      Patiently.await("the node has stopped")
+          .until(() -> node.output().substring(before).contains("election stopped in"));
+      assertThat(node.output()).contains("stops without waiting for its store");
     }
-    assertThat(cluster.node(id).output()).contains("stops without waiting for its store");
-    cluster.node(id).configure(NodeOptions.PLAIN);
+    node.process().exitCode();
+    node.configure(NodeOptions.PLAIN);
   }
 
   private static String failing(int id, int value) {
