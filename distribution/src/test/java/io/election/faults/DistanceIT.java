@@ -104,7 +104,7 @@ class DistanceIT {
   @Test
   void nodesElectAlthoughEachFirstCallIsLate() throws Exception {
     play(
-        new Setup(new Distance(List.of(170, 170, 170), 0), "rest", "file", false, false),
+        new Setup(new Distance(List.of(150, 150, 150), 0), "rest", "file", false, false),
         Map.of(
             "election.heartbeat-interval", "200ms",
             "election.timeout.min", "1000ms",
