@@ -95,7 +95,7 @@ class ApplicationCommandsTest {
         "30 jobs failed, 1 is paused; 300 jobs in all; 7 more cancelled, forgotten or replaced";
     assertThat(run("jobs").out())
         .containsSubsequence("bill-20 ", "bill-100 ", "bill-300 ", "bill-1 ", "bill-2 ", summary)
-        .contains("orders/bill-10: down; at A.b(A.java:7)" + System.lineSeparator());
+        .contains("orders/bill-10: down; at A.b(A.java:7)\n");
     assertThat(run("jobs --state failed --filter BILL-2 --json").out()).hasLineCount(11);
     assertThat(run("status").out().lines())
         .hasSizeLessThan(24)

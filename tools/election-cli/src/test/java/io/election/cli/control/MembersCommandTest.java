@@ -424,7 +424,7 @@ class MembersCommandTest {
 
       assertThat(Ran.election(words).err())
           .contains("warning: node 2 is away")
-          .containsOnlyOnce(key + closed + System.lineSeparator());
+          .containsOnlyOnce(key + closed + "\n");
 
       node.says(status.replace("\"reachable\":false", "\"reachable\":true"));
 

@@ -86,7 +86,7 @@ class CommandLoginTest {
     assertThat(ran.exitCode()).as(ran.err()).isEqualTo(1);
     assertThat(ran.err())
         .isEqualTo(
-            "election: %s: log in here; log in with --user NAME, --token-file FILE or --certificate FILE%n"
+            "election: %s: log in here; log in with --user NAME, --token-file FILE or --certificate FILE\n"
                 .formatted(node.url()));
   }
 
@@ -97,7 +97,7 @@ class CommandLoginTest {
     Ran ran = Ran.election(command(line, asAda("wrong-s3cret")));
 
     assertThat(ran.exitCode()).isEqualTo(1);
-    assertThat(ran.err()).isEqualTo("election: %s: log in here%n".formatted(node.url()));
+    assertThat(ran.err()).isEqualTo("election: %s: log in here\n".formatted(node.url()));
     assertThat(ran.out() + ran.err()).doesNotContain("s3cret", "YWRh", "Basic");
     assertThat(node.orders()).isEmpty();
   }
