@@ -1,5 +1,6 @@
 package io.election.storage.h2;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -54,7 +55,9 @@ public final class FailingFileSystem extends FilePathWrapper {
     }
 
     private void check() throws IOException {
-      if (FAILING.stream().anyMatch(path::startsWith)) {
+      if (FAILING.stream()
+          .map(prefix -> prefix.replace(File.separatorChar, '/'))
+          .anyMatch(path.replace(File.separatorChar, '/')::startsWith)) {
         throw new IOException("No space left on device");
       }
     }
