@@ -683,6 +683,25 @@ tests:
               description: Its disk is full, fails, hangs or is too slow. The node can neither vote nor lead.
               runbook: docs/howto/monitor.md#electionstorefailing
 
+  - name: A former leader with a failing store follows nobody, but is not cut off
+    interval: 15s
+    input_series:
+      - series: 'election_leader{job="election", instance="a", node="1"}'
+        values: "1x12"
+      - series: 'election_store_failing{job="election", instance="c", node="3"}'
+        values: "1x12"
+      - series: 'election_has_leader{job="election", instance="c", node="3"}'
+        values: "0x12"
+      - series: 'election_peer_reachable{job="election", instance="c", node="3", peer="2"}'
+        values: "0x12"
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: ElectionNodeWithoutLeader
+        exp_alerts: []
+      - eval_time: 3m
+        alertname: ElectionPeerUnreachable
+        exp_alerts: []
+
   - name: A slow write of a vote, and a usual one
     interval: 5s
     input_series:

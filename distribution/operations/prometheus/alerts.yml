@@ -143,7 +143,10 @@ groups:
 
       - alert: ElectionNodeWithoutLeader
         # Only where somebody leads; where nobody does, ElectionNoLeader tells.
-        expr: election_has_leader == 0 and on (job) sum by (job) (election_leader) > 0
+        # A node that cannot store a new term follows nobody, and ElectionStoreFailing gives that cause.
+        expr: >-
+          election_has_leader == 0 and on (job) sum by (job) (election_leader) > 0
+          unless on (job, node) election_store_failing == 1
         for: 1m
         labels:
           severity: warning
@@ -153,7 +156,8 @@ groups:
           runbook: docs/howto/monitor.md#electionnodewithoutleader
 
       - alert: ElectionPeerUnreachable
-        expr: election_peer_reachable == 0
+        # A node learns of other followers from its leader, which it cannot follow with a failing store.
+        expr: election_peer_reachable == 0 unless on (job, node) election_store_failing == 1
         for: 2m
         labels:
           severity: warning
