@@ -267,7 +267,9 @@ class ChecksTest {
         .isEqualTo(Level.WARN);
     assertThat(new DiskTrial(Path.of("/data"), "ext4", quick).finding(Timings.DEFAULT.timeoutMin()))
         .isEqualTo(
-            Finding.ok("disk", "a synced write in /data (ext4): median 0.0 ms, worst 0.0 ms"));
+            Finding.ok(
+                "disk",
+                "a synced write in " + Path.of("/data") + " (ext4): median 0.0 ms, worst 0.0 ms"));
   }
 
   private static Finding timeoutFor(long roundTripMillis, long writeMillis) {

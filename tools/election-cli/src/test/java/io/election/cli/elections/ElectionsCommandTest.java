@@ -1,6 +1,7 @@
 package io.election.cli.elections;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.election.cli.Ran;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -146,6 +148,7 @@ class ElectionsCommandTest {
           run --election a --ttl 10ms true   | the ttl must be at least 1000 ms, not 10 ms
           """)
   void wrongInputIsOneLine(String arguments, String line) {
+    assumeFalse(OS.WINDOWS.isCurrentOs() && arguments.startsWith("run"), "run needs POSIX signals");
     Ran ran = Ran.election(arguments.split(" "));
 
     assertThat(ran.exitCode()).isEqualTo(2);

@@ -132,7 +132,10 @@ class AccessOptionsTest {
         .isNotNull();
     assertRefused(
         Map.of(),
-        "--private-key: " + PEM + "other.key is not the key of the first certificate in " + marked,
+        "--private-key: "
+            + Path.of(PEM, "other.key")
+            + " is not the key of the first certificate in "
+            + marked,
         "--certificate",
         marked,
         "--private-key",

@@ -2,6 +2,7 @@ package io.election.cli.option;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +83,7 @@ class CommandLoginTest {
         "run --url %s true"
       })
   void aRefusedLoginIsAnErrorThatNamesTheWayOut(String line) {
+    assumeFalse(OS.WINDOWS.isCurrentOs() && line.startsWith("run"), "run needs POSIX signals");
     Ran ran = Ran.election(command(line));
 
     assertThat(ran.exitCode()).as(ran.err()).isEqualTo(1);
