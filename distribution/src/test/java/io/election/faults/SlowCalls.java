@@ -9,13 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Holds a running process up in some of its system calls, until it is closed. */
 final class SlowCalls implements AutoCloseable {
 
-  private static final long FOR_EVER_MICROS = TimeUnit.MINUTES.toMicros(10);
+  private static final String FOR_EVER = delay(Duration.ofMinutes(10));
 
   /** What a Java thread waits with takes less than this, in bytes. */
   private static final long SIZE_OF_A_PARKER = 256;
@@ -30,7 +29,20 @@ final class SlowCalls implements AutoCloseable {
 
   /** Each sync of a file hangs, as on a disk that does. */
   static SlowCalls syncs(SandboxProcess process, Path trace) {
-    return attach(process.pid(), "fsync,fdatasync", List.of("--follow-forks"), trace);
+    return syncs(process, FOR_EVER, trace);
+  }
+
+  /**
+   * Each sync of a file suffers this fault.
+   *
+   * @param fault a {@link #delay}, or an error such as {@code error=EIO}
+   */
+  static SlowCalls syncs(SandboxProcess process, String fault, Path trace) {
+    return attach(process.pid(), "fsync,fdatasync", fault, List.of("--follow-forks"), trace);
+  }
+
+  static String delay(Duration delay) {
+    return "delay_enter=" + delay.toNanos() / 1000;
   }
 
   /** The thread of this name stands still as soon as it waits, and all others go on. */
@@ -39,7 +51,8 @@ final class SlowCalls implements AutoCloseable {
     for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
       long waitsAt = futex(thread, "S");
       SlowCalls slow =
-          attach(Long.parseLong(thread.getFileName().toString()), "futex", List.of(), trace);
+          attach(
+              Long.parseLong(thread.getFileName().toString()), "futex", FOR_EVER, List.of(), trace);
       // Held elsewhere, where it wakes another, it would keep the JVM from every safepoint, and so
       // all its threads.
       if (Math.abs(futex(thread, "t") - waitsAt) < SIZE_OF_A_PARKER) {
@@ -64,13 +77,14 @@ final class SlowCalls implements AutoCloseable {
     return Long.decode(call.split(" ")[1]);
   }
 
-  private static SlowCalls attach(long id, String calls, List<String> more, Path trace) {
+  private static SlowCalls attach(
+      long id, String calls, String fault, List<String> more, Path trace) {
     // The node waits for strace at every system call, so strace needs the node's priority.
     List<String> command = new ArrayList<>(List.of("chrt", "--rr", "1"));
     command.addAll(List.of("strace", "--attach=" + id));
     command.addAll(more);
     command.add("--trace=" + calls);
-    command.add("--inject=" + calls + ":delay_enter=" + FOR_EVER_MICROS);
+    command.add("--inject=" + calls + ":" + fault);
     command.add("--output=" + trace);
     LoggedProcess tracer = new LoggedProcess(command, Path.of(trace + ".messages"));
     Path status = Path.of("/proc", id + "", "status");
