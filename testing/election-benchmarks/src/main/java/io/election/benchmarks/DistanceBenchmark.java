@@ -25,12 +25,12 @@ final class DistanceBenchmark {
 
   private static final String HOST =
       """
-      ip netns add node%1$d
-      ip link add name peers%1$d type veth peer name peers netns node%1$d
-      ip link set peers%1$d up
-      ip -n node%1$d address add 10.98.0.%1$d/24 dev peers
-      ip -n node%1$d link set peers up
-      ip -n node%1$d link set lo up
+      ip netns add node$node
+      ip link add name peers$node type veth peer name peers netns node$node
+      ip link set peers$node up
+      ip -n node$node address add 10.98.0.$node/24 dev peers
+      ip -n node$node link set peers up
+      ip -n node$node link set lo up
       """;
 
   private final int roundTripMillis;
@@ -52,7 +52,8 @@ final class DistanceBenchmark {
     SlowLink link = new SlowLink(Duration.ofMillis(roundTripMillis).dividedBy(2), 0);
     LoggedProcess.run("sh", "-ec", BRIDGE);
     for (int node : ProcessCluster.NODES) {
-      LoggedProcess.run("sh", "-ec", HOST.formatted(node) + link.script("peers" + node, "peers"));
+      LoggedProcess.run(
+          "sh", "-ec", "node=" + node + "; " + HOST + link.script("peers" + node, "peers"));
     }
     Markdown.line(
         "%s, a round trip of %d ms, %d trials", Readings.machine(), roundTripMillis, trials);
