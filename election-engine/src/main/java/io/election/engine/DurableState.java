@@ -101,7 +101,7 @@ final class DurableState {
     return failure;
   }
 
-  /** Why the last write or test failed or was late; null if it was neither. It decides nothing. */
+  /** Why the last write or test failed or was late; null if it was neither. It changes no vote. */
   @Nullable String trouble() {
     return trouble;
   }

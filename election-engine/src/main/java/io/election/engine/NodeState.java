@@ -163,6 +163,7 @@ final class NodeState {
   int priorityNow() {
     return membership().mayLead()
             && participation.impediment(nowNanos) == null
+            && record.trouble() == null
             && !promise.isQuiet(nowNanos)
         ? priority()
         : 0;

@@ -70,7 +70,9 @@ final class Successors {
         ? Optional.empty()
         : Optional.of(
             String.format(
-                Locale.ROOT, "node %d is paused, has priority 0 or is not ready yet", member));
+                Locale.ROOT,
+                "node %d is paused, has priority 0, cannot write to its store or is not ready yet",
+                member));
   }
 
   private boolean isAble(Answer answer, long nowNanos) {

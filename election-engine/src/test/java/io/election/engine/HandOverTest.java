@@ -86,7 +86,7 @@ class HandOverTest {
       assertThat(node.isToHandOverTo(NODE_3))
           .containsExactly(
               notHandedOver(
-                  "node 3 is paused, has priority 0 or is not ready yet; node 1 goes on leading"));
+                  "node 3 is paused, has priority 0, cannot write to its store or is not ready yet; node 1 goes on leading"));
 
       Node unheard = Node.leader();
       assertThat(unheard.isToHandOverTo(NODE_3))
@@ -227,7 +227,9 @@ class HandOverTest {
 
       assertThat(node.workStops(1))
           .containsExactly(
-              notHandedOver("node 2 is paused, has priority 0 or is not ready yet"), wakeUpAt(700));
+              notHandedOver(
+                  "node 2 is paused, has priority 0, cannot write to its store or is not ready yet"),
+              wakeUpAt(700));
       assertThat(node.wakesUp()).contains(send(NODE_3, SELF.asksForPreVote(2, 5)));
     }
 

@@ -36,8 +36,10 @@ class IdleStoreTest {
     return effects.stream().filter(Effect.Reply.class::isInstance).toList();
   }
 
-  private static void assertFollows(Node node) {
-    assertThat(replies(node.receives(NODE_2.heartbeat(1)))).containsExactly(reply(SELF.accepts(1)));
+  /** With priority 0 it is no target of a hand-over (rule H2). */
+  private static void assertFollows(Node node, int priority) {
+    assertThat(replies(node.receives(NODE_2.heartbeat(1))))
+        .containsExactly(reply(SELF.accepts(1, priority)));
     assertThat(node.view().impediment()).isNull();
   }
 
@@ -45,10 +47,10 @@ class IdleStoreTest {
   void heartbeatsAreAnsweredAtOnceWhileATestHangs() {
     Node node = testingFollower();
 
-    assertFollows(node.at(10_599));
+    assertFollows(node.at(10_599), 1);
     assertThat(node.storeTrouble()).isNull();
 
-    assertFollows(node.at(10_600));
+    assertFollows(node.at(10_600), 0);
     assertThat(node.storeTrouble()).startsWith(LATE).contains("election.timeout.min");
   }
 
@@ -57,7 +59,7 @@ class IdleStoreTest {
     Node node = testingFollower();
 
     node.at(10_110).storeFails("disk full");
-    assertFollows(node);
+    assertFollows(node, 0);
     assertThat(node.storeTrouble()).isEqualTo("disk full");
 
     assertThat(writes(node.at(12_109).receives(NODE_2.heartbeat(1)))).isEmpty();
@@ -65,6 +67,7 @@ class IdleStoreTest {
     node.at(12_120).stored();
     assertThat(node.storeTrouble()).isNull();
     assertThat(node.view().leaderId()).isEqualTo(2);
+    assertFollows(node, 1);
   }
 
   @Test

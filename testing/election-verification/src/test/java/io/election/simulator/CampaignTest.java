@@ -103,7 +103,7 @@ class CampaignTest {
     Totals together = campaign.run(1, 120, 2, progress -> {});
 
     assertThat(together).isEqualTo(alone);
-    assertThat(alone.fingerprint()).isEqualTo(-4542062359511305233L);
+    assertThat(alone.fingerprint()).isEqualTo(461070011530238467L);
   }
 
   @Test
