@@ -127,8 +127,9 @@ sealed interface ConsoleCommand {
 
   private static Target target(String verb, List<String> words) {
     if (words.size() != 2) {
-      String orLeader = verb.equals("transfer") ? "" : " or '" + verb + " leader'";
-      throw refusal(verb + " takes one node, like '" + verb + " 2'" + orLeader);
+      String other = verb.equals("start") ? "all" : "leader";
+      String orOther = verb.equals("transfer") ? "" : " or '" + verb + " " + other + "'";
+      throw refusal(verb + " takes one node, like '" + verb + " 2'" + orOther);
     }
     String node = words.get(1);
     if (node.equals("leader")) {

@@ -5,6 +5,7 @@ import io.election.api.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -67,6 +68,19 @@ record DiskTrial(Path directory, String fileSystem, Spread writes) {
       }
       throw new IllegalStateException(failure);
     }
+  }
+
+  /** A write that fails although this user may write there shows a full or broken disk. */
+  static Finding findingOf(IOException failure, Path dataDirectory) {
+    String cause = dataDirectory + " cannot be written (" + failure.getMessage() + ")";
+    return !(failure instanceof AccessDeniedException)
+            && Files.isWritable(nearestDirectory(dataDirectory))
+        ? Finding.fail("disk", cause + "; free or repair its disk")
+        : Finding.skipped(
+            "disk",
+            "not measured: "
+                + cause
+                + "; run this as the node's user, and name its directory with --data-dir");
   }
 
   private static Path nearestDirectory(Path path) {

@@ -124,14 +124,7 @@ public final class DoctorCommand implements Callable<Integer> {
                   patience.toSeconds())));
       return null;
     } catch (IOException exception) {
-      findings.add(
-          Finding.skipped(
-              "disk",
-              String.format(
-                  Locale.ROOT,
-                  "not measured: %s cannot be written (%s); check its disk, or name the data directory with --data-dir",
-                  dataDirectory,
-                  exception.getMessage())));
+      findings.add(DiskTrial.findingOf(exception, dataDirectory));
       return null;
     }
   }

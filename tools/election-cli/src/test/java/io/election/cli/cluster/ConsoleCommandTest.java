@@ -56,6 +56,7 @@ class ConsoleCommandTest {
       quoteCharacter = '"',
       value = {
         "kill        | kill takes one node, like 'kill 2' or 'kill leader'",
+        "start       | start takes one node, like 'start 2' or 'start all'",
         "kill 1 2    | kill takes one node, like 'kill 2' or 'kill leader'",
         "kill two    | 'two' is not a node; write its id or the word leader, like 'kill 2'",
         "kill 0      | '0' is not a node; write its id or the word leader, like 'kill 2'",

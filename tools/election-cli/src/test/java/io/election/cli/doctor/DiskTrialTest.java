@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.cli.doctor.Finding.Level;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,14 @@ class DiskTrialTest {
     } finally {
       write.complete(0L);
     }
+  }
+
+  @Test
+  void aFullDiskFailsAndAMissingRightDoesNot(@TempDir Path directory) {
+    assertThat(DiskTrial.findingOf(new IOException("No space left on device"), directory).level())
+        .isEqualTo(Finding.Level.FAIL);
+    assertThat(DiskTrial.findingOf(new AccessDeniedException("data"), directory).level())
+        .isEqualTo(Finding.Level.SKIPPED);
   }
 
   @Test
