@@ -51,7 +51,6 @@ public final class Main {
     }
     Runnable stopped = QueuedOutput.install();
     OutOfMemoryExit.install();
-    FirstCompilerOnly.install();
     return stopped;
   }
 
