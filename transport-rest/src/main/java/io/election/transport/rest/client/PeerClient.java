@@ -4,7 +4,6 @@ import io.election.api.Member;
 import io.election.api.transport.TransportSettings;
 import io.election.http.access.Endpoints;
 import io.election.transport.rest.security.RequestSignature;
-import io.netty.channel.ChannelOption;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.runtime.config.TlsConfigUtils;
 import io.smallrye.mutiny.Uni;
@@ -20,7 +19,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.impl.ConnectionBase;
 import jakarta.ws.rs.core.MediaType;
 import java.net.URI;
 import java.util.Locale;
@@ -196,20 +194,10 @@ final class PeerClient implements AutoCloseable {
         Math.max(1, TimeUnit.NANOSECONDS.toMillis(atNanos - System.nanoTime())),
         timer -> {
           if (!answer.isComplete()) {
-            abort(connection);
+            // No reset: one in the backlog of a starting peer fails its accept under Wine.
+            connection.close();
           }
         });
-  }
-
-  /**
-   * After a plain close, TCP would deliver the request when the network returns. An old heartbeat
-   * then delays the election, because its receiver makes a new promise.
-   */
-  private static void abort(HttpConnection connection) {
-    if (connection instanceof ConnectionBase base && base.channel().isOpen()) {
-      base.channel().config().setOption(ChannelOption.SO_LINGER, 0);
-    }
-    connection.close();
   }
 
   private static Future<Answer> read(HttpClientResponse response) {

@@ -7,8 +7,8 @@ import io.election.api.transport.PeerResponse;
 import io.election.fixtures.servers.Ports;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.io.EOFException;
 import java.net.Socket;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +63,8 @@ class RestPeerIsolationTest extends RestPeerFixture {
     server.nextCall().write(HALF_AN_ANSWER);
     assertThat(failureOf(answer)).isNotInstanceOf(RejectedExecutionException.class);
     assertThat(server.awaitDisconnect())
-        .as("a reset, after which TCP repeats nothing")
-        .isInstanceOf(SocketException.class);
+        .as("a close without a reset")
+        .isInstanceOf(EOFException.class);
   }
 
   /** Far from its peer, a first call is always late, because it includes the handshake. */
