@@ -43,7 +43,9 @@ public final class LeaseTable implements LeaseRecords {
   private final TableSetup setup;
   private final BatchWriter writer;
   private final JobTable jobs;
-  private final Future<?> firstLook;
+
+  /** Ends when the search for the table in the background has ended. */
+  final Future<?> firstLook;
 
   /**
    * Uses the table with the {@linkplain JdbcOptions#defaults default options}.

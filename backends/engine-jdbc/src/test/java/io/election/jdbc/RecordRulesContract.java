@@ -110,7 +110,9 @@ abstract class RecordRulesContract extends DatabaseTestBase {
   @Test
   void grantAndReleaseAreThreeStatementsAndARefusalIsOne() throws Exception {
     Spy spy = new Spy(pool(url));
-    RecordBackend ada = new RecordBackend(table(spy.source(), PATIENT), clock::get);
+    LeaseTable table = table(spy.source(), PATIENT);
+    table.firstLook.get();
+    RecordBackend ada = new RecordBackend(table, clock::get);
     ada.release(ada.acquire(BILLING, ADA, TTL));
     int before = spy.statements();
 
