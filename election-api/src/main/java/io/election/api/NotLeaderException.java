@@ -1,17 +1,40 @@
 package io.election.api;
 
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown instead of a call or a fenced commit that only a leader may make, and for a lock that was
- * not granted. The message names who leads, if known.
+ * not granted. The message names the leader, if one is known.
  */
 public final class NotLeaderException extends RuntimeException {
+
+  /** The cause of a refusal. */
+  public enum Reason {
+    /** Other work holds the lock, on this replica or on another one. */
+    BUSY,
+    /** The server has not decided about the lock in time, or no replica is known to lead. */
+    OUTAGE,
+    /**
+     * Another replica leads, or this one stays out: it has not started, is unhealthy, or never
+     * campaigns.
+     */
+    FOLLOWER,
+    /** This replica is stopping or has left the election, or the waiting thread was interrupted. */
+    STOPPING,
+    /** The work had begun, but its lease has ended, or a successor has raised the fence. */
+    LEASE_LOST,
+    /** The code that made this exception gave no reason. */
+    UNKNOWN
+  }
 
   private static final long serialVersionUID = 1L;
 
   private final transient @Nullable Leader leader;
+
+  /** Null if an older version has serialized this exception. */
+  private final @Nullable Reason reason;
 
   /**
    * @param message one line for people
@@ -25,12 +48,27 @@ public final class NotLeaderException extends RuntimeException {
    * @param leader who leads instead; null if nobody is known to
    */
   public NotLeaderException(String message, @Nullable Leader leader) {
+    this(message, leader, Reason.UNKNOWN);
+  }
+
+  /**
+   * @param message one line for people
+   * @param leader the replica that leads or holds the lock instead; null if none is known
+   * @param reason the cause, for programs
+   */
+  public NotLeaderException(String message, @Nullable Leader leader, Reason reason) {
     super(message);
     this.leader = leader;
+    this.reason = reason;
   }
 
   /** Who leads instead, if somebody is known to. */
   public Optional<Leader> leader() {
     return Optional.ofNullable(leader);
+  }
+
+  /** Returns the cause of the refusal, which is never null. */
+  public Reason reason() {
+    return Objects.requireNonNullElse(reason, Reason.UNKNOWN);
   }
 }
