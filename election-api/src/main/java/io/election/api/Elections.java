@@ -3,6 +3,7 @@ package io.election.api;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The named elections of a cluster, a database, etcd or Kubernetes: as many as anybody wants, each
@@ -15,7 +16,7 @@ public interface Elections {
    * Asked for the same name again, it gives the same election. The name then has a lasting leader,
    * and is no lock for {@link #runExclusively} or on demand.
    *
-   * <p>{@link Leadership#term} is the fencing token of the name: it rises with each leadership of
+   * <p>{@link Leadership#token} is the fencing token of the name: it rises with each leadership of
    * it, whoever has that.
    *
    * @param name such as {@code billing} or {@code shards/17}
@@ -118,5 +119,29 @@ public interface Elections {
     throw new UnsupportedOperationException(
         getClass().getName()
             + " does not implement Elections.runExclusively with a wait; a wrapper must pass the call on");
+  }
+
+  /**
+   * Runs a task as {@link #runExclusively(String, Runnable)} does, and returns its result.
+   *
+   * <p>It calls that method, so a wrapper need not implement this one. A checked exception passes
+   * through the wrapper as the cause of an unchecked one, so that its transaction rolls back.
+   *
+   * @throws E if the task throws it
+   * @throws NotLeaderException with the reason {@link NotLeaderException.Reason#BUSY} if other work
+   *     holds the name, and whenever {@code runExclusively} throws it
+   */
+  default <T extends @Nullable Object, E extends Exception> T callExclusively(
+      String name, ExclusiveTask<T, E> task) throws E {
+    return new TaskOutcome<>(task).get(name, body -> runExclusively(name, body));
+  }
+
+  /**
+   * The same as {@link #callExclusively(String, ExclusiveTask)} with a wait of the caller's choice;
+   * see {@link #runExclusively(String, Duration, Runnable)}.
+   */
+  default <T extends @Nullable Object, E extends Exception> T callExclusively(
+      String name, Duration wait, ExclusiveTask<T, E> task) throws E {
+    return new TaskOutcome<>(task).get(name, body -> runExclusively(name, wait, body));
   }
 }

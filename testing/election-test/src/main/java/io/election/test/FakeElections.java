@@ -198,7 +198,10 @@ public class FakeElections implements Elections, ReenterableElections, TestKit.L
       return lock.tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new NotLeaderException("the exclusive task does not run: its thread was interrupted");
+      throw new NotLeaderException(
+          "the exclusive task does not run: its thread was interrupted",
+          null,
+          NotLeaderException.Reason.STOPPING);
     }
   }
 
