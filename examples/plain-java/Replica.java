@@ -25,7 +25,7 @@ public final class Replica {
   /** Is interrupted before the other replica may begin. A real job sends the token with each write. */
   private static void work(int id, String job, Leadership leadership) throws InterruptedException {
     while (true) {
-      System.out.println("replica " + id + " " + job + " with token " + leadership.term());
+      System.out.println("replica " + id + " " + job + " with token " + leadership.token());
       Thread.sleep(5_000);
     }
   }

@@ -32,7 +32,7 @@ public final class Orders {
   /** A real worker sends the token with each write. */
   private static void read(String worker, int partition, Ownership ownership)
       throws InterruptedException {
-    System.out.println(worker + " reads partition " + partition + ", token " + ownership.term());
+    System.out.println(worker + " reads partition " + partition + ", token " + ownership.token());
     try {
       Thread.sleep(Long.MAX_VALUE);
     } finally {

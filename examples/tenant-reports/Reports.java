@@ -40,7 +40,7 @@ public final class Reports {
    */
   private static void report(String tenant, Leadership leadership) throws InterruptedException {
     while (true) {
-      System.out.println("report for " + tenant + " with token " + leadership.term());
+      System.out.println("report for " + tenant + " with token " + leadership.token());
       Thread.sleep(5_000);
     }
   }

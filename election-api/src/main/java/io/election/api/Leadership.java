@@ -18,6 +18,11 @@ public interface Leadership {
    */
   long term();
 
+  /** Returns the fencing token, which is the {@link #term}. A {@link LeaderCall} has one too. */
+  default long token() {
+    return term();
+  }
+
   /**
    * How long this leadership is still good for if nothing renews it, read from the clock at each
    * call.

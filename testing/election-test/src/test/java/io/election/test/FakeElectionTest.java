@@ -45,7 +45,7 @@ class FakeElectionTest {
     election.revoke();
     assertThat(election.grant(7).term()).isEqualTo(7);
     election.revoke();
-    assertThat(election.grant().term()).isEqualTo(8);
+    assertThat(election.grant().token()).isEqualTo(8);
     election.revoke();
 
     assertThatIllegalArgumentException()
