@@ -16,7 +16,7 @@ public interface LeaseControl {
   /** Asks the server for the holder of a name. */
   Optional<Leader> holder(String name) throws LeaseException;
 
-  /** Returns whether this client leads a name. */
+  /** Returns whether this client leads a name, or keeps a lock without a deadline. */
   boolean leads(String name);
 
   /** Drains and releases a name if this client leads it, and campaigns again after a rest. */

@@ -21,6 +21,9 @@ public sealed interface ClientEffect<E> {
   /** The lease is renewed until the work has stopped, at most until the deadline. */
   record DrainBegan<E>(E election, long deadlineNanos) implements ClientEffect<E> {}
 
+  /** K16: the drain has no deadline any more, unless another {@link DrainBegan} follows. */
+  record DeadlineLifted<E>(E election) implements ClientEffect<E> {}
+
   /**
    * The lease is no longer kept for the work.
    *

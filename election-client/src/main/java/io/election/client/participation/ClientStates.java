@@ -47,6 +47,7 @@ public final class ClientStates<E> {
   private final long drainNanos;
   private final Predicate<E> hasRunningTask;
   private final Function<E, Optional<Obstacle>> obstacles;
+  private final Predicate<E> isLock;
   private final Map<String, Seat> seats = new LinkedHashMap<>();
   private final Leases.Listener listener = new SessionListener();
   private List<ClientEffect<E>> effects = new ArrayList<>();
@@ -83,19 +84,22 @@ public final class ClientStates<E> {
    * @param hasRunningTask whether a late renewal interrupts work of an election
    */
   public ClientStates(Leases leases, Duration drainTimeout, Predicate<E> hasRunningTask) {
-    this(leases, drainTimeout, hasRunningTask, election -> Optional.empty());
+    this(leases, drainTimeout, hasRunningTask, election -> Optional.empty(), election -> false);
   }
 
   /**
    * Also gives way in an election whose work the client cannot do (rule K16).
    *
    * @param obstacles is asked at each {@link #advance}
+   * @param isLock whether an election is held on demand
    */
   public ClientStates(
       Leases leases,
       Duration drainTimeout,
       Predicate<E> hasRunningTask,
-      Function<E, Optional<Obstacle>> obstacles) {
+      Function<E, Optional<Obstacle>> obstacles,
+      Predicate<E> isLock) {
+    this.isLock = isLock;
     this.obstacles = obstacles;
     this.hasRunningTask = hasRunningTask;
     this.leases = leases;
@@ -164,8 +168,8 @@ public final class ClientStates<E> {
   public void resign(String name, E election, long now) {
     catchUp(now);
     Seat seat = seats.get(name);
-    if (seat != null && seat.isLedBy(election)) {
-      seat.drain(LossReason.RESIGNED);
+    if (seat != null && seat.election.equals(election)) {
+      seat.giveUp(LossReason.RESIGNED);
     }
   }
 
@@ -213,6 +217,7 @@ public final class ClientStates<E> {
     catchUp(now);
     seats.values().forEach(Seat::watchLease);
     seats.values().forEach(Seat::watchObstacle);
+    seats.values().forEach(Seat::watchRecovery);
     seats.values().stream().filter(seat -> now >= seat.dueNanos).toList().forEach(Seat::timeOut);
     if (isClosing && !isClosed && seats.values().stream().noneMatch(Seat::protectsWork)) {
       isClosed = true;
@@ -275,6 +280,12 @@ public final class ClientStates<E> {
             || seat.state == State.ASIDE);
   }
 
+  /** K16: whether the client keeps this lock for its running work, after a recovery. */
+  public boolean keepsForWork(String name) {
+    Seat seat = seats.get(name);
+    return seat != null && seat.isDeadlineLifted;
+  }
+
   /** R4: whether the session must send nothing, since that would acknowledge a revocation. */
   public boolean isSilent() {
     return seats.values().stream().anyMatch(Seat::isSilent);
@@ -330,6 +341,11 @@ public final class ClientStates<E> {
     private long lookAtNanos = NEVER;
     private long stoodAtNanos;
     private boolean isTooSlow;
+
+    /** Whether it drains, and an obstacle is the only reason. */
+    private boolean isOffer;
+
+    private boolean isDeadlineLifted;
     private boolean isHeld;
     private long token;
     private long revokedToken;
@@ -355,6 +371,8 @@ public final class ClientStates<E> {
     private void become(State next, long untilNanos) {
       state = next;
       dueNanos = untilNanos;
+      isOffer = false;
+      isDeadlineLifted = false;
     }
 
     private void stand() {
@@ -421,6 +439,7 @@ public final class ClientStates<E> {
         if (state == State.LEADING && offers(present).make(periodNanos(), nowNanos)) {
           effects.add(new ClientEffect.Offered<>(election, present.cause()));
           drain(LossReason.RESIGNED);
+          isOffer = state == State.DRAINING;
         } else if (state == State.LEADING && isNew) {
           long nanos = offers(present).dueNanos() - nowNanos;
           effects.add(new ClientEffect.OfferPostponed<>(election, present.cause(), nanos));
@@ -428,6 +447,26 @@ public final class ClientStates<E> {
           standAside();
         } else if (state == State.STANDING || state == State.ASIDE) {
           effects.add(new ClientEffect.LookUp<>(election));
+        }
+      }
+    }
+
+    /**
+     * K16: the holder of a lock that has recovered lets its running work finish. A lasting leader
+     * keeps its deadline, since nobody leads while it drains.
+     */
+    private void watchRecovery() {
+      boolean mayFinish = isOffer && isHeld && obstacle == null && isLock.test(election);
+      if (mayFinish && !isDeadlineLifted) {
+        isDeadlineLifted = true;
+        dueNanos = NEVER;
+        effects.add(new ClientEffect.DeadlineLifted<>(election));
+      } else if (!mayFinish && isDeadlineLifted) {
+        boolean wasOffer = isOffer;
+        setDeadline();
+        isOffer = wasOffer;
+        if (isHeld) {
+          effects.add(new ClientEffect.DrainBegan<>(election, dueNanos));
         }
       }
     }
@@ -474,6 +513,7 @@ public final class ClientStates<E> {
         return;
       }
       entered = null;
+      isOffer = false;
       // R3: a second request joins the drain and keeps its deadline.
       if (state != State.DRAINING) {
         drain(reason);
@@ -481,12 +521,26 @@ public final class ClientStates<E> {
       effects.add(new ClientEffect.Left<>(left));
     }
 
-    private void drain(LossReason reason) {
+    /** Somebody has asked for the name, so no recovery lifts the deadline. */
+    private void giveUp(LossReason reason) {
+      isOffer = false;
+      if (state == State.LEADING) {
+        drain(reason);
+      }
+    }
+
+    private void setDeadline() {
       become(State.DRAINING, after(drainNanos));
       dueNanos = Math.min(dueNanos, closesByNanos);
       if (isHeld) {
         // R3: the work may rely on the lease that it was shown.
         dueNanos = Math.max(dueNanos, Math.max(shownUntilNanos, leases.leaseEndNanos(name)));
+      }
+    }
+
+    private void drain(LossReason reason) {
+      setDeadline();
+      if (isHeld) {
         // R2: the session keeps the name, so it renews it, also at a new leader of the cluster.
         endLeadership(reason);
         effects.add(new ClientEffect.DrainBegan<>(election, dueNanos));
@@ -576,8 +630,8 @@ public final class ClientStates<E> {
     @Override
     public void transferRequested(String name) {
       Seat seat = seats.get(name);
-      if (seat != null && seat.state == State.LEADING) {
-        seat.drain(LossReason.TRANSFERRED);
+      if (seat != null) {
+        seat.giveUp(LossReason.TRANSFERRED);
       }
     }
 

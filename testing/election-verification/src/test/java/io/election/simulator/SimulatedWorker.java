@@ -95,7 +95,8 @@ final class SimulatedWorker implements Candidacies {
             link.session(),
             Duration.ofNanos(world.drainNanos),
             entry -> !entry.name.startsWith(group.prefix()),
-            entry -> obstacle);
+            entry -> obstacle,
+            entry -> false);
     this.planner =
         new PartitionPlanner(group, world.ordinal, name, ttlNanos, 0, this, random, now());
   }

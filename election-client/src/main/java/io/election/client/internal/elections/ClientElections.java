@@ -131,7 +131,7 @@ public final class ClientElections implements LeaseControl {
 
   @Override
   public boolean leads(String name) {
-    return entered(name).filter(LeasedElection::isLeader).isPresent();
+    return entered(name).filter(LeasedElection::isLeader).isPresent() || keeper.keepsForWork(name);
   }
 
   @Override

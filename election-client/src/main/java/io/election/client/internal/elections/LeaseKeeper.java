@@ -16,6 +16,7 @@ import io.election.client.participation.Leases;
 import io.election.client.partition.HolderList;
 import io.election.tasks.LeadershipView.Glance;
 import io.election.tasks.NameCampaign;
+import io.election.tasks.NameLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -113,7 +114,11 @@ abstract class LeaseKeeper {
     this.demanded = new DemandedNames(this, session);
     this.participation =
         new ClientStates<>(
-            session, drainTimeout, LeasedElection::hasOwnTask, LeasedElection::obstacle);
+            session,
+            drainTimeout,
+            LeasedElection::hasOwnTask,
+            LeasedElection::obstacle,
+            election -> NameLock.onDemand(election) != null);
     this.client = client;
     this.clock = clock;
     this.asking = asking;
@@ -415,6 +420,13 @@ abstract class LeaseKeeper {
     }
   }
 
+  /** See {@link ClientStates#keepsForWork}. */
+  final boolean keepsForWork(String name) {
+    synchronized (session) {
+      return participation.keepsForWork(name);
+    }
+  }
+
   /** See {@link ClientStates#follows}. */
   final boolean follows(LeasedElection election) {
     synchronized (session) {
@@ -564,6 +576,13 @@ abstract class LeaseKeeper {
               (done, failure) -> step(now -> participation.workStopped(name, ended.token(), now)));
     } else if (effect instanceof ClientEffect.DrainBegan<LeasedElection> drain) {
       drain.election().drainBegan(drain.deadlineNanos());
+    } else if (effect instanceof ClientEffect.DeadlineLifted<LeasedElection> lifted) {
+      lifted.election().drainEnded(false);
+      say(
+          Level.INFO,
+          "has recovered, and keeps "
+              + ElectionName.shown(lifted.election().name())
+              + " until its running work has ended");
     } else if (effect instanceof ClientEffect.DrainEnded<LeasedElection> drain) {
       drain.election().drainEnded(drain.isTimedOut());
     } else if (effect instanceof ClientEffect.Left<LeasedElection> left) {
