@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import javax.naming.Context;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -227,6 +228,43 @@ class ServerJobsTest {
     caller.start();
     await(seen::isDone);
     return seen.join();
+  }
+
+  @Test
+  void oneThreadKeepsJobsInCodeApart() {
+    LeaderScheduler scheduler =
+        deployments
+            .start(
+                List.of(ReplicasTest.Database.class),
+                "election.engine=jdbc",
+                "election.schedule.threads=1")
+            .select(LeaderScheduler.class)
+            .get();
+    AtomicInteger running = new AtomicInteger();
+    List<Integer> together = new CopyOnWriteArrayList<>();
+    Runnable task =
+        () -> {
+          together.add(running.incrementAndGet());
+          LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+          running.decrementAndGet();
+        };
+
+    for (int job = 0; job < 8; job++) {
+      scheduler.job("apart-" + job).fixedDelay(Duration.ofMillis(50)).schedule(task);
+    }
+
+    await(() -> together.size() >= 16);
+    assertThat(List.copyOf(together)).containsOnly(1);
+  }
+
+  @Test
+  void jobsNeedAThread() {
+    assertThat(
+            deployments.refusal(
+                List.of(ReplicasTest.Database.class),
+                "election.engine=jdbc",
+                "election.schedule.threads=0"))
+        .contains("election.schedule.threads='0' cannot be used: write a number from 1");
   }
 
   @Test

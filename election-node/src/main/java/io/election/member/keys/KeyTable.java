@@ -49,6 +49,8 @@ final class KeyTable {
                   entry("election.schedule.max-clock-skew", "5s"),
                   entry("election.schedule.store", "auto"),
                   entry("election.schedule.history", "true"),
+                  entry("election.schedule.meters", ""),
+                  entry("election.schedule.threads", ""),
                   entry("election.named.max-ttl", "15s"),
                   entry("election.named.token-floor", "0"),
                   entry("election.client.urls", ""),

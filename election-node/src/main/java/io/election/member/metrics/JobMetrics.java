@@ -16,6 +16,11 @@ public interface JobMetrics {
   /** Shows whether a job is overdue or cannot run. */
   default void showOverdue(String job, BooleanSupplier isOverdue) {}
 
+  /** The same for a tag that may stand for many jobs: shows how many of them are overdue. */
+  default void showOverdueJobs(String job, LongSupplier overdue) {
+    showOverdue(job, () -> overdue.getAsLong() > 0);
+  }
+
   /** Shows the results of a job's runs. */
   default void showRuns(String job, Runs runs) {}
 
@@ -45,5 +50,10 @@ public interface JobMetrics {
 
     /** Returns whether an operator has paused the job. */
     boolean isPaused();
+
+    /** Returns how many jobs are paused, if these figures stand for many. */
+    default long pausedJobs() {
+      return isPaused() ? 1 : 0;
+    }
   }
 }

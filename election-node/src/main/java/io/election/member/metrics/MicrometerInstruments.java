@@ -68,8 +68,13 @@ public class MicrometerInstruments implements Instruments {
 
       @Override
       public void showOverdue(String job, BooleanSupplier isOverdue) {
-        Gauge.builder("election.schedule.overdue", () -> isOverdue.getAsBoolean() ? 1 : 0)
-            .description("1 while a job is overdue or cannot run")
+        showOverdueJobs(job, () -> isOverdue.getAsBoolean() ? 1 : 0);
+      }
+
+      @Override
+      public void showOverdueJobs(String job, LongSupplier overdue) {
+        Gauge.builder("election.schedule.overdue", overdue::getAsLong)
+            .description("Jobs that are overdue or cannot run")
             .tag("method", job)
             .register(registry);
       }
@@ -160,8 +165,8 @@ public class MicrometerInstruments implements Instruments {
         .description("Runs that this replica abandoned, or lost to an operator")
         .tag("method", job)
         .register(registry);
-    Gauge.builder("election.schedule.paused", () -> runs.isPaused() ? 1 : 0)
-        .description("1 while an operator has paused a job")
+    Gauge.builder("election.schedule.paused", runs::pausedJobs)
+        .description("Jobs that an operator has paused")
         .tag("method", job)
         .register(registry);
     Gauge.builder(

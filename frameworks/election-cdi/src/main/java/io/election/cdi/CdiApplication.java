@@ -26,6 +26,7 @@ import io.election.framework.internal.ObserverEvents;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobDeclaration;
 import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.JobThreadsKey;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.KeySource;
 import io.election.member.keys.Settings;
@@ -331,6 +332,7 @@ final class CdiApplication {
       if (fake.isResolvable()) {
         application.steerBy(fake.get());
       }
+      JobThreadsKey.read(Settings.unchecked(keys)).ifPresent(container::limitJobs);
       jobs = application.jobs(Settings.of(keys), this::metrics);
     }
     return jobs;

@@ -19,8 +19,10 @@ final class ServerContainer implements Container {
 
   private final BeanManager beans;
   private final ClassLoader loader;
+  private final ServerThreads jobs =
+      new ServerThreads(work -> newThread("election-job", work), this::mostJobs);
   private volatile Optional<ThreadFactory> managedThreads = Optional.empty();
-  private volatile ServerThreads jobs = jobThreads(Integer.MAX_VALUE);
+  private volatile Optional<Integer> jobLimit = Optional.empty();
   private volatile Executor context = Runnable::run;
   private volatile @Nullable Thread starting;
 
@@ -34,16 +36,18 @@ final class ServerContainer implements Container {
     starting = Thread.currentThread();
     managedThreads =
         OptionalApis.lookUp("java:comp/DefaultManagedThreadFactory", ThreadFactory.class);
-    if (managedThreads.isPresent()) {
-      jobs = jobThreads(ServerThreads.MOST);
-    }
     if (OptionalApis.CONCURRENCY) {
       context = ServerContext.capture();
     }
   }
 
-  private ServerThreads jobThreads(int most) {
-    return new ServerThreads(work -> newThread("election-job", work), most);
+  /** Takes the application's own limit for jobs in code and catch-ups. */
+  void limitJobs(int threads) {
+    jobLimit = Optional.of(threads);
+  }
+
+  private int mostJobs() {
+    return jobLimit.orElse(managedThreads.isPresent() ? ServerThreads.MOST : Integer.MAX_VALUE);
   }
 
   void startEnds() {

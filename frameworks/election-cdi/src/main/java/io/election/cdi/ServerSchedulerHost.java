@@ -1,9 +1,11 @@
 package io.election.cdi;
 
 import io.election.api.Election;
+import io.election.framework.jobs.JobThreadsKey;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.tasks.schedule.JobSchedule;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,11 @@ record ServerSchedulerHost(ServerContainer container, Function<String, Election>
   @Override
   public Future<?> submit(Runnable task) {
     return container.submit(task);
+  }
+
+  @Override
+  public Optional<String> threadsKey() {
+    return Optional.of(JobThreadsKey.NAME);
   }
 
   /** In an EAR, only the loader of the caller's module sees that module's classes. */

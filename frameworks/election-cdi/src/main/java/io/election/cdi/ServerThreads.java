@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,20 +18,20 @@ final class ServerThreads {
   static final int MOST = Math.max(16, 2 * Runtime.getRuntime().availableProcessors());
 
   private final ThreadFactory factory;
-  private final int most;
+  private final IntSupplier most;
 
   // Guarded by this.
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private int threads;
 
-  ServerThreads(ThreadFactory factory, int most) {
+  ServerThreads(ThreadFactory factory, IntSupplier most) {
     this.factory = factory;
     this.most = most;
   }
 
   synchronized Future<?> submit(Runnable work) {
     FutureTask<?> task = new FutureTask<>(work, null);
-    if (threads < most) {
+    if (threads < most.getAsInt()) {
       factory.newThread(this::serve).start();
       threads++;
     }

@@ -18,7 +18,7 @@ class ServerThreadsTest {
             started.add(work);
             return new Thread(() -> {});
           },
-          2);
+          () -> 2);
 
   @Test
   void tasksBeyondTheBoundWaitAndInheritNoInterrupt() {

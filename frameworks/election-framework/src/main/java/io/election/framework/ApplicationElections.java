@@ -13,6 +13,7 @@ import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.fence.ApplicationFences;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
+import io.election.framework.jobs.JobThreadsKey;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.framework.jobs.StagedFirings;
 import io.election.member.keys.CampaignChoice;
@@ -226,6 +227,8 @@ public final class ApplicationElections {
   public JobGuards jobs(Settings settings, Supplier<JobMetrics> metrics) {
     JobGuards guards =
         new JobGuards(settings, metrics, this::jobRecords, fences::store, isSteered());
+    // Spring's child contexts have their own guards, and may write to one registry.
+    jobs.stream().findFirst().ifPresent(guards::shareMetersOf);
     jobs.add(guards);
     return guards;
   }
@@ -245,6 +248,7 @@ public final class ApplicationElections {
 
   /** Makes the scheduler of jobs in code. A stop interrupts their runs after the drain. */
   public CodeScheduler scheduler(Settings settings, JobGuards guards, SchedulerHost host) {
+    JobThreadsKey.warnIfIgnored(settings, host);
     CodeScheduler scheduler =
         new CodeScheduler(
             guards,
@@ -323,6 +327,7 @@ public final class ApplicationElections {
   }
 
   private Optional<ElectionRuntime> setStopped() {
+    schedulers.forEach(CodeScheduler::warnOfUnaskedExit);
     return setStart(made -> {});
   }
 

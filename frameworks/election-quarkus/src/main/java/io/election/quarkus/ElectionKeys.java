@@ -260,6 +260,20 @@ public interface ElectionKeys {
     /** Whether this replica stores and shows the latest runs, misses and actions of each job. */
     @WithDefault("true")
     ConfigValue history();
+
+    /**
+     * {@code summed}: all jobs in code share one set of meters. {@code each}: every job has its
+     * own. The default is like {@code each}, with a warning above 1,000 jobs.
+     */
+    // Values: each, summed
+    ConfigValue meters();
+
+    /**
+     * In Jakarta EE, how many jobs in code and catch-ups run at once. By default a server runs 16,
+     * or two for each processor if that is more.
+     */
+    // Spring: unused
+    ConfigValue threads();
   }
 
   /** The keys {@code election.named.*}. */

@@ -42,6 +42,11 @@ final class SpringSchedulerHost implements SchedulerHost {
   }
 
   @Override
+  public String howToKeepAlive() {
+    return "set spring.main.keep-alive=true";
+  }
+
+  @Override
   public JobSchedule.Cron cron(String expression, ZoneId zone) {
     return TaskInspection.cron(CronExpression.parse(expression), zone, Instant.MAX);
   }

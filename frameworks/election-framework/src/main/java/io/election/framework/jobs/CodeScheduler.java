@@ -43,6 +43,7 @@ public final class CodeScheduler implements LeaderScheduler {
   private final Map<String, Entered> elections = new ConcurrentHashMap<>();
   private final Map<String, CodeJob> jobs = new ConcurrentHashMap<>();
   private final AtomicBoolean hasHadJob = new AtomicBoolean();
+  private final AtomicBoolean hasLookedAtExit = new AtomicBoolean();
   private volatile boolean hasStarted;
   private volatile boolean hasStopped;
 
@@ -125,6 +126,20 @@ public final class CodeScheduler implements LeaderScheduler {
   public void start() {
     hasStarted = true;
     jobs.values().forEach(CodeJob::start);
+  }
+
+  /** To be called when a stop begins, before beans cancel their jobs. */
+  public void warnOfUnaskedExit() {
+    if (hasStarted
+        && !jobs.isEmpty()
+        && !hasLookedAtExit.getAndSet(true)
+        && JvmExit.isForLackOfThreads()) {
+      platform.log(
+          Level.WARNING,
+          "the jobs of LeaderScheduler end, since the JVM has only daemon threads left and exits; "
+              + host.howToKeepAlive(),
+          null);
+    }
   }
 
   /** Ends all timers, and leaves the records to the other replicas. */

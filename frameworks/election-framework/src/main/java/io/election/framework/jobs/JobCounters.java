@@ -6,30 +6,31 @@ import io.election.tasks.internal.ScheduledJob;
 import io.election.tasks.schedule.JobEvent;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The figures of one method, over all its schedules and overloads. */
+/** The figures of one method over all its schedules and overloads, or of all jobs in code. */
 final class JobCounters implements JobMetrics.Runs {
 
   final AtomicLong missed = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong abandoned = new AtomicLong();
-  final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
+  final Set<ScheduledJob> jobs = ConcurrentHashMap.newKeySet(1);
 
   volatile Consumer<Duration> lateness = time -> {};
   volatile Consumer<Duration> duration = time -> {};
 
-  private Stream<JobRecord> records() {
-    return jobs.stream().flatMap(job -> job.record().stream());
+  long overdueJobs() {
+    return methods(job -> job.problem().isPresent());
   }
 
-  boolean isOverdue() {
-    return jobs.stream().anyMatch(job -> job.problem().isPresent());
+  private long methods(Predicate<ScheduledJob> condition) {
+    return jobs.stream().filter(condition).map(job -> job.declared().method()).distinct().count();
   }
 
   void count(JobEvent event) {
@@ -58,13 +59,19 @@ final class JobCounters implements JobMetrics.Runs {
 
   @Override
   public Optional<Instant> lastSuccess() {
-    return records()
+    return jobs.stream()
+        .flatMap(job -> job.record().stream())
         .flatMap(record -> Stream.ofNullable(record.lastSuccess()))
         .max(Instant::compareTo);
   }
 
   @Override
   public boolean isPaused() {
-    return records().anyMatch(JobRecord::paused);
+    return pausedJobs() > 0;
+  }
+
+  @Override
+  public long pausedJobs() {
+    return methods(job -> job.record().filter(JobRecord::paused).isPresent());
   }
 }

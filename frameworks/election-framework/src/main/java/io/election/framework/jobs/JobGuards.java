@@ -33,11 +33,7 @@ public final class JobGuards implements AutoCloseable {
 
   private final JobSet jobs;
   private final boolean isSteered;
-  private final Supplier<JobMetrics> metrics;
-
-  /** A method may have several schedules or overloads, and has one counter. */
-  private final Map<String, JobCounters> counters = new ConcurrentHashMap<>();
-
+  private final JobMeters meters;
   private final Map<List<String>, JobSpec> ids = new ConcurrentHashMap<>();
 
   /** See {@link JobSet#JobSet}. */
@@ -66,7 +62,7 @@ public final class JobGuards implements AutoCloseable {
             ? Duration.ZERO
             : settings.value("election.schedule.max-clock-skew", DurationFormat::parse);
     JobStoreChoice store = isSteered ? JobStoreChoice.AUTO : JobStoreChoice.of(settings);
-    this.metrics = metrics;
+    this.meters = new JobMeters(settings, metrics);
     this.jobs =
         new JobSet(
             new JobThreads(new SuspensionAwareClock()),
@@ -129,7 +125,7 @@ public final class JobGuards implements AutoCloseable {
                   + declared.method()
                   + " has no effect, since the job fires more than once a second");
     }
-    JobCounters counter = counter(declared.method());
+    JobCounters counter = meters.show(declared.method(), timer instanceof CodeJob);
     JobSpec spec =
         isSteered && timer.hasRecord() ? StagedFirings.withoutFirings(declared) : declared;
     ScheduledJob job = jobs.add(spec, retryDelay, election, timer, counter::count);
@@ -142,35 +138,22 @@ public final class JobGuards implements AutoCloseable {
     return List.of(job.election(), job.qualifiedName());
   }
 
-  private JobCounters counter(String method) {
-    JobCounters counter = new JobCounters();
-    JobCounters known = counters.putIfAbsent(method, counter);
-    if (known != null) {
-      return known;
-    }
-    metrics.get().showMissedFirings(method, counter.missed::get);
-    metrics.get().showRuns(method, counter);
-    metrics.get().showOverdue(method, counter::isOverdue);
-    counter.lateness = metrics.get().showLateness(method);
-    counter.duration = metrics.get().showDuration(method);
-    return counter;
+  /** Adds its jobs in code to the summed meters of other guards. To be called before any job. */
+  public void shareMetersOf(JobGuards other) {
+    meters.shareSumOf(other.meters);
   }
 
   /** Ends a job and frees its id. The meters stay, for a job that takes its place. */
   public void cancel(ScheduledJob job) {
     job.close();
-    JobCounters counter = counters.get(job.declared().method());
-    if (counter != null && counter.jobs.remove(job)) {
+    if (meters.remove(job)) {
       ids.remove(key(job.declared()));
     }
   }
 
   /** Removes the meters of a method, unless it still has a job. */
   void hide(String method) {
-    JobCounters counter = counters.get(method);
-    if (counter != null && counter.jobs.isEmpty() && counters.remove(method, counter)) {
-      metrics.get().hideJob(method);
-    }
+    meters.hide(method);
   }
 
   /** Returns the jobs, once the application has started. */

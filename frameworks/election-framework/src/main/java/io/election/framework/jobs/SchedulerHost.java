@@ -45,6 +45,11 @@ public interface SchedulerHost {
     return Optional.empty();
   }
 
+  /** Returns the remedy for a JVM that exits while its jobs wait for their due times. */
+  default String howToKeepAlive() {
+    return "let the main thread wait";
+  }
+
   /** Returns the cause and the remedy if scheduling is switched off. */
   default Optional<String> whyOff() {
     return Optional.empty();

@@ -124,6 +124,10 @@ interface EditorKeys {
 
     @WithDefault("true")
     boolean history();
+
+    Optional<String> meters();
+
+    Optional<String> threads();
   }
 
   interface Named {
