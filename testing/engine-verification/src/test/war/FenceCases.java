@@ -83,7 +83,7 @@ public class FenceCases {
               "a UserTransaction", this::inUserTransaction,
               "a managed thread", this::elsewhere)
           .forEach(this::callFrom);
-      print("second pool " + outcome(() -> managed.required(() -> sql(other, "SELECT 1"))));
+      print("second pool: " + writeTwice(managed::required, this::writeBesideOtherPool));
     } finally {
       print("done");
     }
@@ -102,15 +102,26 @@ public class FenceCases {
     for (String bean : beans.keySet()) {
       for (String writer : writers.keySet()) {
         Consumer<Runnable> call = work -> around.accept(() -> beans.get(bean).accept(work));
-        String timely = write(call, writers.get(writer), () -> {});
-        String late = write(call, writers.get(writer), () -> raiseFence(1));
-        raiseFence(-1);
         print(
             String.join(" ", "fence", writer, bean, "from", caller)
-                + (": timely " + timely + ", late " + late));
+                + (": " + writeTwice(call, writers.get(writer))));
       }
     }
     print("lock from " + caller + ": " + lock(around));
+  }
+
+  /** With XA, a second pool makes it a commit in two phases. */
+  private void writeBesideOtherPool(String text) {
+    sql(database, text);
+    sql(other, "SELECT 1");
+  }
+
+  /** The timely call writes an odd id, and the superseded one an even id. */
+  private String writeTwice(Consumer<Runnable> call, Consumer<String> writer) {
+    String timely = write(call, writer, () -> {});
+    String late = write(call, writer, () -> raiseFence(1));
+    raiseFence(-1);
+    return "timely " + timely + ", late " + late;
   }
 
   private String write(Consumer<Runnable> call, Consumer<String> writer, Runnable then) {

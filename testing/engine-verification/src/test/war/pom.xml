@@ -93,6 +93,18 @@
                   <artifactId>h2</artifactId>
                   <version>2.4.240</version>
                 </artifactItem>
+                <!-- Unlike 42.7.11, this version reports auto-commit during XA. -->
+                <artifactItem>
+                  <groupId>org.postgresql</groupId>
+                  <artifactId>postgresql</artifactId>
+                  <version>42.7.14</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.mariadb.jdbc</groupId>
+                  <artifactId>mariadb-java-client</artifactId>
+                  <version>3.5.11</version>
+                  <destFileName>mariadb.jar</destFileName>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>

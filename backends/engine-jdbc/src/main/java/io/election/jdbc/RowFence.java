@@ -80,17 +80,23 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
     }
   }
 
-  /** The drivers for MySQL report auto-commit during XA. Only a transaction keeps a savepoint. */
-  private boolean isInXaTransaction(Connection connection) {
-    if (!(table.dialect() instanceof MySqlDialect)) {
+  /**
+   * Except for H2's, drivers may report auto-commit during XA. Only a transaction keeps a
+   * savepoint.
+   */
+  private boolean isInXaTransaction(Connection connection) throws SQLException {
+    if (table.dialect() instanceof H2Dialect) {
       return false;
     }
     try (Statement statement = connection.createStatement()) {
       statement.execute("SAVEPOINT election_fence");
       statement.execute("RELEASE SAVEPOINT election_fence");
       return true;
-    } catch (SQLException noSavepoint) {
-      return false;
+    } catch (SQLException failure) {
+      if (SqlFailures.lacksTransaction(failure)) {
+        return false;
+      }
+      throw failure;
     }
   }
 

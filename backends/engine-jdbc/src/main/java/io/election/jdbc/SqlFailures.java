@@ -34,6 +34,7 @@ final class SqlFailures {
   private static final int MYSQL_CHECK_VIOLATED = 3819;
   private static final int MYSQL_ROW_CHANGED = 1020;
   private static final int MYSQL_NO_SUCH_KEY = 1176;
+  private static final int MYSQL_NO_SUCH_SAVEPOINT = 1305;
 
   /** Causes may form a circle. */
   private static final int MOST_CAUSES = 32;
@@ -60,6 +61,12 @@ final class SqlFailures {
   /** The statement names a key that the table lacks. */
   static boolean lacksKey(SQLException failure) {
     return has(failure, "42P10") || failure.getErrorCode() == MYSQL_NO_SUCH_KEY;
+  }
+
+  /** A savepoint could not be set, or has ended with its statement. */
+  static boolean lacksTransaction(SQLException failure) {
+    return causes(failure)
+        .anyMatch(cause -> has(cause, "25P01") || cause.getErrorCode() == MYSQL_NO_SUCH_SAVEPOINT);
   }
 
   /** A value does not fit its column, or the character set of the database. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,24 @@ class PostgreSqlFenceTest extends FenceContract {
     write(connection, 1);
     ben.raise("billing", 2);
     assertThatThrownBy(() -> fence.commit(connection)).isInstanceOf(NotLeaderException.class);
+  }
+
+  /** Newer drivers begin an XA transaction in this way, and go on reporting auto-commit. */
+  @Test
+  void transactionThatTheDriverDoesNotReportIsFenced() throws Exception {
+    Fence fence = ada.raise("billing", 1);
+    Connection connection = closedLater(DriverManager.getConnection(url));
+    Servers.execute(connection, "BEGIN", "INSERT INTO entry VALUES (1)");
+    fence.check(connection);
+    assertThat(column(url, "SELECT token FROM election_fence FOR UPDATE SKIP LOCKED")).isEmpty();
+    Servers.execute(connection, "COMMIT", "BEGIN", "INSERT INTO entry VALUES (2)");
+    ben.raise("billing", 2);
+    assertThatThrownBy(() -> fence.check(connection)).isInstanceOf(NotLeaderException.class);
+
+    assertThatThrownBy(() -> Servers.execute(connection, "SELECT 1 / 0"))
+        .isInstanceOf(SQLException.class);
+    assertThatThrownBy(() -> fence.check(connection)).hasMessageContaining("is aborted");
+    assertThat(entries()).containsExactly("1");
   }
 
   @Test

@@ -2,15 +2,23 @@ package io.election.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.election.fixtures.servers.H2Server;
+import io.election.engines.JakartaDatabases.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 
-/** The fence and the locks on each kind of data source. The servers' logs stay in the target. */
+/** The fence and the locks on each kind of pool and database. The logs stay in the target. */
 @Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class JakartaFenceIT {
@@ -38,8 +46,10 @@ class JakartaFenceIT {
 
   private final SoftAssertions softly = new SoftAssertions();
   private Path folder;
-  private H2Server database;
-  private String otherPool;
+  private JakartaDatabases databases;
+
+  /** Begins the JNDI names of the server's pools. */
+  private String prefix;
 
   @BeforeAll
   static void build() throws IOException {
@@ -47,92 +57,121 @@ class JakartaFenceIT {
   }
 
   @BeforeEach
-  void startDatabase(TestInfo test) throws IOException {
+  void startDatabases(TestInfo test) throws IOException, SQLException {
     folder = archives.withServers(WORK.resolve(test.getTestMethod().orElseThrow().getName()));
-    database = new H2Server(folder.resolve("h2.jar").toString(), folder);
+    databases = new JakartaDatabases(folder);
   }
 
   @AfterEach
-  void stopDatabase() {
-    database.close();
+  void stopDatabases() {
+    databases.close();
     softly.assertAll();
   }
 
   @Test
-  void wildFly() throws IOException {
-    otherPool = "java:jboss/datasources/ExampleDS";
-    String login =
-        "<driver>h2</driver><security><user-name>sa</user-name><password>sa</password></security>";
-    Path sources =
+  void wildFly() throws IOException, SQLException {
+    prefix = "java:/";
+    List<Path> files = new ArrayList<>(databases.drivers());
+    files.add(
         Files.writeString(
             folder.resolve("kinds-ds.xml"),
-            """
-            <datasources xmlns="http://www.jboss.org/ironjacamar/schema">
-              <datasource jndi-name="java:/plain" pool-name="plain" jta="false">
-                <connection-url>%1$s</connection-url>%2$s
-              </datasource>
-              <xa-datasource jndi-name="java:/xa" pool-name="xa">
-                <xa-datasource-property name="URL">%1$s</xa-datasource-property>%2$s
-              </xa-datasource>
-            </datasources>"""
-                .formatted(database.url(), login));
+            databases.all().stream()
+                .map(Database::wildFlyPools)
+                .collect(
+                    Collectors.joining(
+                        "",
+                        "<datasources xmlns=\"http://www.jboss.org/ironjacamar/schema\">",
+                        "</datasources>"))));
     try (JakartaServer server =
-        JakartaServer.wildFly(folder.resolve("none"), database.url(), List.of(sources))) {
+        JakartaServer.wildFly(folder.resolve("none"), databases.h2.url(), files)) {
       server.awaitOutput("WFLYSRV0025");
-      isFenced(run(server, "local", otherPool, ""));
-      isFenced(run(server, "xa", "java:/xa", ""));
-      isFenced(run(server, "defined", DEFINED, ""));
-      alwaysFails(run(server, "plain", "java:/plain", ""));
+      onEachPool(server, "");
     }
   }
 
   @Test
-  void payara6() throws IOException {
-    onPayara(JakartaServer.payara(folder.resolve("none"), database.url(), payaraPools()));
+  void payara6() throws IOException, SQLException {
+    onPayara(JakartaServer.payara(folder.resolve("none"), databases.h2.url(), payaraCommands()));
   }
 
   @Test
-  void payara7() throws IOException {
-    onPayara(JakartaServer.payara7(folder.resolve("none"), database.url(), payaraPools()));
+  void payara7() throws IOException, SQLException {
+    onPayara(JakartaServer.payara7(folder.resolve("none"), databases.h2.url(), payaraCommands()));
   }
 
-  private String[] payaraPools() {
-    return new String[] {
-      JakartaServer.payaraPool("local", database.url(), "--restype javax.sql.DataSource"),
-      JakartaServer.payaraPool("xa", database.url(), "--restype javax.sql.XADataSource"),
-      JakartaServer.payaraPool(
-          "plain",
-          database.url(),
-          "--restype javax.sql.DataSource --nontransactionalconnections=true")
-    };
+  private String[] payaraCommands() {
+    return Stream.concat(
+            databases.drivers().stream().map(jar -> "add-library " + jar),
+            databases.all().stream().map(Database::payaraPools))
+        .toArray(String[]::new);
   }
 
-  private void onPayara(JakartaServer server) throws IOException {
-    otherPool = "jdbc/orders";
+  private void onPayara(JakartaServer server) throws IOException, SQLException {
+    prefix = "jdbc/";
     try (server) {
       server.awaitOutput("ready in");
-      String unset = run(server, "unset", "jdbc/local", "");
-      softly
-          .assertThat(lines(unset, "fence (JPA|JDBC EJB)"))
-          .hasSize(16)
-          .allMatch(line -> line.endsWith(FENCED));
-      softly
-          .assertThat(unset)
-          .containsOnlyOnce("required() " + WARNING + " Payara")
-          .containsOnlyOnce("requiresNew() " + WARNING + " Payara")
-          .doesNotContain("fenced() " + WARNING)
-          .contains("second pool returns");
-
-      isFenced(run(server, "local", "jdbc/local", ENLIST));
-      isFenced(run(server, "xa", "jdbc/xa", ENLIST));
-      isFenced(run(server, "defined", DEFINED, ENLIST));
-      alwaysFails(run(server, "plain", "jdbc/plain", ENLIST));
+      for (Database database : databases.all()) {
+        for (String pool : List.of(database.name() + "_local", database.name() + "_xa")) {
+          warnsOfPlainJdbc(run(server, pool + "_unset", prefix + pool, ""));
+        }
+      }
+      onEachPool(server, ENLIST);
     }
+  }
+
+  private void onEachPool(JakartaServer server, String key) throws IOException, SQLException {
+    for (Database database : databases.all()) {
+      String local = database.name() + "_local";
+      isFenced(run(server, local, prefix + local, key));
+
+      String xa = database.name() + "_xa";
+      String log = run(server, xa, prefix + xa, key);
+      isFenced(log);
+      softly.assertThat(log).contains("second pool: " + FENCED);
+
+      String plain = database.name() + "_plain";
+      alwaysFails(run(server, plain, prefix + plain, key));
+    }
+    isFenced(run(server, "defined", DEFINED, key));
+    for (Database database : List.of(databases.postgreSql, databases.mariaDb)) {
+      hasOnlyTimelyRows(database, "local", 24);
+      hasOnlyTimelyRows(database, "xa", 25);
+    }
+  }
+
+  private void warnsOfPlainJdbc(String log) {
+    softly
+        .assertThat(lines(log, "fence (JPA|JDBC EJB)"))
+        .hasSize(16)
+        .allMatch(line -> line.endsWith(FENCED));
+    softly
+        .assertThat(log)
+        .containsOnlyOnce("required() " + WARNING + " Payara")
+        .containsOnlyOnce("requiresNew() " + WARNING + " Payara")
+        .doesNotContain("fenced() " + WARNING)
+        .contains("second pool: timely returns");
   }
 
   private void isFenced(String log) {
     softly.assertThat(lines(log, "fence")).hasSize(24).allMatch(line -> line.endsWith(FENCED));
     softly.assertThat(log.lines()).noneMatch(line -> line.matches(".*(is|are not) fenced.*"));
+  }
+
+  /** The server's own count could include a row that is not committed. */
+  private void hasOnlyTimelyRows(Database database, String pool, int calls) throws SQLException {
+    String table = database.name() + "_" + pool + "_kind_entry";
+    List<Integer> ids = new ArrayList<>();
+    try (Connection connection = database.connect();
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT id FROM " + table + " ORDER BY id")) {
+      while (rows.next()) {
+        ids.add(rows.getInt(1));
+      }
+    }
+    softly
+        .assertThat(ids)
+        .as(table)
+        .isEqualTo(IntStream.range(0, calls).mapToObj(call -> 2 * call + 1).toList());
   }
 
   /** A pool that ignores JTA has committed each row, so no call may look as if it were fenced. */
@@ -172,7 +211,7 @@ class JakartaFenceIT {
         </persistence>"""
             .formatted(name));
     entries.put("WEB-INF/web.xml", descriptor(kind + "_kind", name));
-    if (name.equals(DEFINED) && otherPool.startsWith("java:jboss")) {
+    if (name.equals(DEFINED) && prefix.startsWith("java:")) {
       entries.put("WEB-INF/lib/h2.jar", folder.resolve("h2.jar"));
     }
     Path war = archives.war(folder.resolve(kind + ".war"), "FenceCases.*|FencedSession", entries);
@@ -197,7 +236,12 @@ class JakartaFenceIT {
           <name>%s</name><class-name>org.h2.jdbcx.JdbcDataSource</class-name>
           <url>%s</url><user>sa</user><password>sa</password>
         </data-source>"""
-            .formatted(DEFINED, database.url());
+            .formatted(DEFINED, databases.h2.url());
+    // Two local pools cannot share a transaction, and two XA pools can.
+    String otherPool =
+        prefix
+            + (name.contains("postgresql") ? "mariadb" : "postgresql")
+            + (name.endsWith("_xa") ? "_xa" : "_local");
     return """
         <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
           <env-entry>

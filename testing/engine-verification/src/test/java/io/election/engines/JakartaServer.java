@@ -18,6 +18,8 @@ import java.util.zip.ZipInputStream;
 /** An application server on loopback that deploys the WAR of {@code src/test/war} from a folder. */
 final class JakartaServer extends LoggedProcess {
 
+  static final String H2_SOURCE = "org.h2.jdbcx.JdbcDataSource";
+
   private static final Pattern RUN = Pattern.compile("job ran with token ([1-9][0-9]*)");
 
   private static final List<String> FLAGS =
@@ -140,12 +142,12 @@ final class JakartaServer extends LoggedProcess {
   }
 
   /** Returns the commands that make the resource {@code jdbc/NAME}. */
-  static String payaraPool(String name, String database, String options) {
+  static String payaraPool(String name, String type, String database, String options) {
     return """
-        create-jdbc-connection-pool --idletimeout 0 --datasourceclassname org.h2.jdbcx.JdbcDataSource %s --property user=sa:password=sa:URL=%s %3$s
-        create-jdbc-resource --connectionpoolid %3$s jdbc/%3$s
+        create-jdbc-connection-pool --idletimeout 0 --datasourceclassname %s %s --property user=sa:password=sa:URL=%s %4$s
+        create-jdbc-resource --connectionpoolid %4$s jdbc/%4$s
         """
-        .formatted(options, database.replace(":", "\\:"), name);
+        .formatted(type, options, database.replace(":", "\\:"), name);
   }
 
   private static JakartaServer payara(
@@ -156,7 +158,7 @@ final class JakartaServer extends LoggedProcess {
     Path afterBoot =
         Files.writeString(
             target.resolve("database.txt"),
-            payaraPool("orders", database, "--restype javax.sql.DataSource")
+            payaraPool("orders", H2_SOURCE, database, "--restype javax.sql.DataSource")
                 + String.join("\n", commands));
     int port = Ports.free();
     return new JakartaServer(
