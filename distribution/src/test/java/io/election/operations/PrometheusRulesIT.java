@@ -53,6 +53,8 @@ class PrometheusRulesIT {
           "election_partitions_owned",
           "election_partitions_unowned",
           "election_partitions_moved_total",
+          "election_partitions_failing",
+          "election_schedule_last_success_seconds",
           "election_schedule_overdue",
           "election_schedule_paused",
           "election_schedule_failed_total",
@@ -137,6 +139,8 @@ class PrometheusRulesIT {
                   .replace("$__rate_interval", "1m")
                   .replace("$__range", "30m")
                   .replace("$cluster", "election")
+                  .replace("$application", "shop")
+                  .replace("$method", ".*")
                   .replace("$node", ".*"));
     }
     var group = YAML.createObjectNode().put("name", "dashboard").set("rules", rules);
@@ -169,7 +173,29 @@ class PrometheusRulesIT {
   }
 
   private static List<String> expressionsOfTheDashboard() throws IOException {
-    JsonNode dashboard = JSON.readTree(OperationsFiles.read("grafana/election.json"));
+    List<String> expressions = expressionsOf("election.json");
+    expressions.addAll(expressionsOf("application.json"));
+    return expressions;
+  }
+
+  @Test
+  void theDashboardOfApplicationsShowsOneApplicationAndNoMetricOfRaft() throws IOException {
+    assertThat(expressionsOf("application.json"))
+        .filteredOn(expression -> !expression.startsWith("{__name__"))
+        .allMatch(expression -> expression.contains("{job=\"$application\""))
+        .noneMatch(
+            Pattern.compile("election_(peer|store|named|failover)_|\\$cluster|\\$node")
+                .asPredicate());
+  }
+
+  @Test
+  void theDashboardOfNodesShowsAFailingStore() throws IOException {
+    assertThat(expressionsOf("election.json"))
+        .anyMatch(expression -> expression.startsWith("election_store_failing{"));
+  }
+
+  private static List<String> expressionsOf(String file) throws IOException {
+    JsonNode dashboard = JSON.readTree(OperationsFiles.read("grafana/" + file));
     List<String> expressions =
         new ArrayList<>(
             Stream.concat(
