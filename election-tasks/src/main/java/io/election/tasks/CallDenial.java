@@ -1,16 +1,25 @@
 package io.election.tasks;
 
+import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.NotLeaderException;
+import io.election.api.log.QueuedLogger;
+import java.lang.System.Logger.Level;
+import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason why a call on demand does not run.
+ * The reason why a call does not run. This class alone decides whether such a call is skipped,
+ * returns false or throws (rule O6).
  *
- * @param isBusy whether other work holds the name. Only then may the call be skipped
+ * @param isBusy whether other work holds the name. Only then may a call on demand be skipped
  */
 public record CallDenial(String message, @Nullable Leader holder, boolean isBusy) {
   static final String HERE = " runs on this replica";
+
+  /** Causes may form a circle. */
+  private static final int MOST_CAUSES = 32;
 
   /** Returns a denial that must not be taken for a skip. */
   static CallDenial of(String description, String cause) {
@@ -21,13 +30,96 @@ public record CallDenial(String message, @Nullable Leader holder, boolean isBusy
     return new CallDenial(description + " does not run: " + cause, holder, true);
   }
 
+  /** Returns why a call on demand has not got its name. */
+  public static Optional<CallDenial> of(GuardedCall call) {
+    return call.lease instanceof CallLease.None none
+        ? Optional.of(none.denial())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the denial of a method whose replica does not lead.
+   *
+   * @param name that of the election; empty for the default election
+   */
+  public static CallDenial ofFollower(String description, String name, Election election) {
+    Leader leader = election.leader().orElse(null);
+    String message =
+        String.format(
+            Locale.ROOT,
+            "%s is for the leader%s only: this %s does not lead, %s",
+            description,
+            name.isEmpty() ? "" : " of " + name,
+            name.isEmpty() ? "node" : "application",
+            leader == null ? "and knows nobody who does" : inWords(leader, name));
+    return new CallDenial(message, leader, false);
+  }
+
+  private static String inWords(Leader leader, String name) {
+    return String.format(
+        Locale.ROOT,
+        "%s%s%s does, in term %s",
+        name.isEmpty() ? "node " : "",
+        leader.id(),
+        leader.address().isEmpty() ? "" : " at " + leader.address(),
+        leader.term());
+  }
+
+  /**
+   * Returns whether a method that allows skips may skip this call. On demand, it logs each skip.
+   */
+  public static boolean skips(GuardedCall call) {
+    CallDenial denial = of(call).orElse(null);
+    if (isPartOfWork(call) || (denial != null && !denial.isBusy)) {
+      return false;
+    } else if (denial != null) {
+      QueuedLogger.create().log(Level.WARNING, denial.warning());
+    }
+    return true;
+  }
+
+  /** Returns false for an exclusive task whose name is busy, even inside other work, or throws. */
+  static boolean answerToTask(GuardedCall call) {
+    CallDenial denial =
+        of(call).orElseGet(() -> of(call.description, "the call around it has lost its lease"));
+    if (denial.isBusy) {
+      return false;
+    }
+    throw denial.failure();
+  }
+
+  /** J13: work that has begun must not take a skip for a result. */
+  private static boolean isPartOfWork(GuardedCall call) {
+    return call.lease instanceof ClaimedRun
+        || call.isInner()
+        || (call.lease instanceof CallLease.None none && none.hasCaller())
+        || CallNesting.ofThisThread().stream().anyMatch(CallDenial::needsInnerCalls);
+  }
+
+  /** Work on demand runs on any replica, so that need not lead the election of an inner call. */
+  private static boolean needsInnerCalls(GuardedCall call) {
+    return call.lease instanceof CallLease.OfDelivery
+        || call.forbidsInnerSkips
+        || (call.election != null && NameLock.onDemand(call.election) != null);
+  }
+
+  /** Returns the refusal among the causes of a failure, since each transaction manager wraps it. */
+  public static @Nullable NotLeaderException refusalIn(@Nullable Throwable failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++, cause = cause.getCause()) {
+      if (cause instanceof NotLeaderException refusal) {
+        return refusal;
+      }
+    }
+    return null;
+  }
+
   /** Returns the exception for the caller. */
   public NotLeaderException failure() {
     return new NotLeaderException(message, holder);
   }
 
-  /** Returns the line that reports a skip. */
-  public String warning() {
+  private String warning() {
     return message.endsWith(HERE)
         ? message
             + "; if the call is a part of that work, pass it through LeaderCall.run or include"

@@ -1,7 +1,6 @@
 package io.election.tasks;
 
 import io.election.api.Election;
-import io.election.api.Leadership;
 import io.election.tasks.NameCampaign.SeenHolder;
 import io.election.tasks.schedule.JobRunner;
 import java.time.Duration;
@@ -33,8 +32,8 @@ final class CallRequest {
   volatile boolean waits;
 
   private final NameLock lock;
-  private final @Nullable GuardedCall outer = GuardedCall.innermost();
-  private final boolean hasCaller = GuardedCall.hasCaller();
+  private final @Nullable GuardedCall outer = CallNesting.innermost();
+  private final boolean hasCaller = CallNesting.hasCaller();
   private final boolean hasOwnWait;
   private final long waitNanos;
   private volatile long boundNanos;
@@ -59,13 +58,13 @@ final class CallRequest {
     return !waits && answer.isDone();
   }
 
-  GuardedCall begun(Leadership leadership) {
-    return GuardedCall.under(election, description, leadership, outer);
+  GuardedCall begun(CallLease lease) {
+    return GuardedCall.direct(election, description, outer, () -> lease);
   }
 
   /** O6: the work around a call must not take a skip for a result. */
   GuardedCall denied(CallDenial denial) {
-    return GuardedCall.denied(description, denial, hasCaller);
+    return GuardedCall.direct(null, description, null, () -> new CallLease.None(denial, hasCaller));
   }
 
   /** Gives the request up, and returns its answer if that has come first. */

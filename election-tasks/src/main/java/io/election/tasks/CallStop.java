@@ -1,23 +1,32 @@
 package io.election.tasks;
 
+import io.election.api.Election;
+import io.election.api.Registration;
+import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops one {@link GuardedCall}: it interrupts the call's thread, or cancels its future or
- * publisher (rule O8). Safe for use by any thread.
+ * Stops one {@link GuardedCall} for an operator, at the application's stop, after a lost lease, or
+ * for its subscriber. It interrupts the call's thread, or cancels its future or publisher (rules
+ * R3, O8). Safe for use by any thread.
  */
-final class CallStop {
+public final class CallStop {
+  private static final System.Logger LOG = QueuedLogger.create();
 
   /** The calls that have a thread, a future or a publisher. */
   private static final Set<CallStop> AT_WORK = ConcurrentHashMap.newKeySet();
 
-  final GuardedCall call;
+  private final GuardedCall call;
 
   // Guarded by this, so that no interrupt reaches a thread that has left the call.
   private @Nullable Thread thread;
@@ -27,76 +36,148 @@ final class CallStop {
   /** The number of calls that its thread was in before. */
   private volatile int depth;
 
+  private volatile boolean isStopped;
+  private volatile boolean wantsInterrupt;
+
   CallStop(GuardedCall call) {
     this.call = call;
   }
 
-  /** Returns the calls at work that match, and of each thread the outer ones first. */
-  static List<CallStop> of(Predicate<GuardedCall> matches) {
-    return AT_WORK.stream()
-        .filter(each -> matches.test(each.call))
-        .sorted((one, other) -> Integer.compare(one.depth, other.depth))
-        .toList();
+  // The reasons to stop
+
+  /**
+   * Stops each call of these elections, once. To be called after their last drain; otherwise a
+   * framework would wait for the calls again, while the next leader works.
+   */
+  public static void stopAll(Set<Election> elections) {
+    // No drain has waited for the calls of an election that the application implements.
+    List<CallStop> drained =
+        atWork(
+            call ->
+                call.awaitedBy != null
+                    && elections.contains(call.election)
+                    && (call.lease instanceof ClaimedRun || !call.stop.isStopped()));
+    for (GuardedCall call : drained.stream().map(each -> each.call.outermost).distinct().toList()) {
+      LOG.log(
+          Level.INFO,
+          "the application is stopping and no longer leads, so it interrupts " + call.description);
+      call.stop.isStopped = true;
+      if (call.lease instanceof ClaimedRun run) {
+        run.abandon();
+      }
+    }
+    stop(drained, false);
+  }
+
+  /** O8: stops the call and its inner calls, because an operator has freed its job or its name. */
+  public void byOperator() {
+    isStopped = true;
+    List<CallStop> own = atWork(each -> each.outermost.equals(call));
+    LeaderCalls awaitedBy = call.awaitedBy;
+    if (awaitedBy != null && call.holdsName()) {
+      // Each later release would report them again.
+      awaitedBy.forget(call);
+      own.forEach(each -> awaitedBy.forget(each.call));
+    }
+    stop(own, true);
+  }
+
+  /** Notes that its subscriber has cancelled it. Its work may go on, so it ends after a delay. */
+  @SuppressWarnings("FutureReturnValueIgnored") // It returns the same future.
+  public void bySubscriber(Duration delay) {
+    if (call.lease instanceof ClaimedRun run && !call.isInner() && !call.hasEnded()) {
+      run.losePart();
+    }
+    call.end.completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  void interruptOnLoss() {
+    wantsInterrupt = true;
+    if (call.election != null && !call.lease.covers(call)) {
+      interrupt();
+    }
   }
 
   /**
-   * Stops these calls, with one interrupt for each thread.
-   *
-   * @param goesOn whether the application goes on, so that no interrupt may outlast its call
+   * Reacts if the lease has ended before the call, and returns whether nothing is left to watch.
    */
-  static void stopAll(List<CallStop> calls, boolean goesOn) {
-    Set<Thread> interrupted = new HashSet<>();
-    calls.forEach(each -> each.stop(interrupted, goesOn));
+  boolean checkLease() {
+    // In this order, since a drain releases the lease as soon as the call has ended.
+    boolean isLost = call.leads() && !call.lease.covers(call) && !call.hasEnded();
+    if (isLost && !call.isInner()) {
+      LOG.log(
+          Level.WARNING,
+          call.description
+              + " still runs, but its lease with token "
+              + call.token()
+              + " has ended; another replica may do the same work");
+    }
+    if (isLost) {
+      interruptIfWanted();
+    }
+    return isLost || call.hasEnded();
   }
 
-  private void stop(Set<Thread> interrupted, boolean goesOn) {
+  /** An inner call may have begun during the drain, when nothing began to watch it. */
+  private void interruptIfWanted() {
+    Thread own = thread();
+    List<CallStop> wanting =
+        atWork(
+            other ->
+                other.stop.wantsInterrupt
+                    && Objects.equals(call.election, other.election)
+                    && own != null
+                    && own.equals(other.stop.thread()));
+    wanting.forEach(each -> each.wantsInterrupt = false);
+    if (!wanting.isEmpty()) {
+      interrupt();
+    }
+  }
+
+  /** Returns whether the call was stopped, alone or with the call that it is a part of. */
+  public boolean isStopped() {
+    return call.outermost.stop.isStopped;
+  }
+
+  /** Returns whether its later parts are refused, and do not begin anew. */
+  boolean wasCutShort() {
+    return isStopped() || (call.lease instanceof ClaimedRun run && run.isAbandoned());
+  }
+
+  // The means to stop
+
+  /**
+   * Says how work is stopped that goes on without a thread.
+   *
+   * @param action cancels the future or the publisher; the call ends after it
+   */
+  public void onStop(Runnable action) {
     synchronized (this) {
-      if (thread != null && interrupted.add(thread)) {
-        clearsInterrupt = goesOn;
-        interrupt();
-      }
+      cancellation =
+          () -> {
+            try {
+              action.run();
+            } finally {
+              call.end();
+            }
+          };
+      AT_WORK.add(this);
     }
-    cancel();
-  }
-
-  synchronized void interrupt() {
-    if (thread != null) {
-      call.toldToStop(thread);
-      thread.interrupt();
-    }
-  }
-
-  /** A cancellation runs the application's code, which must not block the client or the driver. */
-  void cancel() {
-    Runnable action;
-    synchronized (this) {
-      action = cancellation;
-      forgetCancellation();
-    }
-    if (action != null) {
-      DaemonThreads.withoutInheritedValues("election-call-stop", action).start();
+    call.onEnd(this::forgetCancellation);
+    if (isStopped()) {
+      cancel();
     }
   }
 
-  synchronized void cancelBy(Runnable action) {
-    cancellation = action;
-    AT_WORK.add(this);
-  }
-
-  synchronized void forgetCancellation() {
-    cancellation = null;
-    if (thread == null) {
-      AT_WORK.remove(this);
-    }
-  }
-
-  synchronized void enter(int callsAround) {
+  /** Lets a stop interrupt the calling thread, until the result is closed. */
+  synchronized Registration enter(int callsAround) {
     thread = Thread.currentThread();
     depth = callsAround;
     AT_WORK.add(this);
+    return this::leave;
   }
 
-  synchronized void leave() {
+  private synchronized void leave() {
     thread = null;
     if (clearsInterrupt) {
       Thread.interrupted();
@@ -108,5 +189,59 @@ final class CallStop {
 
   synchronized @Nullable Thread thread() {
     return thread;
+  }
+
+  /** Returns the calls at work that match, and of each thread the outer ones first. */
+  private static List<CallStop> atWork(Predicate<GuardedCall> matches) {
+    return AT_WORK.stream()
+        .filter(each -> matches.test(each.call))
+        .sorted((one, other) -> Integer.compare(one.depth, other.depth))
+        .toList();
+  }
+
+  /**
+   * Stops these calls, with one interrupt for each thread.
+   *
+   * @param goesOn whether the application goes on, so that no interrupt may outlast its call
+   */
+  private static void stop(List<CallStop> calls, boolean goesOn) {
+    Set<Thread> interrupted = new HashSet<>();
+    for (CallStop each : calls) {
+      synchronized (each) {
+        if (each.thread != null && interrupted.add(each.thread)) {
+          each.clearsInterrupt = goesOn;
+          each.interrupt();
+        }
+      }
+      each.cancel();
+    }
+  }
+
+  private synchronized void interrupt() {
+    if (thread != null) {
+      if (call.lease instanceof ClaimedRun run) {
+        run.interrupted(thread);
+      }
+      thread.interrupt();
+    }
+  }
+
+  /** A cancellation runs the application's code, which must not block the client or the driver. */
+  private void cancel() {
+    Runnable action;
+    synchronized (this) {
+      action = cancellation;
+      forgetCancellation();
+    }
+    if (action != null) {
+      DaemonThreads.withoutInheritedValues("election-call-stop", action).start();
+    }
+  }
+
+  private synchronized void forgetCancellation() {
+    cancellation = null;
+    if (thread == null) {
+      AT_WORK.remove(this);
+    }
   }
 }

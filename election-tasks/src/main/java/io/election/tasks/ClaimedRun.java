@@ -1,5 +1,6 @@
 package io.election.tasks;
 
+import io.election.api.Election;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
 import io.election.api.internal.FenceStore;
@@ -16,10 +17,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link GuardedCall} that runs under the lease in a job's record (rule J13). Safe
- * for use by any thread.
+ * The lease in a job's record, under which a run and its inner calls work (rule J13). Safe for use
+ * by any thread.
  */
-public final class ClaimedRun {
+public final class ClaimedRun implements CallLease {
 
   final String job;
   final Claim claim;
@@ -56,6 +57,27 @@ public final class ClaimedRun {
     this.usedFences = usedFences;
   }
 
+  /** Begins the call that carries it out. It ends with that call, or on demand with its hold. */
+  public GuardedCall begin(@Nullable Election election, String description) {
+    FiringFacts firing = new FiringFacts(this, claim.due());
+    GuardedCall call = new GuardedCall(election, description, null, firing, () -> this);
+    NameLock lock = election == null ? null : NameLock.onDemand(election);
+    if (lock != null) {
+      call.belongTo(new NameHold(lock, call));
+    }
+    return call;
+  }
+
+  @Override
+  public boolean covers(GuardedCall call) {
+    return hasLease();
+  }
+
+  @Override
+  public long token() {
+    return claim.token();
+  }
+
   /** Returns whether it runs under this lease. */
   public boolean isUnder(RunLease other) {
     return lease.equals(other);
@@ -71,7 +93,7 @@ public final class ClaimedRun {
 
   /** Answers the job's own code, and remembers the answer. */
   boolean mayWork() {
-    boolean may = admits();
+    boolean may = admits(true);
     if (may) {
       toldToStop.remove(Thread.currentThread());
     } else {
@@ -91,9 +113,9 @@ public final class ClaimedRun {
     }
   }
 
-  /** An inner call ends with a refusal after the job's method, which can no longer repeat it. */
-  void refusedTooLate() {
-    if (wasRefused) {
+  /** An inner call ends after the job's method, which can no longer repeat it if it was refused. */
+  void partEndsLate(@Nullable Throwable failure) {
+    if (wasRefused && CallDenial.refusalIn(failure) != null) {
       losePart();
     }
   }
@@ -102,8 +124,9 @@ public final class ClaimedRun {
     hasLostPart = true;
   }
 
-  /** Decides about an inner call. */
-  boolean admits() {
+  /** J5: a claimed firing runs even if a drain has begun. */
+  @Override
+  public boolean admits(boolean isInner) {
     if (!hasLease()) {
       refuse();
       return false;
@@ -128,19 +151,16 @@ public final class ClaimedRun {
    */
   boolean end(@Nullable Throwable failure) {
     boolean hasStopped = hasLostPart || !toldToStop.isEmpty() || !refused.isEmpty();
-    if (hasStopped || (wasRefused && GuardedCall.refusalIn(failure) != null)) {
+    if (hasStopped || (wasRefused && CallDenial.refusalIn(failure) != null)) {
       abandon();
     }
     hasEnded = true;
     return isAbandoned();
   }
 
-  /**
-   * See {@link FenceStore.Call#raise}.
-   *
-   * @param lock the name that the run holds on demand, if it has one
-   */
-  Fence raise(FenceStore store, @Nullable String election, @Nullable String lock)
+  @Override
+  public Fence raise(
+      GuardedCall call, FenceStore store, @Nullable String election, @Nullable String lock)
       throws SQLException {
     usedFences.accept(store);
     Fence own;

@@ -1,7 +1,6 @@
 package io.election.tasks;
 
 import io.election.api.Election;
-import io.election.api.Registration;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -23,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *       behind a sibling, or asks the {@link NameLock} for a new hold.
  *   <li>The caller {@linkplain #await waits} for the answer, or {@linkplain #later goes on later}.
  *       The answer is a {@link GuardedCall}, which leads or has a {@link CallDenial}.
- *   <li>The caller does the work inside that call, and {@linkplain #end ends} it. The last call of
- *       a hold releases the name.
+ *   <li>The caller {@linkplain GuardedCall#execute executes} the work in that call. The last call
+ *       of a hold releases the name.
  * </ol>
  */
 public final class DirectCall {
@@ -43,23 +42,11 @@ public final class DirectCall {
       Election election, String description, @Nullable Duration wait, Runnable task) {
     NameLock lock = Objects.requireNonNull(NameLock.of(election));
     GuardedCall call = request(lock, election, description, wait, null).await();
-    try {
-      if (call.leads()) {
-        try (Registration entered = call.enter()) {
-          task.run();
-        }
-        return true;
-      }
-      CallDenial denial =
-          call.denial()
-              .orElseGet(() -> CallDenial.of(description, "the call around it has lost its lease"));
-      if (denial.isBusy()) {
-        return false;
-      }
-      throw denial.failure();
-    } finally {
-      end(call);
+    if (!call.leads()) {
+      return call.endAfter(() -> CallDenial.answerToTask(call), false);
     }
+    call.execute(GuardedCall.Work.of(task));
+    return true;
   }
 
   /**
@@ -75,7 +62,7 @@ public final class DirectCall {
       @Nullable Duration wait,
       @Nullable Object context) {
     CallRequest request = new CallRequest(lock, election, description, wait);
-    GuardedCall inner = GuardedCall.beginInner(election, description);
+    GuardedCall inner = CallNesting.beginInner(election, description);
     boolean followsSibling = false;
     try {
       if (inner == null) {
@@ -97,14 +84,16 @@ public final class DirectCall {
     NameHold hold = inner.hold();
     if (hold != null
         && inner.leads()
-        && GuardedCall.ofThisThread().stream().noneMatch(call -> hold.equals(call.hold()))) {
+        && CallNesting.ofThisThread().stream().noneMatch(call -> hold.equals(call.hold()))) {
       lock.container
           .transactionEnd()
           .ifPresent(
               end -> {
                 GuardedCall kept =
                     hold.inner(
-                        inner, inner.election(), "the transaction around " + inner.description);
+                        inner,
+                        Objects.requireNonNull(inner.election),
+                        "the transaction around " + inner.description);
                 end.whenComplete((committed, failure) -> Objects.requireNonNull(kept).end());
               });
     }
@@ -193,11 +182,9 @@ public final class DirectCall {
     return result;
   }
 
-  /** Ends a call. If that frees a name, it waits briefly until the server knows. */
-  public static void end(GuardedCall call) {
-    call.end();
-    NameHold hold = call.hold();
-    if (hold != null && hold.isReleasing() && mayWait(hold.lock)) {
+  /** If a hold has ended, waits briefly until the server knows that its name is free. */
+  static void awaitRelease(NameHold hold) {
+    if (hold.isReleasing() && mayWait(hold.lock)) {
       try {
         // The client repeats the release, and reports a server that fails.
         endsWithin(hold.released, hold.lock.renewalNanos());

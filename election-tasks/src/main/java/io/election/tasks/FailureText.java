@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Describes an exception with its root cause, so that both fit into a job's record or history. */
-final class FailureText {
+public final class FailureText {
 
   private static final String BETWEEN = "; root cause: ";
 
@@ -29,7 +29,8 @@ final class FailureText {
 
   private FailureText() {}
 
-  static String of(Throwable thrown) {
+  /** Returns the text for a job's record. */
+  public static String of(Throwable thrown) {
     return of(chain(thrown), JobRecord.LONGEST_TEXT);
   }
 

@@ -57,7 +57,11 @@ public final class HeldUp<T> extends CompletableFuture<T> {
 
   private static void setWaiting(boolean waits) {
     WORK.get().forEach(work -> work.waitsForHandOver(waits));
-    GuardedCall.ofThisThread().forEach(call -> call.waitsForHandOver(waits));
+    for (GuardedCall call : CallNesting.ofThisThread()) {
+      if (call.awaitedBy != null) {
+        call.awaitedBy.waitsForHandOver(call, waits);
+      }
+    }
   }
 
   /** What hangs on the result is waited for in the same way. */

@@ -28,7 +28,7 @@ public final class LeaderCalls {
 
   private static final long FIRST_DECISION_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  final boolean areOfNode;
+  private final boolean areOfNode;
   private volatile long enteredNanos = System.nanoTime();
   private volatile boolean isDecided;
   private final Set<DrainHold> underWay = ConcurrentHashMap.newKeySet();
@@ -87,6 +87,15 @@ public final class LeaderCalls {
   /** Notes the entry, which may come long after the replica began to watch the election. */
   public void entered() {
     enteredNanos = System.nanoTime();
+  }
+
+  /** While a call's thread waits for the node's hand-over, that does not wait for the call. */
+  void waitsForHandOver(DrainHold call, boolean waits) {
+    if (areOfNode && waits) {
+      call.release();
+    } else if (areOfNode) {
+      call.holdAgain();
+    }
   }
 
   /** No later drain waits for this call. */

@@ -40,6 +40,13 @@ public interface LeadershipView {
     return glance.leads() && glance.term() == term;
   }
 
+  /** Returns whether the lease of a leadership is valid, even if a drain hides it. */
+  static boolean lasts(Leadership leadership) {
+    return leadership instanceof LeasedLeadership leased
+        ? leased.view().covers(leased.term())
+        : !leadership.remaining().isZero();
+  }
+
   /** The leadership of a term, which may be over. */
   default Leadership leadershipOf(long term) {
     return new LeasedLeadership(this, term);

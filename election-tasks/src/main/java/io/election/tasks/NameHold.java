@@ -160,7 +160,7 @@ final class NameHold {
   /** Returns whether the outermost call around this one, or any call inside that, goes on. */
   boolean serves(GuardedCall call) {
     synchronized (monitor) {
-      return call.outermost().equals(present) && calls.stream().anyMatch(each -> !each.hasEnded());
+      return call.outermost.equals(present) && calls.stream().anyMatch(each -> !each.hasEnded());
     }
   }
 
@@ -205,11 +205,11 @@ final class NameHold {
     waiting.removeIf(request -> request.answer.isDone());
     while (state != State.ASKING && !waiting.isEmpty()) {
       CallRequest next = waiting.element();
-      if (!GuardedCall.lasts(Objects.requireNonNull(first))) {
+      if (!LeadershipView.lasts(Objects.requireNonNull(first))) {
         String cause = "an earlier call of its transaction or context has lost " + lock.name;
         answer(next, next.denied(CallDenial.of(next.description, cause)));
       } else if (calls.isEmpty()) {
-        GuardedCall call = next.begun(first);
+        GuardedCall call = next.begun(new CallLease.OfLock(this, first));
         begin(call);
         answer(next, call);
       } else {
@@ -257,7 +257,7 @@ final class NameHold {
           .log(
               Level.INFO,
               "this replica has given " + lock.name + " up, so it stops " + stopped.description);
-      stopped.stop();
+      stopped.stop.byOperator();
     }
     if (awaited != null && (state == State.ENDED || state == State.FREED)) {
       awaited.complete(null);
@@ -274,7 +274,7 @@ final class NameHold {
     waiting.removeIf(request -> request.answer.isDone());
     if (state == State.ASKING) {
       ask(now);
-    } else if (state == State.HELD && !GuardedCall.lasts(Objects.requireNonNull(latest))) {
+    } else if (state == State.HELD && !LeadershipView.lasts(Objects.requireNonNull(latest))) {
       lose(latest.term(), now);
     } else if (state == State.ASKING_AGAIN) {
       askAgain();
@@ -303,7 +303,7 @@ final class NameHold {
     CompletableFuture<Void> awaited =
         Objects.requireNonNull(LeaderCalls.of(deciding)).begin("the lock " + lock.name);
     // A drain that has begun meanwhile would not wait for this hold.
-    if (!deciding.isLeader() || !GuardedCall.lasts(leadership)) {
+    if (!deciding.isLeader() || !LeadershipView.lasts(leadership)) {
       awaited.complete(null);
       show(Place.NOWHERE, Need.NAME);
       return false;

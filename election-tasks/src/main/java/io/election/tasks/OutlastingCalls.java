@@ -24,7 +24,7 @@ final class OutlastingCalls implements Watch.Duty {
 
   @Override
   public long look() {
-    calls.removeIf(GuardedCall::checkLease);
+    calls.removeIf(call -> call.stop.checkLease());
     return calls.isEmpty() ? Watch.ON_NEWS : clock.getAsLong() + LOOK_NANOS;
   }
 }

@@ -2,6 +2,7 @@ package io.election.tasks.internal;
 
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.tasks.ClaimedRun;
+import io.election.tasks.FailureText;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
@@ -99,8 +100,7 @@ public final class Firing {
     answer.complete(Optional.empty());
     GuardedCall call = call();
     if (call != null) {
-      call.fail(failure);
-      call.end();
+      call.end(failure);
     }
   }
 
@@ -118,12 +118,12 @@ public final class Firing {
           && call != null
           && claimed != null
           && claimed.isUnder(lost.lease())) {
-        call.stop();
+        call.stops().byOperator();
       }
     } else if (event instanceof JobEvent.Started started && started.request().equals(request)) {
       claimed = job.run(started);
       run = claimed;
-      begin(GuardedCall.ofRun(job.election(), description, claimed));
+      begin(claimed.begin(job.election(), description));
     } else if (event instanceof JobEvent.StartedUnrecorded started
         && started.request().equals(request)) {
       begin(
@@ -155,8 +155,11 @@ public final class Firing {
       job.history().ended(request, Outcome.ABANDONED, "");
       machine.end(request, Outcome.ABANDONED, "");
     } else if (call.isOver()) {
-      job.history().ended(request, call.outcome(), call.locatedError());
-      machine.end(request, call.outcome(), call.error());
+      Optional<Throwable> failure = call.failure().filter(any -> call.outcome() == Outcome.FAILED);
+      String error = failure.map(FailureText::of).orElse("");
+      String located = call.identity().flatMap(run -> failure.map(run::locate)).orElse(error);
+      job.history().ended(request, call.outcome(), located);
+      machine.end(request, call.outcome(), error);
     } else {
       return false;
     }

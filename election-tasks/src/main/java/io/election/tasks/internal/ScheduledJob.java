@@ -9,6 +9,7 @@ import io.election.api.lease.JobRecord;
 import io.election.tasks.ClaimedRun;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
+import io.election.tasks.LeadershipView;
 import io.election.tasks.NameLock;
 import io.election.tasks.RunIdentity;
 import io.election.tasks.schedule.CronJob;
@@ -547,7 +548,7 @@ public final class ScheduledJob implements AutoCloseable {
         token == CronJob.NO_TOKEN
             && latest != null
             && machine.isBusy()
-            && GuardedCall.lasts(latest);
+            && LeadershipView.lasts(latest);
     machine.observe(
         token,
         drains ? Objects.requireNonNull(latest).term() : token,

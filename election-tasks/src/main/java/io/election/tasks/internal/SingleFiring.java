@@ -1,6 +1,5 @@
 package io.election.tasks.internal;
 
-import io.election.api.Registration;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.schedule.JobEvent;
 import io.election.tasks.schedule.JobMachine;
@@ -71,7 +70,7 @@ public final class SingleFiring implements JobTimer {
     try (job) {
       GuardedCall call = job.fire(due, null).flatMap(firing -> firing.awaitClaim(id)).orElse(null);
       if (call != null) {
-        run(call, task);
+        call.execute(GuardedCall.Work.of(task));
         return true;
       }
       Optional<String> refusal = job.ask(JobMachine::refusal);
@@ -92,17 +91,6 @@ public final class SingleFiring implements JobTimer {
       return false;
     } finally {
       driver.awaitRecorded(job);
-    }
-  }
-
-  private static void run(GuardedCall call, Runnable task) {
-    try (Registration entered = call.enter()) {
-      task.run();
-    } catch (Throwable failure) {
-      call.fail(failure);
-      throw failure;
-    } finally {
-      call.end();
     }
   }
 }

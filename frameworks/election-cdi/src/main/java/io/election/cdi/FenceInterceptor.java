@@ -1,6 +1,6 @@
 package io.election.cdi;
 
-import io.election.tasks.GuardedCall;
+import io.election.framework.fence.FencedScope;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
@@ -24,7 +24,7 @@ abstract class FenceInterceptor implements Serializable {
 
   @AroundInvoke
   @Nullable Object enlist(InvocationContext context) throws Exception {
-    GuardedCall.enlistTransaction();
+    FencedScope.enlistTransaction();
     return context.proceed();
   }
 

@@ -168,8 +168,7 @@ final class MethodGuard {
     if (call.isPresent() && call.get().leads()) {
       return method.call(call.get(), body);
     } else if (call.isPresent()) {
-      call.get().fail(method.refusal(call.get()).orElse(null));
-      call.get().end();
+      call.get().end(method.refusal(call.get()).orElse(null));
     }
     return null;
   }

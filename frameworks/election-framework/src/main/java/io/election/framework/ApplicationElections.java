@@ -19,7 +19,7 @@ import io.election.framework.jobs.StagedFirings;
 import io.election.member.keys.CampaignChoice;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
-import io.election.tasks.GuardedCall;
+import io.election.tasks.CallStop;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.internal.JobRecords;
 import java.lang.System.Logger.Level;
@@ -285,7 +285,7 @@ public final class ApplicationElections {
 
   /** Stops the guarded calls that have outlasted the last drain (rule R3). */
   public void interruptCalls() {
-    GuardedCall.stopAll(guarding);
+    CallStop.stopAll(guarding);
   }
 
   /** See {@link ElectionRuntime#startLocks}. */

@@ -11,6 +11,7 @@ import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.member.keys.KeySource;
+import io.election.tasks.CallNesting;
 import io.election.tasks.GuardedCall;
 import io.election.test.FakeElection;
 import io.election.test.FakeElections;
@@ -79,11 +80,11 @@ class GuardedCallTest {
 
     outer.proceed(
         () -> {
-          assertThat(inner.proceed(GuardedCall::ofThisThread)).containsExactly(inner, outer);
-          return assertThat(GuardedCall.ofThisThread()).containsExactly(outer);
+          assertThat(inner.proceed(CallNesting::ofThisThread)).containsExactly(inner, outer);
+          return assertThat(CallNesting.ofThisThread()).containsExactly(outer);
         });
 
-    assertThat(GuardedCall.ofThisThread()).isEmpty();
+    assertThat(CallNesting.ofThisThread()).isEmpty();
     inner.end();
     outer.end();
   }
@@ -91,15 +92,16 @@ class GuardedCallTest {
   @Test
   void callKeepsTheTokenUnderWhichItBegan() throws Exception {
     GuardedCall call = leading(application, "billing").begin();
-    long token = call.election().leadership().orElseThrow().term();
+    Election election = application.declared(application.runtime().elections(), "billing");
+    long token = election.leadership().orElseThrow().term();
 
     application.runtime().elections().leave("billing");
     application.runtime().elections().election("billing");
     call.end();
 
-    assertThat(call.election().awaitLeadership(Duration.ofMinutes(1)).orElseThrow().term())
+    assertThat(election.awaitLeadership(Duration.ofMinutes(1)).orElseThrow().term())
         .isGreaterThan(token);
-    assertThat(call.leadership().orElseThrow().term()).isEqualTo(token);
+    assertThat(call.token()).isEqualTo(token);
   }
 
   @Test

@@ -93,7 +93,7 @@ class LeaderOnlyInterceptor {
                 (UniEmitter<? super Object> result) ->
                     subscribe(work, method, call, shared, result)))
         .onFailure()
-        .invoke(call::end);
+        .invoke(() -> call.end());
   }
 
   /** Ends the call before the subscriber hears of the work's end (rule O7). */
@@ -125,7 +125,7 @@ class LeaderOnlyInterceptor {
           }
         };
     outcome.whenComplete(end);
-    call.onStop(() -> end.accept(null, SubscribedCall.stopped(method)));
+    call.stops().onStop(() -> end.accept(null, SubscribedCall.stopped(method)));
     result.onTermination(
         () -> {
           if (!isOver.getAndSet(true)) {
@@ -135,7 +135,7 @@ class LeaderOnlyInterceptor {
             } else {
               // A worker may go on after the cancellation, and the lock has to cover it.
               own.close();
-              call.cancelled(beans.runtime().drainTimeout());
+              call.stops().bySubscriber(beans.runtime().drainTimeout());
             }
           }
         });

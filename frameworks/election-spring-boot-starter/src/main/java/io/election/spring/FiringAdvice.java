@@ -5,6 +5,7 @@ import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.spring.GuardedMethods.Use;
+import io.election.tasks.CallNesting;
 import io.election.tasks.GuardedCall;
 import java.util.Arrays;
 import java.util.List;
@@ -131,7 +132,7 @@ final class FiringAdvice implements MethodInterceptor {
   /** Returns whether this advice has guarded the call already, on this thread, and it may go on. */
   static boolean isGuarded(MethodInvocation call) {
     return ((ProxyMethodInvocation) call).getUserAttribute(RUN) instanceof GuardedCall run
-        && GuardedCall.ofThisThread().contains(run)
+        && CallNesting.ofThisThread().contains(run)
         && run.mayWork();
   }
 

@@ -200,8 +200,7 @@ final class GuardedTask implements SchedulingAwareRunnable {
         call.end();
       }
     } catch (RuntimeException | Error failure) {
-      call.fail(failure);
-      call.end();
+      call.end(failure);
       throw failure;
     }
   }

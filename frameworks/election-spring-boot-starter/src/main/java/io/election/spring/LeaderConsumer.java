@@ -207,7 +207,7 @@ final class LeaderConsumer implements LeaderTask {
                 + " handles a message on a follower, because its container was started there; the container now waits until this replica leads");
         DaemonThreads.named("election-consumer-stop", this::stopOnFollower).start();
       }
-      return call.proceed(handler);
+      return call.proceed(handler::call);
     } catch (NotLeaderException refused) {
       if (!container.redeliversAfterFailure()) {
         LOG.log(

@@ -104,7 +104,7 @@ final class ReactorCalls {
       return Flux.from(work);
     }
     CompletableFuture<Boolean> stopped = new CompletableFuture<>();
-    call.onStop(() -> stopped.complete(true));
+    call.stops().onStop(() -> stopped.complete(true));
     Flux<Object> signals = isMono && call.holdsName() ? inside(call, work) : Flux.from(work);
     // A Mono's work has ended with its value, after which a subscriber may cancel.
     AtomicBoolean hasValue = new AtomicBoolean();
@@ -121,9 +121,9 @@ final class ReactorCalls {
                     stopped.isDone() && !hasValue.get()
                         ? Mono.error(SubscribedCall.stopped(guard))
                         : Mono.empty()))
-        .doOnError(call::fail)
-        .doOnTerminate(call::end)
-        .doOnCancel(() -> call.cancelled(drainTimeout))
+        .doOnError(call::end)
+        .doOnComplete(call::end)
+        .doOnCancel(() -> call.stops().bySubscriber(drainTimeout))
         .contextWrite(context -> context.put(GuardedCall.class, call));
   }
 
@@ -145,7 +145,8 @@ final class ReactorCalls {
       return guard.refusal(call).map(Mono::error).orElseGet(Mono::empty);
     }
     try {
-      return (Publisher<?>) Objects.requireNonNull(call.proceed(body), "the method returned null");
+      return (Publisher<?>)
+          Objects.requireNonNull(call.proceed(body::call), "the method returned null");
     } catch (Exception | Error failure) {
       return Mono.error(failure);
     }

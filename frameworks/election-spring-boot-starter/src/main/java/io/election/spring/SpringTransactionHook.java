@@ -3,8 +3,8 @@ package io.election.spring;
 import io.election.api.Fence;
 import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
+import io.election.framework.fence.FencedScope;
 import io.election.framework.fence.TransactionHook;
-import io.election.tasks.GuardedCall;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -98,7 +98,7 @@ final class SpringTransactionHook implements TransactionHook, TransactionExecuti
   @Override
   public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
     if (failure == null) {
-      GuardedCall.enlistTransaction();
+      FencedScope.enlistTransaction();
     }
   }
 

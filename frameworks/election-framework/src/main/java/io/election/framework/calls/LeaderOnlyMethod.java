@@ -2,15 +2,14 @@ package io.election.framework.calls;
 
 import io.election.api.DurationFormat;
 import io.election.api.Election;
-import io.election.api.Leader;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
-import io.election.api.Registration;
 import io.election.api.WaitAtMost;
 import io.election.api.log.QueuedLogger;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.CallDenial;
+import io.election.tasks.CallNesting;
 import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.LeaderCalls;
@@ -19,7 +18,6 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -189,37 +187,13 @@ public final class LeaderOnlyMethod {
 
   /** The same within a call that has begun, which it ends. */
   public @Nullable Object call(GuardedCall call, Callable<@Nullable Object> body) throws Exception {
-    Object result = null;
-    try {
-      if (!call.leads()) {
-        return onFollower(call);
-      }
-      try (Registration entered = call.enter()) {
-        Around fence = around;
-        result = fence == null ? body.call() : fence.run(call, body);
-      }
-    } catch (Exception | Error failure) {
-      call.fail(failure);
-      throw failure;
-    } finally {
-      if (!(result instanceof CompletionStage)) {
-        DirectCall.end(call);
-      }
+    if (!call.leads()) {
+      return call.endAfter(() -> onFollower(call), false);
     }
-    return result instanceof CompletionStage<?> stage ? follow(call, stage) : result;
-  }
-
-  /** Ends the call with its stage, and returns the stage for the caller. */
-  private CompletionStage<?> follow(GuardedCall call, CompletionStage<?> stage) {
-    CompletionStage<?> ended =
-        stage.whenComplete(
-            (value, failure) -> {
-              call.fail(failure);
-              call.end();
-            });
-    call.onStop(() -> stage.toCompletableFuture().cancel(true));
-    // O7: the caller hears the result after the end, and its timeout frees no lock.
-    return call.holdsName() && returnsStage ? ended.thenApply(value -> value) : stage;
+    Around fence = around;
+    GuardedCall.Work<@Nullable Object, Exception> work =
+        fence == null ? body::call : () -> fence.run(call, body);
+    return call.endAfter(() -> call.proceed(work), call.holdsName() && returnsStage);
   }
 
   /** Returns the result of a firing that does not run: null, or a completed future. */
@@ -227,27 +201,14 @@ public final class LeaderOnlyMethod {
     return returnsStage ? CompletableFuture.completedFuture(null) : null;
   }
 
-  /** Returns whether a call that does not lead is skipped. On demand, each skip is logged. */
-  private boolean skips(GuardedCall call) {
-    boolean skips =
-        isSkipped && !call.isOfRun() && call.denial().map(CallDenial::isBusy).orElse(true);
-    if (skips) {
-      call.denial().ifPresent(busy -> LOG.log(Level.WARNING, busy.warning()));
-    }
-    return skips;
-  }
-
   private @Nullable Object onFollower(GuardedCall call) {
-    boolean skips = skips(call);
-    if (returnsStage) {
-      return skips
-          ? CompletableFuture.completedFuture(null)
-          : CompletableFuture.failedFuture(notLeader(call));
+    NotLeaderException refusal = refusal(call).orElse(null);
+    if (refusal == null && (returnsStage || returned == void.class)) {
+      return skipped();
+    } else if (returnsStage) {
+      return CompletableFuture.failedFuture(refusal);
     }
-    if (skips && returned == void.class) {
-      return null;
-    }
-    throw notLeader(call);
+    throw refusal != null ? refusal : notLeader(call);
   }
 
   /**
@@ -271,7 +232,7 @@ public final class LeaderOnlyMethod {
 
   private GuardedCall beginUnderLeader() {
     GuardedCall call = GuardedCall.begin(election, description);
-    if (call.leads() || !isSkipped || call.isOfRun()) {
+    if (call.leads() || !isSkipped || !CallDenial.skips(call)) {
       return call;
     } else if (onDemand.awaitsStart().getAsBoolean()) {
       LOG.log(Level.WARNING, description + NOT_STARTED);
@@ -287,20 +248,12 @@ public final class LeaderOnlyMethod {
 
   /** Returns the call of this method's name on demand that the calling thread is in. */
   public Optional<GuardedCall> holder() {
-    return GuardedCall.holder(election);
+    return CallNesting.holder(election);
   }
 
-  /** Returns the failure that a follower reports; empty if it skips the call. */
-  public Optional<NotLeaderException> refusal() {
-    return isSkipped ? Optional.empty() : Optional.of(notLeader());
-  }
-
-  /**
-   * The same for a call that does not lead, to be asked once. A part of a run is never skipped
-   * (rule J13).
-   */
+  /** Returns the failure of a call that does not lead; empty if it is skipped. Ask only once. */
   public Optional<NotLeaderException> refusal(GuardedCall call) {
-    return skips(call) ? Optional.empty() : Optional.of(notLeader(call));
+    return isSkipped && CallDenial.skips(call) ? Optional.empty() : Optional.of(notLeader(call));
   }
 
   /** Wraps the body of each {@link #call}. It must be set before the first one. */
@@ -314,32 +267,12 @@ public final class LeaderOnlyMethod {
   }
 
   private NotLeaderException notLeader(GuardedCall call) {
-    return call.denial().map(CallDenial::failure).orElseGet(this::notLeader);
+    return CallDenial.of(call).orElseGet(this::asFollower).failure();
   }
 
-  private NotLeaderException notLeader() {
-    if (onDemand.awaitsStart().getAsBoolean()) {
-      return new NotLeaderException(description + NOT_STARTED);
-    }
-    Optional<Leader> leader = election.leader();
-    return new NotLeaderException(
-        String.format(
-            Locale.ROOT,
-            "%s is for the leader%s only: this %s does not lead, %s",
-            description,
-            name.isEmpty() ? "" : " of " + name,
-            name.isEmpty() ? "node" : "application",
-            leader.map(this::inWords).orElse("and knows nobody who does")),
-        leader.orElse(null));
-  }
-
-  private String inWords(Leader leader) {
-    return String.format(
-        Locale.ROOT,
-        "%s%s%s does, in term %s",
-        name.isEmpty() ? "node " : "",
-        leader.id(),
-        leader.address().isEmpty() ? "" : " at " + leader.address(),
-        leader.term());
+  private CallDenial asFollower() {
+    return onDemand.awaitsStart().getAsBoolean()
+        ? new CallDenial(description + NOT_STARTED, null, false)
+        : CallDenial.ofFollower(description, name, election);
   }
 }

@@ -4,11 +4,13 @@ import io.election.api.Fence;
 import io.election.api.internal.FenceStore;
 import io.election.api.lease.ApplicationResources;
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.internal.ApplicationBeans;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
+import io.election.tasks.CallDenial;
 import io.election.tasks.GuardedCall;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
@@ -89,14 +91,16 @@ public final class ApplicationFences {
     return (call, body) -> {
       String row = row(election, fences.defaultElection());
       Fence fence = raise(fences.store(), row, call);
+      FencedScope scope =
+          new FencedScope(() -> enlist(fences.hook(), fence, description, hasToldGap));
       Object result;
-      try {
-        call.fence(() -> enlist(fences.hook(), fence, description, hasToldGap));
+      try (CallScope fenced = CallScope.enter(scope)) {
+        FencedScope.enlistTransaction();
         result = body.call();
       } catch (Exception failure) {
-        throw Objects.requireNonNullElse(GuardedCall.refusalIn(failure), failure);
+        throw Objects.requireNonNullElse(CallDenial.refusalIn(failure), failure);
       }
-      if (!call.hadTransaction() && !hasWarned.getAndSet(true)) {
+      if (!scope.hadTransaction() && !hasWarned.getAndSet(true)) {
         QueuedLogger.create()
             .log(
                 Level.WARNING,

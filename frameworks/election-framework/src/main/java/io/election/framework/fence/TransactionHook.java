@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * Connects fences to the transactions of a framework. The framework's layer also calls {@link
- * io.election.tasks.GuardedCall#enlistTransaction} when a transaction has begun.
+ * FencedScope#enlistTransaction} when a transaction has begun.
  */
 public interface TransactionHook {
 

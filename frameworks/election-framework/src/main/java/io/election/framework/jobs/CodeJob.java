@@ -1,7 +1,7 @@
 package io.election.framework.jobs;
 
-import io.election.api.Registration;
 import io.election.tasks.GuardedCall;
+import io.election.tasks.GuardedCall.Work;
 import io.election.tasks.RunIdentity;
 import io.election.tasks.internal.Firing;
 import io.election.tasks.internal.JobTimer;
@@ -138,29 +138,32 @@ final class CodeJob implements JobTimer {
     call.forbidInnerSkips();
     RunIdentity identity = call.identity().orElseThrow();
     try {
-      scheduler.host.observe(identity, () -> runTask(call));
+      call.endAfter(Work.of(() -> runTask(call, identity, excludes)), false);
     } catch (Throwable failure) {
-      call.fail(failure);
       if (scheduler.host.handlesFailures()) {
-        // The handler decides about the stack trace, but cannot know the job.
-        scheduler.platform.log(Level.WARNING, identity.failed(), null);
         throw failure;
       }
-      scheduler.platform.log(Level.ERROR, identity.failed(), failure);
     } finally {
-      if (excludes) {
-        scheduler.unrecordedRuns.remove(id);
-      }
-      call.end();
       if (spec.schedule() instanceof JobSchedule.Interval interval && interval.countsFromEnd()) {
         plan(scheduler.platform.wall().plus(interval.period()));
       }
     }
   }
 
-  private void runTask(GuardedCall call) {
-    try (Registration inCall = call.enter()) {
-      task.run();
+  /** Logs a failure before the call ends, since a stop waits only for the call. */
+  private void runTask(GuardedCall call, RunIdentity identity, boolean excludes) {
+    try {
+      scheduler.host.observe(identity, () -> call.proceed(Work.of(task)));
+    } catch (Throwable failure) {
+      // A handler decides about the stack trace, but cannot know the job.
+      boolean isHandled = scheduler.host.handlesFailures();
+      scheduler.platform.log(
+          isHandled ? Level.WARNING : Level.ERROR, identity.failed(), isHandled ? null : failure);
+      throw failure;
+    } finally {
+      if (excludes) {
+        scheduler.unrecordedRuns.remove(id);
+      }
     }
   }
 

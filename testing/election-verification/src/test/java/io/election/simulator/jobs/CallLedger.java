@@ -1,5 +1,6 @@
 package io.election.simulator.jobs;
 
+import io.election.tasks.CallDenial;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.NameLock;
 import io.election.tasks.schedule.RunLock;
@@ -62,11 +63,12 @@ final class CallLedger {
 
   void answered(SimulatedCall call) {
     GuardedCall answer = call.call;
-    world.require(answer.leads() || answer.denial().isPresent(), "Answered: a call has no reason");
+    world.require(
+        answer.leads() || CallDenial.of(answer).isPresent(), "Answered: a call has no reason");
     boolean followsSibling =
         call.first.call != null && !call.first.equals(call) && call.first.call.leads();
     world.require(
-        !followsSibling || answer.denial().filter(denial -> denial.isBusy()).isEmpty(),
+        !followsSibling || CallDenial.of(answer).filter(denial -> denial.isBusy()).isEmpty(),
         "Own: a call is skipped for its sibling");
     if (answer.leads() && !call.replica.process.isDead) {
       if (call.replica.isOnDemand() && answer.mayWork()) {
@@ -90,7 +92,7 @@ final class CallLedger {
   /** The caller is about to hear the result, and its continuation must find the name free. */
   void freed(SimulatedCall call) {
     world.require(
-        call.call.isStopped()
+        call.call.stops().isStopped()
             || !call.replica.election.campaign.lock.runs().isHeld(RunLock.Place.HERE),
         "Own: a hold outlasts the result of its last call");
   }
@@ -122,7 +124,7 @@ final class CallLedger {
     uncommitted.removeIf(other -> other.replica.process.isDead);
     for (SimulatedCall other : running) {
       world.require(
-          other.call.isStopped() || (!other.replica.equals(replica) && !hasLease(other)),
+          other.call.stops().isStopped() || (!other.replica.equals(replica) && !hasLease(other)),
           "Exclusive: work begins beside a call");
     }
     for (SimulatedCall other : uncommitted) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.simulator.jobs.CallPlan.Beside;
 import io.election.simulator.jobs.CallPlan.Inside;
+import io.election.tasks.CallDenial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,10 +83,10 @@ class HoldTest extends JobStage {
     SimulatedCall hung = answered(replica, CallPlan.plain(HOUR));
     replica.election.handOver();
     pass(SimulatedElection.DRAIN_TIMEOUT - 1_000);
-    assertThat(hung.call.isStopped()).isFalse();
+    assertThat(hung.call.stops().isStopped()).isFalse();
     pass(2_000);
 
-    assertThat(hung.call.isStopped()).isTrue();
+    assertThat(hung.call.stops().isStopped()).isTrue();
     assertThat(runs(replica)).as("Freed").isTrue();
   }
 
@@ -136,7 +137,7 @@ class HoldTest extends JobStage {
     pass(2 * MINUTE);
     runner.freeze(30_000);
     pass(6_000);
-    assertThat(answered(stopping, AT_ONCE).call.denial().orElseThrow().message())
+    assertThat(CallDenial.of(answered(stopping, AT_ONCE).call).orElseThrow().message())
         .endsWith("has a run on another replica");
 
     pass(10 * MINUTE);

@@ -194,8 +194,7 @@ final class JobRun {
     world.trace(() -> replica + " ends " + plan.ledger() + " " + due + " " + truth);
     world.fences.endTransaction(this);
     ledger.end(this, truth);
-    working.fail(failure);
-    working.end();
+    working.end(failure);
     freeThread.run();
   }
 

@@ -25,7 +25,7 @@ class OnDemandTest extends JobStage {
   }
 
   private CallDenial denial(JobReplica replica) {
-    return assertThat(answered(replica, 1).call.denial()).isPresent().actual().orElseThrow();
+    return assertThat(CallDenial.of(answered(replica, 1).call)).isPresent().actual().orElseThrow();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.election.simulator.jobs;
 import io.election.api.thread.CallScope;
 import io.election.simulator.jobs.CallPlan.Beside;
 import io.election.simulator.jobs.CallPlan.Inside;
+import io.election.tasks.CallDenial;
 import io.election.tasks.DirectCall;
 import io.election.tasks.GuardedCall;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,7 @@ final class SimulatedCall {
     call = decided;
     working = decided;
     answeredAt = world.now;
-    world.trace(() -> replica + " calls " + plan + " " + call.denial());
+    world.trace(() -> replica + " calls " + plan + " " + CallDenial.of(call));
     ledger.answered(this);
     if (!call.leads() || replica.process.isDead) {
       hasEnded = true;

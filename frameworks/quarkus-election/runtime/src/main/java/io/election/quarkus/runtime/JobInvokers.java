@@ -1,6 +1,5 @@
 package io.election.quarkus.runtime;
 
-import io.election.api.Registration;
 import io.election.api.thread.CallScope;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.tasks.Diagnostics;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a scheduled method inside the call that has claimed its firing. An interceptor cannot do
@@ -75,9 +73,10 @@ public class JobInvokers {
           call ->
               call.ifPresent(
                   begun ->
-                      end(
-                          begun,
-                          begun.isOfRun() ? new IllegalStateException(event.getDetail()) : null)));
+                      begun.end(
+                          begun.job().isPresent()
+                              ? new IllegalStateException(event.getDetail())
+                              : null)));
     }
   }
 
@@ -111,24 +110,18 @@ public class JobInvokers {
       // the later steps of an asynchronous method and the scheduler's line about a failure.
       call.identity().ifPresent(RunIdentity::markLog);
     }
-    try (Registration entered = call.enter()) {
-      ScheduledExecution execution =
-          call.isOfRun()
-              ? new DueExecution(fired.getTrigger(), fired.getFireTime(), call.due().orElseThrow())
-              : fired;
+    try {
       // The result keeps its exception as it is, for the observers of FailedExecution.
-      CompletionStage<Void> result = method.invoke(execution);
-      result.whenComplete((nothing, failure) -> end(call, failure));
-      return result;
+      return call.execute(() -> method.invoke(withDueTime(fired, call)));
     } catch (Exception | Error failure) {
-      end(call, failure);
       return CompletableFuture.failedStage(failure);
     }
   }
 
-  private static void end(GuardedCall call, @Nullable Throwable failure) {
-    call.fail(failure);
-    call.end();
+  private static ScheduledExecution withDueTime(ScheduledExecution fired, GuardedCall call) {
+    return call.job().isPresent()
+        ? new DueExecution(fired.getTrigger(), fired.getFireTime(), call.due().orElseThrow())
+        : fired;
   }
 
   /** Other code that needs the same kind of thread as a method. */

@@ -1,6 +1,6 @@
 package io.election.quarkus.runtime;
 
-import io.election.tasks.GuardedCall;
+import io.election.framework.fence.FencedScope;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -11,6 +11,6 @@ import jakarta.transaction.TransactionScoped;
 public class TransactionObserver {
 
   void began(@Observes @Initialized(TransactionScoped.class) Object transaction) {
-    GuardedCall.enlistTransaction();
+    FencedScope.enlistTransaction();
   }
 }

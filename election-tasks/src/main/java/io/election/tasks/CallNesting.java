@@ -1,0 +1,90 @@
+package io.election.tasks;
+
+import io.election.api.Election;
+import io.election.api.LeaderCall;
+import io.election.api.thread.CallScope;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the calls that surround the calling thread.
+ *
+ * <p>A call is an inner one if a call of its election is in the thread's {@link CallScope}, or
+ * around a call that is. An adapter that carries a call to another thread puts it into that scope.
+ */
+public final class CallNesting {
+
+  private CallNesting() {}
+
+  /** Returns the calls that the calling thread has entered, the innermost first. */
+  public static List<GuardedCall> ofThisThread() {
+    return CallScope.all(GuardedCall.class).stream()
+        .filter(call -> Thread.currentThread().equals(call.stop.thread()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the call of this name on demand that the calling thread is in, if there is one. */
+  public static Optional<GuardedCall> holder(Election election) {
+    return Optional.ofNullable(around(election)).filter(GuardedCall::holdsName);
+  }
+
+  /** Begins an inner call. Returns null if the calling thread is in no call of this election. */
+  static @Nullable GuardedCall beginInner(Election election, String description) {
+    GuardedCall around = around(election);
+    if (around == null) {
+      return null;
+    }
+    NameHold hold = around.hold();
+    GuardedCall inner =
+        hold == null || around.stop.wasCutShort()
+            ? around.inner(election, description)
+            : hold.inner(around, election, description);
+    if (inner != null) {
+      GuardedCall innermost = innermost();
+      inner.outer = around.equals(innermost) ? around.outer : innermost;
+    }
+    return inner;
+  }
+
+  /** Returns the innermost call of an election that the calling thread is in. */
+  private static @Nullable GuardedCall around(Election election) {
+    for (GuardedCall call = innermost(); call != null; call = withoutPast(call.outer)) {
+      // An annotation and runExclusively reach one lock through different objects.
+      NameLock lock = NameLock.of(election);
+      Election other = call.election;
+      if (election.equals(other)
+          || (lock != null && other != null && lock.equals(NameLock.of(other)))) {
+        return call;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the innermost call in the calling thread's scope. */
+  static @Nullable GuardedCall innermost() {
+    return LeaderCall.find().orElse(null) instanceof GuardedCall call ? withoutPast(call) : null;
+  }
+
+  /** Returns whether the calling thread is in any call, also a fake one. */
+  static boolean hasCaller() {
+    return LeaderCall.find()
+        .filter(call -> !(call instanceof GuardedCall ours) || withoutPast(ours) != null)
+        .isPresent();
+  }
+
+  /** O7: code that goes on after a hold has ended, as a continuation does, is no part of it. */
+  private static @Nullable GuardedCall withoutPast(@Nullable GuardedCall innermost) {
+    GuardedCall call = innermost;
+    while (call != null && isPast(call)) {
+      call = call.outer;
+    }
+    return call;
+  }
+
+  private static boolean isPast(GuardedCall call) {
+    NameHold hold = call.hold();
+    return hold != null && !hold.serves(call) && !call.stop.wasCutShort();
+  }
+}
