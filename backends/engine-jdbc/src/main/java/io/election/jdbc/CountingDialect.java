@@ -43,10 +43,15 @@ abstract class CountingDialect extends Dialect {
       Stored now = found.get(write.record().name());
       if (now != null
           && Long.parseLong(now.version()) == Long.parseLong(write.version()) + 1
-          && values(new Stored(now.record(), write.version())).equals(values(write))) {
+          && hasRecordOf(write, now)) {
         written.add(write.record().name());
       }
     }
     return written;
+  }
+
+  /** Compares the records as the table stores them, and not their versions. */
+  final boolean hasRecordOf(Stored write, Stored found) {
+    return values(new Stored(write.record(), found.version())).equals(values(found));
   }
 }

@@ -201,10 +201,14 @@ abstract class Dialect {
     return query(call, sql, List.copyOf(names), reader);
   }
 
-  private Map<String, Stored> records(PreparedStatement query, Predicate<String> isWanted)
+  /**
+   * Runs a statement that returns the {@link #COLUMNS}. MySQL's driver takes no write as a query.
+   */
+  final Map<String, Stored> records(PreparedStatement statement, Predicate<String> isWanted)
       throws SQLException {
     Map<String, Stored> records = new HashMap<>();
-    try (ResultSet rows = query.executeQuery()) {
+    statement.execute();
+    try (ResultSet rows = statement.getResultSet()) {
       while (rows.next()) {
         String name = rows.getString(1);
         if (isWanted.test(name)) {

@@ -7,7 +7,9 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -253,17 +255,36 @@ final class MySqlDialect extends CountingDialect {
   @Override
   Set<String> insert(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
     // This fails at once on a row that is not committed yet, for which the insert would wait.
-    call.texts(
-        "SELECT t.name FROM " + joined(table.sql(), writes.size()) + " FOR UPDATE NOWAIT",
-        parameters(writes));
-    call.update(
+    List<String> present =
+        call.texts(
+            "SELECT t.name FROM " + joined(table.sql(), writes.size()) + " FOR UPDATE NOWAIT",
+            parameters(writes));
+    String insert =
         "INSERT INTO "
             + table.sql()
             + " ("
             + COLUMNS
             + ") VALUES "
-            + repeated("(" + ROW + ")", writes.size(), ", "),
-        parameters(writes));
-    return Set.copyOf(names(writes));
+            + repeated("(" + ROW + ")", writes.size(), ", ");
+    if (!product.equals("MariaDB")) {
+      call.update(insert, parameters(writes));
+      return Set.copyOf(names(writes));
+    }
+    // MariaDB's driver logs a warning for each duplicate. INSERT IGNORE would also store values
+    // that do not fit. If a row came after the query, its record tells which instance wrote it.
+    Map<String, Stored> found =
+        call.execute(
+            insert + " ON DUPLICATE KEY UPDATE name = name RETURNING " + COLUMNS,
+            parameters(writes),
+            statement -> records(statement, name -> true));
+    present.forEach(found::remove);
+    Set<String> written = new HashSet<>();
+    for (Stored write : writes) {
+      Stored now = found.get(write.record().name());
+      if (now != null && hasRecordOf(write, now)) {
+        written.add(write.record().name());
+      }
+    }
+    return written;
   }
 }

@@ -2,8 +2,13 @@ package io.election.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.client.lease.LeaseRecords;
+import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.LeaseRecords.WriteResults;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +85,42 @@ class MariaDbTableTest extends ServerTableContract {
     assertThat(table.writeAll(writes(shards(3), "ada", "1")).written()).hasSize(3);
     // Older replicas read any other value as the name of a replica.
     assertThat(column(url, "SELECT LENGTH(wanted) FROM election_lease")).containsOnly("0");
+  }
+
+  /** MariaDB's driver logs each error of the server as a warning. */
+  @Test
+  void lostRaceForANewNameIsNoErrorOfTheServer() throws Exception {
+    Spy spy = new Spy(pool(url));
+    LeaseTable table = table(spy.source(), PATIENT);
+    LeaseTable rival = table(url);
+    table.read(BILLING);
+    AtomicInteger inserts = new AtomicInteger();
+    spy.listen(
+        sql -> {
+          if (sql.startsWith("INSERT") && inserts.incrementAndGet() == 1) {
+            rival.write(held("shards/1", "bob"), LeaseRecords.NO_VERSION);
+          }
+        });
+
+    WriteResults results = table.writeAll(inserts(shards(3)));
+
+    assertThat(results).isEqualTo(new WriteResults(Set.of("shards/0", "shards/2"), Map.of()));
+    assertThat(table.read(shards(3)))
+        .containsEntry("shards/1", new Stored(held("shards/1", "bob"), "1"));
+    if (scriptName().contains("mariadb")) {
+      assertThat(inserts).as("an insert that fails is repeated for the other rows").hasValue(1);
+    }
+    assertThat(table.writeAll(inserts(shards(3))).written()).as("the same again").isEmpty();
+  }
+
+  @Test
+  void valueThatDoesNotFitIsNotCutOff() throws Exception {
+    Servers.execute(url, script(scriptName()).replace("name VARCHAR(255)", "name VARCHAR(7)"));
+
+    WriteResults results = table(url).writeAll(inserts(List.of("billing", "shipping")));
+
+    assertThat(results.failed()).containsOnlyKeys("shipping");
+    assertThat(column(url, "SELECT name FROM election_lease")).containsExactly("billing");
   }
 
   @Test
