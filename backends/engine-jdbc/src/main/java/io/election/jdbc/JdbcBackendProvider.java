@@ -44,6 +44,7 @@ public final class JdbcBackendProvider implements LeaseBackendProvider, JobStore
         (clock, ttl) ->
             new RecordBackend(
                 new LeaseTable(database, ttl, options, MigrationWait.of(resources))
+                    .tellIsolation(resources)
                     .requireSupported(),
                 clock));
   }

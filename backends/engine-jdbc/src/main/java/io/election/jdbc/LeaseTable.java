@@ -1,5 +1,7 @@
 package io.election.jdbc;
 
+import io.election.api.internal.IsolationListener;
+import io.election.api.lease.ApplicationResources;
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
 import io.election.api.lease.JobStore;
@@ -83,6 +85,14 @@ public final class LeaseTable implements LeaseRecords {
    */
   LeaseTable requireSupported() {
     setup.requireSupported(firstLook, "another engine in election.engine");
+    return this;
+  }
+
+  /** Tells the data source's isolation once it is known, if the resources listen for that. */
+  LeaseTable tellIsolation(ApplicationResources resources) {
+    if (resources instanceof IsolationListener listener) {
+      setup.isolation.thenAccept(listener::sawIsolation);
+    }
     return this;
   }
 

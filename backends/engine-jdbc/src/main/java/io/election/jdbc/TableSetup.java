@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +58,9 @@ final class TableSetup {
 
   /** Several calls may create the table at once. */
   private final AtomicBoolean hasNamedPublication = new AtomicBoolean();
+
+  /** The isolation level of the first connection, for the leases only. */
+  final CompletableFuture<Integer> isolation = new CompletableFuture<>();
 
   private volatile boolean exists;
 
@@ -414,6 +418,9 @@ final class TableSetup {
     String name = name(database);
     if (beside != null) {
       return new Table(dialect, beside.database(), beside.schema(), name);
+    }
+    if (kind.isLeases() && !isolation.isDone()) {
+      isolation.complete(call.connection().getTransactionIsolation());
     }
     Optional<String> given = options.schemaName();
     String schema =
