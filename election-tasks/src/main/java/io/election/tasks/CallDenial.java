@@ -3,9 +3,11 @@ package io.election.tasks;
 import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,21 +15,22 @@ import org.jspecify.annotations.Nullable;
  * The reason why a call does not run. This class alone decides whether such a call is skipped,
  * returns false or throws (rule O6).
  *
- * @param isBusy whether other work holds the name. Only then may a call on demand be skipped
+ * @param isBusy whether the usual wait for other work is over. Only then may a call on demand be
+ *     skipped
  */
-public record CallDenial(String message, @Nullable Leader holder, boolean isBusy) {
+public record CallDenial(String message, @Nullable Leader holder, Reason reason, boolean isBusy) {
   static final String HERE = " runs on this replica";
 
   /** Causes may form a circle. */
   private static final int MOST_CAUSES = 32;
 
   /** Returns a denial that must not be taken for a skip. */
-  static CallDenial of(String description, String cause) {
-    return new CallDenial(description + " does not run: " + cause, null, false);
+  static CallDenial of(String description, String cause, Reason reason) {
+    return new CallDenial(description + " does not run: " + cause, null, reason, false);
   }
 
   static CallDenial busy(String description, String cause, @Nullable Leader holder) {
-    return new CallDenial(description + " does not run: " + cause, holder, true);
+    return new CallDenial(description + " does not run: " + cause, holder, Reason.BUSY, true);
   }
 
   /** Returns why a call on demand has not got its name. */
@@ -42,17 +45,29 @@ public record CallDenial(String message, @Nullable Leader holder, boolean isBusy
    *
    * @param name that of the election; empty for the default election
    */
-  public static CallDenial ofFollower(String description, String name, Election election) {
+  public static CallDenial ofFollower(GuardedCall call, String name, boolean isStopping) {
+    Election election = Objects.requireNonNull(call.election);
     Leader leader = election.leader().orElse(null);
     String message =
         String.format(
             Locale.ROOT,
             "%s is for the leader%s only: this %s does not lead, %s",
-            description,
+            call.description,
             name.isEmpty() ? "" : " of " + name,
             name.isEmpty() ? "node" : "application",
             leader == null ? "and knows nobody who does" : inWords(leader, name));
-    return new CallDenial(message, leader, false);
+    return new CallDenial(message, leader, reasonOfFollower(call, leader, isStopping), false);
+  }
+
+  private static Reason reasonOfFollower(
+      GuardedCall call, @Nullable Leader leader, boolean isStopping) {
+    if (call.isInner() || call.lease instanceof ClaimedRun) {
+      return Reason.LEASE_LOST;
+    } else if (isStopping) {
+      return Reason.STOPPING;
+    }
+    // An election that has not started, or a fake one, has no server that could fail.
+    return leader == null && call.awaitedBy != null ? Reason.OUTAGE : Reason.FOLLOWER;
   }
 
   private static String inWords(Leader leader, String name) {
@@ -81,7 +96,13 @@ public record CallDenial(String message, @Nullable Leader holder, boolean isBusy
   /** Returns false for an exclusive task whose name is busy, even inside other work, or throws. */
   static boolean answerToTask(GuardedCall call) {
     CallDenial denial =
-        of(call).orElseGet(() -> of(call.description, "the call around it has lost its lease"));
+        of(call)
+            .orElseGet(
+                () ->
+                    of(
+                        call.description,
+                        "the call around it has lost its lease",
+                        Reason.LEASE_LOST));
     if (denial.isBusy) {
       return false;
     }
@@ -116,7 +137,7 @@ public record CallDenial(String message, @Nullable Leader holder, boolean isBusy
 
   /** Returns the exception for the caller. */
   public NotLeaderException failure() {
-    return new NotLeaderException(message, holder);
+    return new NotLeaderException(message, holder, reason);
   }
 
   private String warning() {

@@ -1,6 +1,7 @@
 package io.election.tasks;
 
 import io.election.api.Election;
+import io.election.api.NotLeaderException.Reason;
 import io.election.tasks.NameCampaign.SeenHolder;
 import io.election.tasks.schedule.JobRunner;
 import java.time.Duration;
@@ -20,6 +21,10 @@ final class CallRequest {
   final Election election;
   final String description;
   final long sinceNanos;
+
+  /** The wait that it has stated, or else zero. */
+  final long waitNanos;
+
   final CompletableFuture<GuardedCall> answer = new CompletableFuture<>();
 
   /** Null for an inner call, which waits for nothing. */
@@ -35,8 +40,8 @@ final class CallRequest {
   private final @Nullable GuardedCall outer = CallNesting.innermost();
   private final boolean hasCaller = CallNesting.hasCaller();
   private final boolean hasOwnWait;
-  private final long waitNanos;
   private volatile long boundNanos;
+  private volatile long behindCancelledNanos;
   private long lookedNanos;
   private long behindOwnWorkNanos;
   private @Nullable SeenHolder firstSeen;
@@ -79,7 +84,8 @@ final class CallRequest {
     NameHold own = hold;
     return own != null
         && own.isAsking()
-        && lock.campaign.nanos() - sinceNanos >= boundNanos + lock.patienceNanos();
+        && lock.campaign.nanos() - sinceNanos
+            >= boundNanos + behindCancelledNanos + lock.patienceNanos();
   }
 
   /** Returns when the lock looks the holder up. The request's answer may show it before. */
@@ -92,8 +98,14 @@ final class CallRequest {
   Optional<CallDenial> refusal(long now) {
     long waited = now - sinceNanos;
     boolean leads = election.isLeader();
-    // The turns of other replicas do not count as a wait for this one's work.
-    behindOwnWorkNanos += lock.isHeldHere() ? now - lookedNanos : 0;
+    if (!lock.cancelled.isEmpty()) {
+      // O12: that time counts against neither the usual wait nor the bound.
+      behindCancelledNanos = behindCancelledNanos + now - lookedNanos;
+      lock.cancelled.forEach(NameHold::warnOfCancelled);
+    } else if (lock.isHeldHere()) {
+      // The turns of other replicas do not count as a wait for this one's work.
+      behindOwnWorkNanos += now - lookedNanos;
+    }
     lookedNanos = now;
     boolean isLate = hasOwnWait && waited >= waitNanos;
     SeenHolder seen = lock.holderSince(sinceNanos).orElse(null);
@@ -114,12 +126,16 @@ final class CallRequest {
     if (awaitsRun && !hasOwnWait) {
       boundNanos = lock.patienceNanos() + (hasRunRenewed() ? 0 : JobRunner.LONGEST_TTL.toNanos());
     }
-    if (waited < boundNanos) {
+    if (waited < boundNanos + behindCancelledNanos) {
       return Optional.empty();
     }
     String time = "it has waited " + Math.round(waited / 1e9) + " s for " + lock.name;
+    boolean isBusy = leads ? awaitsRun : seen != null && lock.campaign.trouble().isEmpty();
     return Optional.of(
-        CallDenial.of(description, time + ", but " + obstacle(leads, awaitsRun, seen)));
+        CallDenial.of(
+            description,
+            time + ", but " + obstacle(leads, awaitsRun, seen),
+            isBusy ? Reason.BUSY : Reason.OUTAGE));
   }
 
   /** A holder with this client's name may be the client itself, with its grant on the way. */

@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -37,6 +39,7 @@ public final class CallStop {
   private volatile int depth;
 
   private volatile boolean isStopped;
+  private volatile boolean isCancelled;
   private volatile boolean wantsInterrupt;
 
   CallStop(GuardedCall call) {
@@ -82,13 +85,25 @@ public final class CallStop {
     stop(own, true);
   }
 
-  /** Notes that its subscriber has cancelled it. Its work may go on, so it ends after a delay. */
-  @SuppressWarnings("FutureReturnValueIgnored") // It returns the same future.
+  /** O12: ends a call that its subscriber has cancelled after a delay, since its work may go on. */
   public void bySubscriber(Duration delay) {
-    if (call.lease instanceof ClaimedRun run && !call.isInner() && !call.hasEnded()) {
+    if (call.hasEnded()) {
+      return;
+    } else if (call.lease instanceof ClaimedRun run && !call.isInner()) {
       run.losePart();
     }
-    call.end.completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
+    if (delay.isZero()) {
+      call.end();
+      return;
+    }
+    isCancelled = true;
+    CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+        .execute(call::end);
+    Optional.ofNullable(call.hold()).ifPresent(NameHold::settle);
+  }
+
+  boolean isCancelled() {
+    return isCancelled;
   }
 
   void interruptOnLoss() {

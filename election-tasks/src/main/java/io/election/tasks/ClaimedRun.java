@@ -3,6 +3,7 @@ package io.election.tasks;
 import io.election.api.Election;
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.FenceStore;
 import io.election.api.lease.JobRecord.Claim;
 import io.election.tasks.schedule.JobEvent;
@@ -194,7 +195,8 @@ public final class ClaimedRun implements CallLease {
         // The lock comes first, so an abandonment after the next line waits for this transaction.
         job.check(connection);
         if (run.isAbandoned()) {
-          throw new NotLeaderException("the run of job " + run.job + " was abandoned");
+          throw new NotLeaderException(
+              "the run of job " + run.job + " was abandoned", null, Reason.LEASE_LOST);
         } else if (!run.hasLease()) {
           checkLapsed(connection);
         }
@@ -210,7 +212,8 @@ public final class ClaimedRun implements CallLease {
       if (election != null) {
         election.check(connection);
       } else if (!run.hasEnded) {
-        throw new NotLeaderException("the run of job " + run.job + " has lost its lease");
+        throw new NotLeaderException(
+            "the run of job " + run.job + " has lost its lease", null, Reason.LEASE_LOST);
       }
     }
   }

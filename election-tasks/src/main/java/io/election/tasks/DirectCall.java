@@ -1,6 +1,7 @@
 package io.election.tasks;
 
 import io.election.api.Election;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -94,14 +95,39 @@ public final class DirectCall {
                         inner,
                         Objects.requireNonNull(inner.election),
                         "the transaction around " + inner.description);
-                end.whenComplete((committed, failure) -> Objects.requireNonNull(kept).end());
+                end.whenComplete((committed, failure) -> Objects.requireNonNull(kept).finish(null));
               });
     }
   }
 
-  /** Returns whether an unfinished sibling is ahead of it, for which no thread should block. */
-  public boolean followsSibling() {
-    return followsSibling;
+  /**
+   * Returns whether a call that returns a future can {@link #await} its name, and so run on its
+   * caller's thread. O7: it waits for a sibling only so long, since that may need the commit.
+   */
+  public boolean staysOnThread() {
+    if (!mayWait(lock) || !followsSibling) {
+      return mayWait(lock);
+    }
+    NameHold hold = Objects.requireNonNull(request.hold);
+    if (hold.defersSiblings) {
+      return false;
+    }
+    try {
+      if (endsWithin(request.answer, Math.max(lock.campaign.leaseNanos(), request.waitNanos))) {
+        return true;
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    hold.defersSiblings = true;
+    QueuedLogger.create()
+        .log(
+            Level.WARNING,
+            request.description
+                + " leaves its transaction and will run on another thread, like that transaction's later calls of "
+                + lock.name
+                + ", because the future of an earlier call has not ended; give it a longer @WaitAtMost, or begin the transaction inside the lock");
+    return false;
   }
 
   /** Returns the answer, which may complete on the client's thread. */
@@ -124,7 +150,7 @@ public final class DirectCall {
     try {
       for (boolean isFirst = true; !isAnswered(); isFirst = false) {
         if (request.isOverdue()) {
-          return giveUp("this process or its client was blocked");
+          return giveUp("this process or its client was blocked", Reason.OUTAGE);
         } else if (isFirst && followsSibling) {
           QueuedLogger.create()
               .log(
@@ -136,7 +162,7 @@ public final class DirectCall {
       return request.answer.join();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return giveUp("its thread was interrupted");
+      return giveUp("its thread was interrupted", Reason.STOPPING);
     } catch (OutOfMemoryError failure) {
       request.withdraw().ifPresent(GuardedCall::end);
       throw failure;
@@ -147,10 +173,10 @@ public final class DirectCall {
     return endsWithin(request.answer, lock.patienceNanos());
   }
 
-  private GuardedCall giveUp(String cause) {
+  private GuardedCall giveUp(String cause, Reason reason) {
     return request
         .withdraw()
-        .orElseGet(() -> request.denied(CallDenial.of(request.description, cause)));
+        .orElseGet(() -> request.denied(CallDenial.of(request.description, cause, reason)));
   }
 
   /**
@@ -182,20 +208,35 @@ public final class DirectCall {
     return result;
   }
 
-  /** If a hold has ended, waits briefly until the server knows that its name is free. */
-  static void awaitRelease(NameHold hold) {
-    if (hold.isReleasing() && mayWait(hold.lock)) {
-      try {
-        // The client repeats the release, and reports a server that fails.
-        endsWithin(hold.released, hold.lock.renewalNanos());
-      } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt();
-      }
+  /**
+   * O7: if a hold has ended, lets its caller wait briefly until the server knows. The client
+   * repeats the release, and reports a server that fails.
+   *
+   * @return complete at once if the calling thread may block, and else later in its context
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // It returns the same future.
+  static CompletableFuture<Void> afterRelease(@Nullable NameHold hold) {
+    if (hold == null || !hold.isReleasing() || hold.released.isDone()) {
+      return CompletableFuture.completedFuture(null);
     }
+    long nanos = hold.lock.renewalNanos();
+    if (!mayWait(hold.lock)) {
+      hold.released.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS);
+      // An executor that has shut down must not cost the caller its result.
+      return hold.released
+          .thenRunAsync(() -> {}, hold.lock.container.callersContext())
+          .exceptionally(rejected -> null);
+    }
+    try {
+      endsWithin(hold.released, nanos);
+      hold.released.complete(null);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return CompletableFuture.completedFuture(null);
   }
 
-  private static boolean endsWithin(CompletableFuture<?> future, long nanos)
-      throws InterruptedException {
+  static boolean endsWithin(CompletableFuture<?> future, long nanos) throws InterruptedException {
     try {
       future.get(nanos, TimeUnit.NANOSECONDS);
       return true;

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -171,37 +172,30 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   }
 
   /**
-   * Runs the work, and ends the call when that returns or throws, or when the stage that it returns
-   * has ended. If the work blocks and frees a name, this waits briefly until the server knows.
+   * Runs the work, and {@linkplain #finish finishes} the call when that returns or throws, or when
+   * the stage that it returns has ended.
    *
    * @param copiesStage whether the caller gets a copy of the stage. It completes after the end, and
    *     its timeout frees no lock (rule O7)
    */
-  @SuppressWarnings("unchecked") // A caller that asks for a copy expects any stage.
+  @SuppressWarnings({"unchecked", "FutureReturnValueIgnored"}) // Blocking work waits in finish.
   public <T extends @Nullable Object, X extends Exception> T endAfter(
       Work<T, X> work, boolean copiesStage) throws X {
     T result;
     try {
       result = work.call();
     } catch (Throwable thrown) {
-      endAndRelease(thrown);
+      finish(thrown);
       throw thrown;
     }
     if (!(result instanceof CompletionStage<?> stage)) {
-      endAndRelease(null);
+      finish(null);
       return result;
     }
-    CompletionStage<?> ended = stage.whenComplete((value, thrown) -> end(thrown));
+    CompletionStage<CompletableFuture<Void>> ended =
+        stage.handle((value, thrown) -> finish(thrown));
     stop.onStop(() -> stage.toCompletableFuture().cancel(true));
-    return copiesStage ? (T) ended.thenApply(value -> value) : result;
-  }
-
-  private void endAndRelease(@Nullable Throwable thrown) {
-    end(thrown);
-    NameHold held = hold;
-    if (held != null) {
-      DirectCall.awaitRelease(held);
-    }
+    return copiesStage ? (T) ended.thenCompose(free -> free).thenCompose(free -> stage) : result;
   }
 
   /** Runs the part of the call that belongs to the calling thread. The call goes on afterwards. */
@@ -320,6 +314,15 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     end.complete(null);
   }
 
+  /**
+   * Ends the call for a caller that awaits its result, which must not hear it before this stage
+   * completes: the name is free then. A thread that may block waits here.
+   */
+  public CompletableFuture<Void> finish(@Nullable Throwable thrown) {
+    end(thrown);
+    return DirectCall.afterRelease(hold);
+  }
+
   /** Runs an action when the call has ended. */
   @SuppressWarnings("FutureReturnValueIgnored") // The actions do not fail.
   public void onEnd(Runnable action) {
@@ -341,7 +344,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
   /** Returns whether it has ended, and on demand each inner call too. */
   public boolean isOver() {
     NameHold held = hold;
-    return hasEnded() && (held == null || !held.serves(this));
+    return hasEnded() && (held == null || !held.hasWorkOf(this));
   }
 
   /** Returns the outcome of a call that is over. The first answer stays. */

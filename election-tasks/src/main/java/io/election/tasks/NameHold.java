@@ -2,6 +2,7 @@ package io.election.tasks;
 
 import io.election.api.Election;
 import io.election.api.Leadership;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.log.QueuedLogger;
 import io.election.tasks.schedule.RunLock;
 import io.election.tasks.schedule.RunLock.Need;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds a name on demand for a run or a direct call, until its last inner call has ended (rule O7).
  * The hold of a direct call also serves its siblings, one after the other, and lasts until their
- * transaction has ended. The job machine asks for the name of a run, so its hold only has calls.
+ * transaction has ended. The calls in its {@link AsyncQueue} come last. The job machine asks for
+ * the name of a run, so its hold only has calls.
  *
  * <p>The monitor of its {@link NameLock} guards it. Safe for use by any thread.
  */
@@ -46,8 +48,13 @@ final class NameHold {
   /** Completes when it has ended. */
   final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  /** Completes when the server knows that, or the name serves other work. */
+  /** Completes when the server knows that, the name serves other work, or nobody waits. */
   final CompletableFuture<Void> released = new CompletableFuture<>();
+
+  final AsyncQueue asyncCalls;
+
+  /** Whether a call of its transaction has given up the wait for an earlier one (rule O7). */
+  volatile boolean defersSiblings;
 
   private final RunLock monitor;
 
@@ -62,8 +69,8 @@ final class NameHold {
   private final Set<GuardedCall> calls = new HashSet<>();
 
   private volatile State state;
-  private @Nullable GuardedCall present;
-  private @Nullable GuardedCall toStop;
+  private List<GuardedCall> toStop = List.of();
+  private boolean hasWarned;
 
   /** The thread whose transaction it waits for. */
   private @Nullable Object transaction;
@@ -80,6 +87,7 @@ final class NameHold {
   NameHold(NameLock lock, @Nullable Object context) {
     this.lock = lock;
     this.monitor = lock.runs();
+    this.asyncCalls = new AsyncQueue(this);
     this.context = context;
     this.member = monitor.join(lock.campaign::wake);
     this.state = State.ASKING;
@@ -89,10 +97,11 @@ final class NameHold {
   NameHold(NameLock lock, GuardedCall run) {
     this.lock = lock;
     this.monitor = lock.runs();
+    this.asyncCalls = new AsyncQueue(this);
     this.context = null;
     this.member = null;
     this.state = State.HELD;
-    begin(run);
+    attach(run);
   }
 
   // The calls
@@ -134,7 +143,11 @@ final class NameHold {
         .ifPresent(
             end -> {
               setTransaction(lock.campaign.caller());
-              end.whenComplete((committed, failure) -> setTransaction(null));
+              end.whenComplete(
+                  (committed, failure) -> {
+                    setTransaction(null);
+                    DirectCall.afterRelease(this);
+                  });
             });
   }
 
@@ -160,8 +173,22 @@ final class NameHold {
   /** Returns whether the outermost call around this one, or any call inside that, goes on. */
   boolean serves(GuardedCall call) {
     synchronized (monitor) {
-      return call.outermost.equals(present) && calls.stream().anyMatch(each -> !each.hasEnded());
+      return calls.stream()
+          .anyMatch(each -> each.outermost.equals(call.outermost) && !each.hasEnded());
     }
+  }
+
+  /** Returns whether it serves a call, or has asynchronous calls that wait. */
+  boolean hasWorkOf(GuardedCall call) {
+    synchronized (monitor) {
+      return serves(call) || asyncCalls.keepsName();
+    }
+  }
+
+  /** Returns whether it still has work. To be called under the monitor, before {@link #settle}. */
+  boolean goesOn() {
+    goOn();
+    return state != State.ENDED;
   }
 
   /** Returns whether the name is held for this call, or for its transaction. */
@@ -171,12 +198,7 @@ final class NameHold {
     }
   }
 
-  private void begin(GuardedCall call) {
-    present = call;
-    attach(call);
-  }
-
-  private void attach(GuardedCall call) {
+  void attach(GuardedCall call) {
     call.belongTo(this);
     calls.add(call);
     call.onEnd(() -> ended(call));
@@ -185,7 +207,7 @@ final class NameHold {
   private void ended(GuardedCall call) {
     synchronized (monitor) {
       calls.remove(call);
-      if (!calls.isEmpty()) {
+      if (calls.stream().anyMatch(other -> !other.stop.isCancelled())) {
         return;
       }
     }
@@ -207,21 +229,55 @@ final class NameHold {
       CallRequest next = waiting.element();
       if (!LeadershipView.lasts(Objects.requireNonNull(first))) {
         String cause = "an earlier call of its transaction or context has lost " + lock.name;
-        answer(next, next.denied(CallDenial.of(next.description, cause)));
+        answer(next, next.denied(CallDenial.of(next.description, cause, Reason.LEASE_LOST)));
       } else if (calls.isEmpty()) {
         GuardedCall call = next.begun(new CallLease.OfLock(this, first));
-        begin(call);
+        attach(call);
         answer(next, call);
       } else {
         break;
       }
     }
     boolean awaitsCommit = transaction != null && state != State.ASKING;
-    if (state == State.FREED || (calls.isEmpty() && waiting.isEmpty() && !awaitsCommit)) {
+    asyncCalls.advance(isIdle(awaitsCommit), state == State.FREED);
+    if (state == State.FREED || isIdle(awaitsCommit)) {
       state = calls.isEmpty() ? State.ENDED : State.FREED;
       if (member != null) {
         member.leave();
       }
+    }
+    noteCancelled();
+  }
+
+  private boolean isIdle(boolean awaitsCommit) {
+    return calls.isEmpty() && waiting.isEmpty() && !awaitsCommit;
+  }
+
+  /** O12: tells the lock if only cancelled calls keep it, and warns if that delays work. */
+  private void noteCancelled() {
+    if (state == State.FREED
+        || calls.isEmpty()
+        || !calls.stream().allMatch(call -> call.stop.isCancelled())) {
+      lock.cancelled.remove(this);
+      return;
+    }
+    lock.cancelled.add(this);
+    // A run lasts as long as its hold, and the job's firings are skipped meanwhile.
+    if (member == null || !waiting.isEmpty() || monitor.isAwaited()) {
+      warnOfCancelled();
+    }
+  }
+
+  void warnOfCancelled() {
+    if (!hasWarned && !calls.isEmpty()) {
+      hasWarned = true;
+      QueuedLogger.create()
+          .log(
+              Level.WARNING,
+              calls.iterator().next().description
+                  + " was cancelled, and keeps other work from the lock "
+                  + lock.name
+                  + " in case its own goes on; if that ends with the cancellation, set election.cancelled-call-time=0s");
     }
   }
 
@@ -234,12 +290,12 @@ final class NameHold {
   /** Not under the monitor, since it runs the code of callers. */
   void deliver() {
     List<CallRequest> due;
-    GuardedCall stopped;
+    List<GuardedCall> stopped;
     CompletableFuture<Void> awaited;
     synchronized (monitor) {
       due = List.copyOf(answered);
       stopped = toStop;
-      toStop = null;
+      toStop = List.of();
       awaited = drainHold;
     }
     for (CallRequest request : due) {
@@ -252,12 +308,12 @@ final class NameHold {
         call.end();
       }
     }
-    if (stopped != null) {
+    for (GuardedCall call : stopped) {
       QueuedLogger.create()
           .log(
               Level.INFO,
-              "this replica has given " + lock.name + " up, so it stops " + stopped.description);
-      stopped.stop.byOperator();
+              "this replica has given " + lock.name + " up, so it stops " + call.description);
+      call.stop.byOperator();
     }
     if (awaited != null && (state == State.ENDED || state == State.FREED)) {
       awaited.complete(null);
@@ -320,7 +376,7 @@ final class NameHold {
     boolean wasFrozen = now - lookedNanos >= lock.campaign.leaseNanos();
     if (lock.campaign.wasGivenUp(token)) {
       state = State.FREED;
-      toStop = present != null && serves(present) ? present : null;
+      toStop = calls.stream().filter(this::serves).map(call -> call.outermost).distinct().toList();
     } else if (lock.campaign.trouble().isPresent() && !wasFrozen) {
       state = State.ASKING_AGAIN;
     } else {
@@ -366,7 +422,7 @@ final class NameHold {
 
   /** Returns whether the lock has nothing more to do for it, apart from the release. */
   boolean isOver() {
-    return (state == State.ENDED || state == State.FREED) && answered.isEmpty() && toStop == null;
+    return (state == State.ENDED || state == State.FREED) && answered.isEmpty() && toStop.isEmpty();
   }
 
   /** Returns whether it is the hold of a direct call, and has ended. */

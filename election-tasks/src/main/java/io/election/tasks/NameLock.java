@@ -2,10 +2,12 @@ package io.election.tasks;
 
 import io.election.api.Election;
 import io.election.api.Leadership;
+import io.election.api.NotLeaderException.Reason;
 import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign.SeenHolder;
 import io.election.tasks.schedule.RunLock;
 import io.election.tasks.schedule.RunLock.Place;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +41,9 @@ public final class NameLock {
 
   /** The holds of direct calls, until the name is released. */
   private final Set<NameHold> holds = new LinkedHashSet<>();
+
+  /** The holds, also those of runs, that only cancelled calls keep (rule O12). */
+  final Set<NameHold> cancelled = new HashSet<>();
 
   private final Turns turns;
   private boolean isAsking;
@@ -209,7 +214,8 @@ public final class NameLock {
   }
 
   CallDenial left(String description) {
-    return CallDenial.of(description, "this replica is stopping, or has left the election " + name);
+    return CallDenial.of(
+        description, "this replica is stopping, or has left the election " + name, Reason.STOPPING);
   }
 
   long renewalNanos() {

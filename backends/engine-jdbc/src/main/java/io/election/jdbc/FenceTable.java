@@ -2,6 +2,7 @@ package io.election.jdbc;
 
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.internal.Digests;
 import io.election.api.internal.FenceStore;
 import io.election.api.lease.ApplicationResources;
@@ -166,7 +167,9 @@ final class FenceTable implements FenceStore {
       fence.requireLatest(stored(fence.table(), fence.name()));
       if (!mayWait.getAsBoolean()) {
         throw new NotLeaderException(
-            "the lease ended while the fence of " + fence.name() + " was locked");
+            "the lease ended while the fence of " + fence.name() + " was locked",
+            null,
+            Reason.LEASE_LOST);
       }
       if (!hasWarned && System.nanoTime() - warnAt > 0) {
         hasWarned = true;

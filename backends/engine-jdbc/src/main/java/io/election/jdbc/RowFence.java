@@ -2,6 +2,7 @@ package io.election.jdbc;
 
 import io.election.api.Fence;
 import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.lease.LeaseException;
 import io.election.jdbc.TableSetup.Table;
 import java.sql.Connection;
@@ -113,7 +114,9 @@ record RowFence(FenceTable fences, Table table, String name, long token) impleme
               + token
               + ", because a successor has begun with "
               + stored.get()
-              + "; if the election's tokens were reset instead, set election.token-floor above that");
+              + "; if the election's tokens were reset instead, set election.token-floor above that",
+          null,
+          Reason.LEASE_LOST);
     }
   }
 }

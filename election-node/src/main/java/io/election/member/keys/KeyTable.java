@@ -36,6 +36,8 @@ final class KeyTable {
                   entry("election.resign-when-unhealthy", "false"),
                   entry("election.campaign", "auto"),
                   entry("election.call-wait", ""),
+                  entry("election.cancelled-call-time", ""),
+                  entry("election.parallel-async-calls", "false"),
                   entry("election.warm-up", "true"),
                   entry("election.dashboard", "false"),
                   entry("election.control", "auto"),

@@ -1,5 +1,6 @@
 package io.election.member.keys;
 
+import io.election.api.DurationFormat;
 import io.election.api.Engine;
 import io.election.api.Member;
 import io.election.api.transport.SharedSecret;
@@ -139,6 +140,12 @@ public final class Settings {
   /** Returns how long a leader that gives up voluntarily waits for its work (rule R3). */
   public Duration drainTimeout() {
     return value("election.drain-timeout", KeyFormat::drainTimeout);
+  }
+
+  /** Returns how long a cancelled call lasts (rule O12). */
+  public Duration cancelledCallTime() {
+    return optional("election.cancelled-call-time", DurationFormat::parse)
+        .orElseGet(this::drainTimeout);
   }
 
   private List<String> memberKeys() {

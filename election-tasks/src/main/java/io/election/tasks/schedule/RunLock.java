@@ -75,6 +75,11 @@ public final class RunLock {
     return unread == 0;
   }
 
+  /** Returns whether a firing waits for its turn. */
+  public synchronized boolean isAwaited() {
+    return count(Need.TURN) > 0;
+  }
+
   /** Returns whether any member runs there. */
   public synchronized boolean isHeld(Place place) {
     return count(place) > 0;

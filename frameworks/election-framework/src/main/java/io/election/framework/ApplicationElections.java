@@ -56,6 +56,8 @@ public final class ApplicationElections {
 
   private final Set<Election> guarding = ConcurrentHashMap.newKeySet();
 
+  private volatile boolean isStopping;
+
   // Guarded by this.
   private @Nullable ElectionRuntime runtime;
   private Consumer<ElectionRuntime> latestStart = made -> {};
@@ -172,7 +174,9 @@ public final class ApplicationElections {
         rules,
         new LeaderOnlyMethod.OnDemand(
             wait != null ? wait : ours.flatMap(ElectionRuntime::callWait).orElse(null),
-            () -> ours.filter(made -> made.awaitsLock(name)).isPresent()));
+            () -> ours.filter(made -> made.awaitsLock(name)).isPresent(),
+            () -> isStopping,
+            () -> existing().orElseGet(testEngine::runtime).hasParallelAsyncCalls()));
   }
 
   /** O1: makes the calls of a name respect the runs of a job that is not declared yet. */
@@ -300,6 +304,7 @@ public final class ApplicationElections {
   }
 
   private void start(Consumer<ElectionRuntime> start) {
+    isStopping = false;
     testEngine.start();
     setStart(start).ifPresent(start);
   }
@@ -328,6 +333,7 @@ public final class ApplicationElections {
 
   private Optional<ElectionRuntime> setStopped() {
     schedulers.forEach(CodeScheduler::warnOfUnaskedExit);
+    isStopping = true;
     return setStart(made -> {});
   }
 

@@ -56,6 +56,8 @@ public final class ElectionRuntime {
   private final Runnable afterDrain;
   private final boolean keepsHistory;
   private final Duration drainTimeout;
+  private final Duration cancelledCallTime;
+  private final boolean hasParallelAsyncCalls;
   private final String defaultName;
   private final CampaignChoice campaign;
   private final boolean isMember;
@@ -86,6 +88,8 @@ public final class ElectionRuntime {
             : opening;
     this.keepsHistory = openings.settings().flag("election.schedule.history");
     this.drainTimeout = openings.settings().drainTimeout();
+    this.cancelledCallTime = openings.settings().cancelledCallTime();
+    this.hasParallelAsyncCalls = openings.settings().flag("election.parallel-async-calls");
     this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
     this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
@@ -153,6 +157,15 @@ public final class ElectionRuntime {
   /** Returns {@code election.drain-timeout}. */
   public Duration drainTimeout() {
     return drainTimeout;
+  }
+
+  /** Returns {@code election.cancelled-call-time}, or its default. */
+  public Duration cancelledCallTime() {
+    return cancelledCallTime;
+  }
+
+  boolean hasParallelAsyncCalls() {
+    return hasParallelAsyncCalls;
   }
 
   Optional<Duration> callWait() {
@@ -572,7 +585,11 @@ public final class ElectionRuntime {
     Builder behindFakes() {
       Map<String, String> kept = new HashMap<>();
       for (String key :
-          List.of("election.campaign", "election.call-wait", "election.schedule.history")) {
+          List.of(
+              "election.campaign",
+              "election.call-wait",
+              "election.parallel-async-calls",
+              "election.schedule.history")) {
         Optional.ofNullable(keys.value(key)).ifPresent(value -> kept.put(key, value));
       }
       return new Builder(KeySource.of(kept), application).container(container).inProcess();

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderCall;
 import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.Partitions;
 import io.election.api.Registration;
 import io.election.api.internal.LeaseControl;
@@ -290,12 +291,12 @@ class RestartableElections implements Elections, ReenterableElections {
       throw new IllegalStateException(
           "runExclusively works only after the application has started");
     } else if (locks == null || staysOut) {
-      throw refusal(name, staysOut ? "election.campaign=never" : "this replica is stopping");
+      throw staysOut ? refusal(name, "election.campaign=never", Reason.FOLLOWER) : stopping(name);
     }
     Optional<String> unfit = illness.get();
     // An entered name has an obstacle instead, and work that has begun goes on.
     if (unfit.isPresent() && !entered.containsKey(name) && LeaderCall.find().isEmpty()) {
-      throw refusal(name, unfit.get());
+      throw refusal(name, unfit.get(), Reason.FOLLOWER);
     }
     UnrecordedCalls.noteExclusive(name);
     if (!hasRunExclusively) {
@@ -307,12 +308,17 @@ class RestartableElections implements Elections, ReenterableElections {
       prepared(started);
       return started;
     } catch (IllegalStateException closedMember) {
-      throw hasStopped ? refusal(name, "this replica is stopping") : closedMember;
+      throw hasStopped ? stopping(name) : closedMember;
     }
   }
 
-  private static NotLeaderException refusal(String name, String cause) {
-    return new NotLeaderException("the exclusive task of " + name + " does not run: " + cause);
+  private static NotLeaderException stopping(String name) {
+    return refusal(name, "this replica is stopping", Reason.STOPPING);
+  }
+
+  private static NotLeaderException refusal(String name, String cause, Reason reason) {
+    return new NotLeaderException(
+        "the exclusive task of " + name + " does not run: " + cause, null, reason);
   }
 
   @Override

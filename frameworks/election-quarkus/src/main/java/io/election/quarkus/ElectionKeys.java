@@ -156,6 +156,20 @@ public interface ElectionKeys {
   ConfigValue callWait();
 
   /**
+   * How long a cancelled {@code Mono}, {@code Flux} or {@code Uni} keeps its name on demand, since
+   * its work may go on; by default as {@code election.drain-timeout}. {@code 0s} releases it at
+   * once.
+   */
+  ConfigValue cancelledCallTime();
+
+  /**
+   * {@code true}: in Spring, a {@code void @Async} call on demand runs beside the holder that made
+   * it, and not after it.
+   */
+  @WithDefault("false")
+  ConfigValue parallelAsyncCalls();
+
+  /**
    * {@code true}: a first leader waits up to 10 s for prompt answers before it takes its lease. It
    * does not in Quarkus tests and dev mode.
    */

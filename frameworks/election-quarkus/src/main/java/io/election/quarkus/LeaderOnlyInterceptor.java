@@ -93,7 +93,7 @@ class LeaderOnlyInterceptor {
                 (UniEmitter<? super Object> result) ->
                     subscribe(work, method, call, shared, result)))
         .onFailure()
-        .invoke(() -> call.end());
+        .invoke(failure -> call.end(failure));
   }
 
   /** Ends the call before the subscriber hears of the work's end (rule O7). */
@@ -116,12 +116,9 @@ class LeaderOnlyInterceptor {
           if (!isOver.getAndSet(true)) {
             outcome.cancel(false);
             Optional.ofNullable(own).ifPresent(InnerContext::close);
-            call.end();
-            if (failure == null) {
-              result.complete(item);
-            } else {
-              result.fail(failure);
-            }
+            call.finish(failure)
+                .thenRun(
+                    failure == null ? () -> result.complete(item) : () -> result.fail(failure));
           }
         };
     outcome.whenComplete(end);
@@ -135,7 +132,7 @@ class LeaderOnlyInterceptor {
             } else {
               // A worker may go on after the cancellation, and the lock has to cover it.
               own.close();
-              call.stops().bySubscriber(beans.runtime().drainTimeout());
+              call.stops().bySubscriber(beans.runtime().cancelledCallTime());
             }
           }
         });

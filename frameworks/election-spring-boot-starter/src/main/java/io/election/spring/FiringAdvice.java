@@ -56,6 +56,9 @@ final class FiringAdvice implements MethodInterceptor {
     }
   }
 
+  /** Stands in the {@link CallScope} of a holder while it hands an {@code @Async} call over. */
+  private record Submission(GuardedCall holder) {}
+
   private static final String RUN = GuardedCall.class.getName();
   private static final String ATTRIBUTE = Claimer.class.getName();
   private static final String HOLDER = FiringAdvice.class.getName();
@@ -145,7 +148,7 @@ final class FiringAdvice implements MethodInterceptor {
       return ReactorCalls.firings(
           LeaderOnlyAdvisor.proceed(call),
           advisor.guard(use),
-          advisor.drainTimeout(),
+          advisor.cancelledCallTime(),
           () -> take(use));
     }
     Claimer claimer = take(use);
@@ -153,19 +156,30 @@ final class FiringAdvice implements MethodInterceptor {
       ((ProxyMethodInvocation) call).setUserAttribute(ATTRIBUTE, claimer);
       return LeaderOnlyAdvisor.proceed(call);
     }
-    if (async != null && LeaderCall.find().isPresent() && describe(use).isAsync()) {
-      ((ProxyMethodInvocation) call)
-          .setUserAttribute(HOLDER, advisor.guard(use).holder().orElse(null));
+    GuardedCall holder =
+        async != null && LeaderCall.find().isPresent() && describe(use).isAsync()
+            ? advisor.guard(use).holder().orElse(null)
+            : null;
+    if (holder == null) {
+      return run(call, claimer);
     }
-    return run(call, claimer);
+    Submission submission = new Submission(holder);
+    ((ProxyMethodInvocation) call).setUserAttribute(HOLDER, submission);
+    try (CallScope submitting = CallScope.enter(submission)) {
+      return LeaderOnlyAdvisor.proceed(call);
+    }
   }
 
   /** O7: on demand, an {@code @Async} call is a part of the call that has made it. */
   private @Nullable Object runOnExecutor(MethodInvocation call) throws Exception {
     ProxyMethodInvocation passed = (ProxyMethodInvocation) call;
-    return passed.getUserAttribute(HOLDER) instanceof GuardedCall holder
-        ? holder.<@Nullable Object>includePart(() -> LeaderOnlyAdvisor.proceed(call))
-        : run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
+    if (!(passed.getUserAttribute(HOLDER) instanceof Submission submission)) {
+      return run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
+    }
+    boolean blocksHolder = CallScope.all(Submission.class).contains(submission);
+    return advisor
+        .guard(advisor.use(call))
+        .callFor(submission.holder(), blocksHolder, () -> LeaderOnlyAdvisor.proceed(call));
   }
 
   private @Nullable Object run(MethodInvocation call, @Nullable Claimer claimer) throws Exception {

@@ -112,8 +112,10 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     LeaderOnlyMethod guard = guard(use);
     // Each subscription passes the rest of the chain anew.
     return switch (SpringRules.advisedType(use.method())) {
-      case SpringRules.MONO -> ReactorCalls.mono(guard, drainTimeout(), () -> proceed(copy(call)));
-      case SpringRules.FLUX -> ReactorCalls.flux(guard, drainTimeout(), () -> proceed(copy(call)));
+      case SpringRules.MONO ->
+          ReactorCalls.mono(guard, cancelledCallTime(), () -> proceed(copy(call)));
+      case SpringRules.FLUX ->
+          ReactorCalls.flux(guard, cancelledCallTime(), () -> proceed(copy(call)));
       default -> guard.call(() -> proceed(call));
     };
   }
@@ -151,8 +153,8 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
                 HAS_JDBC ? SpringTransactionHook.install(beans, database) : Optional.empty());
   }
 
-  Duration drainTimeout() {
-    return beans.getBean(RuntimeHolder.class).drainTimeout();
+  Duration cancelledCallTime() {
+    return beans.getBean(RuntimeHolder.class).cancelledCallTime();
   }
 
   private static MethodInvocation copy(MethodInvocation call) {

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -24,26 +24,27 @@ import reactor.util.context.ContextView;
  * Reactor loads this class, so its signatures name no type of Reactor.
  *
  * <p>A cancelled publisher never signals its end, although its work may go on, such as a blocking
- * call on another thread. Such a call therefore lasts for the drain timeout after the cancellation.
+ * call on another thread. Such a call therefore lasts for a while after the cancellation (rule
+ * O12).
  */
 final class ReactorCalls {
 
   private ReactorCalls() {}
 
   static Object mono(
-      LeaderOnlyMethod guard, Duration drainTimeout, Callable<@Nullable Object> body) {
-    return Mono.fromDirect(guarded(true, guard, drainTimeout, body));
+      LeaderOnlyMethod guard, Duration cancelledCallTime, Callable<@Nullable Object> body) {
+    return Mono.fromDirect(guarded(true, guard, cancelledCallTime, body));
   }
 
   static Object flux(
-      LeaderOnlyMethod guard, Duration drainTimeout, Callable<@Nullable Object> body) {
-    return guarded(false, guard, drainTimeout, body);
+      LeaderOnlyMethod guard, Duration cancelledCallTime, Callable<@Nullable Object> body) {
+    return guarded(false, guard, cancelledCallTime, body);
   }
 
   private static Flux<?> guarded(
       boolean isMono,
       LeaderOnlyMethod guard,
-      Duration drainTimeout,
+      Duration cancelledCallTime,
       Callable<@Nullable Object> body) {
     return Flux.deferContextual(
         context -> {
@@ -53,7 +54,8 @@ final class ReactorCalls {
                   call ->
                       !pending.take()
                           ? Flux.empty()
-                          : follow(begun(guard, call, body), isMono, guard, call, drainTimeout))
+                          : follow(
+                              begun(guard, call, body), isMono, guard, call, cancelledCallTime))
               .doOnCancel(pending::cancel);
         });
   }
@@ -62,7 +64,7 @@ final class ReactorCalls {
   static @Nullable Object firings(
       @Nullable Object result,
       LeaderOnlyMethod guard,
-      Duration drainTimeout,
+      Duration cancelledCallTime,
       Supplier<FiringAdvice.@Nullable Claimer> offered) {
     if (!(result instanceof Publisher<?> work)) {
       return result;
@@ -76,7 +78,7 @@ final class ReactorCalls {
                 return claimer == null ? Flux.<Object>from(work) : Flux.empty();
               }
               RunObservations.name(run, context.getOrDefault(RunObservations.REACTOR_KEY, null));
-              return follow(work, work instanceof Mono, guard, run, drainTimeout);
+              return follow(work, work instanceof Mono, guard, run, cancelledCallTime);
             });
     return work instanceof Mono ? Mono.fromDirect(runs) : runs;
   }
@@ -98,7 +100,7 @@ final class ReactorCalls {
       boolean isMono,
       LeaderOnlyMethod guard,
       GuardedCall call,
-      Duration drainTimeout) {
+      Duration cancelledCallTime) {
     if (!call.leads()) {
       call.end();
       return Flux.from(work);
@@ -108,12 +110,12 @@ final class ReactorCalls {
     Flux<Object> signals = isMono && call.holdsName() ? inside(call, work) : Flux.from(work);
     // A Mono's work has ended with its value, after which a subscriber may cancel.
     AtomicBoolean hasValue = new AtomicBoolean();
-    Consumer<Object> endWithValue =
+    Function<Object, Mono<Object>> endWithValue =
         value -> {
           hasValue.set(true);
-          call.end();
+          return finish(call, null).thenReturn(value);
         };
-    return (isMono ? signals.doOnNext(endWithValue) : signals)
+    return (isMono ? signals.concatMap(endWithValue) : signals)
         .takeUntilOther(Mono.fromFuture(stopped.copy()))
         .concatWith(
             Mono.defer(
@@ -121,10 +123,14 @@ final class ReactorCalls {
                     stopped.isDone() && !hasValue.get()
                         ? Mono.error(SubscribedCall.stopped(guard))
                         : Mono.empty()))
-        .doOnError(call::end)
-        .doOnComplete(call::end)
-        .doOnCancel(() -> call.stops().bySubscriber(drainTimeout))
+        .onErrorResume(failure -> finish(call, failure).then(Mono.error(failure)))
+        .concatWith(Mono.defer(() -> finish(call, null).then(Mono.empty())))
+        .doOnCancel(() -> call.stops().bySubscriber(cancelledCallTime))
         .contextWrite(context -> context.put(GuardedCall.class, call));
+  }
+
+  private static Mono<Void> finish(GuardedCall call, @Nullable Throwable failure) {
+    return Mono.fromFuture(call.finish(failure));
   }
 
   /**

@@ -47,6 +47,7 @@ final class RuntimeHolder implements AutoCloseable {
   private final ClassLoader loader;
   private final AtomicBoolean hasReportedTest = new AtomicBoolean();
   private final SingletonSupplier<Duration> drainTimeout;
+  private final SingletonSupplier<Duration> cancelledCallTime;
 
   /** Runs the refresh of the context, and with it the first start; null after that. */
   private volatile @Nullable Thread starting = Thread.currentThread();
@@ -57,6 +58,9 @@ final class RuntimeHolder implements AutoCloseable {
     this.drainTimeout =
         SingletonSupplier.of(
             () -> Settings.unchecked(new EnvironmentKeys(environment)).drainTimeout());
+    this.cancelledCallTime =
+        SingletonSupplier.of(
+            () -> Settings.unchecked(new EnvironmentKeys(environment)).cancelledCallTime());
     this.loader =
         Optional.ofNullable(beans.getBeanClassLoader()).orElse(getClass().getClassLoader());
   }
@@ -67,6 +71,10 @@ final class RuntimeHolder implements AutoCloseable {
 
   Duration drainTimeout() {
     return drainTimeout.obtain();
+  }
+
+  Duration cancelledCallTime() {
+    return cancelledCallTime.obtain();
   }
 
   void start() {

@@ -5,9 +5,11 @@ import io.election.api.Election;
 import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.WaitAtMost;
 import io.election.api.log.QueuedLogger;
 import io.election.member.keys.StartRefusedException;
+import io.election.tasks.AsyncQueue;
 import io.election.tasks.CallDenial;
 import io.election.tasks.CallNesting;
 import io.election.tasks.DirectCall;
@@ -53,8 +55,14 @@ public final class LeaderOnlyMethod {
    *
    * @param waitAtMost null for the usual wait
    * @param awaitsStart whether the name will be a lock when the application has started
+   * @param isStopping whether the application has begun to stop
+   * @param hasParallelAsyncCalls the key {@code election.parallel-async-calls}
    */
-  public record OnDemand(@Nullable Duration waitAtMost, BooleanSupplier awaitsStart) {}
+  public record OnDemand(
+      @Nullable Duration waitAtMost,
+      BooleanSupplier awaitsStart,
+      BooleanSupplier isStopping,
+      BooleanSupplier hasParallelAsyncCalls) {}
 
   /** Runs the body of a call that leads, as a fence does. */
   public interface Around {
@@ -128,7 +136,7 @@ public final class LeaderOnlyMethod {
       return call(beginUnderLeader(), body);
     }
     DirectCall asked = request(lock, null);
-    if (returnsStage && (asked.followsSibling() || !DirectCall.mayWait(lock))) {
+    if (returnsStage && !asked.staysOnThread()) {
       return asked.later().thenCompose(call -> asStage(call, body)).copy();
     }
     return call(asked.await(), body);
@@ -251,6 +259,19 @@ public final class LeaderOnlyMethod {
     return CallNesting.holder(election);
   }
 
+  /**
+   * Makes a call that a {@linkplain #holder holder} has handed to an executor. One without a result
+   * waits for its turn (rule O11), and any other is a parallel part of the holder.
+   *
+   * @param blocksHolder whether the executor runs it on the thread that hands it over
+   */
+  public @Nullable Object callFor(
+      GuardedCall holder, boolean blocksHolder, Callable<@Nullable Object> call) throws Exception {
+    return returned != void.class || blocksHolder || onDemand.hasParallelAsyncCalls().getAsBoolean()
+        ? holder.<@Nullable Object>includePart(call)
+        : AsyncQueue.<@Nullable Object>inTurn(holder, description, call);
+  }
+
   /** Returns the failure of a call that does not lead; empty if it is skipped. Ask only once. */
   public Optional<NotLeaderException> refusal(GuardedCall call) {
     return isSkipped && CallDenial.skips(call) ? Optional.empty() : Optional.of(notLeader(call));
@@ -267,12 +288,12 @@ public final class LeaderOnlyMethod {
   }
 
   private NotLeaderException notLeader(GuardedCall call) {
-    return CallDenial.of(call).orElseGet(this::asFollower).failure();
+    return CallDenial.of(call).orElseGet(() -> asFollower(call)).failure();
   }
 
-  private CallDenial asFollower() {
+  private CallDenial asFollower(GuardedCall call) {
     return onDemand.awaitsStart().getAsBoolean()
-        ? new CallDenial(description + NOT_STARTED, null, false)
-        : CallDenial.ofFollower(description, name, election);
+        ? new CallDenial(description + NOT_STARTED, null, Reason.FOLLOWER, false)
+        : CallDenial.ofFollower(call, name, onDemand.isStopping().getAsBoolean());
   }
 }

@@ -2,6 +2,7 @@ package io.election.simulator.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.NotLeaderException.Reason;
 import io.election.tasks.CallDenial;
 import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobEvent;
@@ -70,6 +71,7 @@ class OnDemandTest extends JobStage {
             new CallDenial(
                 "the call does not run: it has waited 14 s for shop, but the server fails: cut off",
                 null,
+                Reason.OUTAGE,
                 false));
   }
 

@@ -6,6 +6,7 @@ import io.election.tasks.NameCampaign;
 import io.election.tasks.NameLock;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** Lets the product's {@link NameLock} ask the ideal election for the name. */
@@ -35,6 +36,17 @@ final class SimulatedCampaign implements NameCampaign {
             replica.enters.name,
             this,
             new Container() {
+              /** The simulation's only thread must not wait for a release. */
+              @Override
+              public boolean isEventLoop() {
+                return true;
+              }
+
+              @Override
+              public Executor callersContext() {
+                return Runnable::run;
+              }
+
               @Override
               public Optional<CompletionStage<Void>> transactionEnd() {
                 return Optional.ofNullable(transaction);

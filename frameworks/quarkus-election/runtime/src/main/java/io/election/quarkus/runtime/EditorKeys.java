@@ -69,6 +69,11 @@ interface EditorKeys {
 
   Optional<String> callWait();
 
+  Optional<String> cancelledCallTime();
+
+  @WithDefault("false")
+  boolean parallelAsyncCalls();
+
   @WithDefault("true")
   boolean warmUp();
 

@@ -1,0 +1,105 @@
+package org.acme;
+
+import static io.election.api.LeaderOnly.OnFollower.THROW;
+import static org.acme.Contexts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.LeaderCall;
+import io.election.api.LeaderOnly;
+import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
+import io.election.client.LeasedElections;
+import io.election.layers.JobBackend;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** An endpoint can tell why its call was refused. */
+@Timeout(120)
+class RefusalReasonTest {
+  private static final String NAME = "stock";
+
+  @RegisterExtension final Contexts contexts = new Contexts();
+  private ConfigurableApplicationContext replica;
+  private JobBackend server;
+  private Shop shop;
+
+  static class Shop {
+    @LeaderOnly(value = NAME, onFollower = THROW)
+    void call(Runnable work) {
+      work.run();
+    }
+  }
+
+  private void start(String campaign, String ttl) {
+    replica =
+        contexts.start(
+            List.of(Contexts.Real.class, JobBackend.class, Shop.class),
+            "election.engine=own-jobs",
+            "election.campaign=" + campaign,
+            "election.client.ttl=" + ttl,
+            "election.call-wait=0s");
+    server = replica.getBean(JobBackend.class);
+    shop = replica.getBean(Shop.class);
+  }
+
+  private Reason reason() {
+    return catchThrowableOfType(NotLeaderException.class, () -> shop.call(() -> {})).reason();
+  }
+
+  @Test
+  void lockIsBusyAndThenStopping() {
+    start("on-demand", "1m");
+    Elections elections = replica.getBean(Elections.class);
+
+    shop.call(
+        () ->
+            assertThat(CompletableFuture.supplyAsync(this::reason).join()).isEqualTo(Reason.BUSY));
+    replica.close();
+
+    assertThat(reason()).isEqualTo(Reason.STOPPING);
+    assertThat(
+            catchThrowableOfType(
+                    NotLeaderException.class, () -> elections.runExclusively("other", () -> {}))
+                .reason())
+        .isEqualTo(Reason.STOPPING);
+  }
+
+  @Test
+  void outageEndsTheLeaseOfACallAndRefusesTheNextOne() {
+    start("on-demand", "2s");
+
+    shop.call(
+        () -> {
+          server.goAway(true);
+          await("the lease ends", () -> !LeaderCall.current().mayWork());
+          assertThat(reason()).isEqualTo(Reason.LEASE_LOST);
+        });
+
+    assertThat(reason()).isEqualTo(Reason.OUTAGE);
+  }
+
+  @Test
+  void replicaIsAFollowerWhileAnotherOneLeads() {
+    start("never", "1m");
+    Election watched = replica.getBean(Elections.class).election(NAME);
+
+    try (LeasedElections other = LeasedElections.using(server::open).name("other").open()) {
+      other.election(NAME);
+      await("the leader is known", () -> watched.leader().isPresent());
+
+      assertThat(reason()).isEqualTo(Reason.FOLLOWER);
+    }
+  }
+
+  @Test
+  void exceptionOfTheApplicationHasAReason() {
+    assertThat(new NotLeaderException("no").reason()).isEqualTo(Reason.UNKNOWN);
+  }
+}
