@@ -53,7 +53,7 @@ final class JobReads {
     wanted.add(job);
   }
 
-  /** Further active jobs wait for the full read, or a long backlog would slow its own claims. */
+  /** Further active jobs wait for every fifth poll, or a long backlog would slow its own claims. */
   boolean isCrowded() {
     return wanted.size() >= MOST_ACTIVE;
   }

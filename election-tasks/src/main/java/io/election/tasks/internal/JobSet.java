@@ -9,12 +9,14 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,26 +24,36 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduled jobs of one application. Each looks at its election when leadership changes, and
- * once a second. That takes one thread, which exists only while there is a job: the application's
- * scheduler may be busy. Safe for use by any thread.
+ * The scheduled jobs of one application. Each looks at its election when leadership changes, when
+ * its hold on drains ends, and once a second. Beyond 1,000 jobs, those that a driver wakes take
+ * turns at the last. That takes one thread, which exists only while there is a job: the
+ * application's scheduler may be busy. Safe for use by any thread.
  */
 public final class JobSet {
 
-  static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final int JOBS_PER_LOOK = 1_000;
 
-  /** Each job may wake the loop, which looks at all. A rest in between keeps that work linear. */
-  static final int JOBS_PER_MILLI_OF_REST = 10;
+  /** Holds that end within this time share one turn of the loop. */
+  private static final long PRECISION_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   final JobPlatform platform;
   final JobSettings settings;
   final Function<Election, Optional<JobRecords>> records;
   final Supplier<Optional<FenceStore>> fences;
-  final Runnable wake;
 
+  private final Runnable wake;
+  private final long startNanos;
   private final Queue<ScheduledJob> jobs = new ConcurrentLinkedQueue<>();
+
+  /** In nanoseconds since the set was made. */
+  private final Agenda<ScheduledJob> looks = new Agenda<>();
+
+  /** By the declared election, the open jobs whose record no driver reads yet. */
+  private final Map<String, Set<ScheduledJob>> expected = new ConcurrentHashMap<>();
 
   /** The schedules of each method. Guarded by this. */
   private final Map<Object, List<ScheduledJob>> byMethod = new HashMap<>();
@@ -49,8 +61,8 @@ public final class JobSet {
   private final AtomicBoolean hasReportedNoStore = new AtomicBoolean();
   private volatile boolean hasStarted;
 
-  /** Used by the loop alone. */
-  private long restsUntilNanos;
+  /** Used by the loop alone. It stays set if the look at this job fails. */
+  private @Nullable ScheduledJob inHand;
 
   /**
    * Makes a set whose jobs do not look at their elections before {@link #start}.
@@ -67,7 +79,7 @@ public final class JobSet {
     this.settings = settings;
     this.records = records;
     this.fences = fences;
-    this.restsUntilNanos = platform.nanos();
+    this.startNanos = platform.nanos();
     this.wake = platform.loop("election-jobs", this::look);
   }
 
@@ -91,12 +103,13 @@ public final class JobSet {
       ScheduledJob sibling = siblings.isEmpty() ? null : siblings.get(0);
       job = new ScheduledJob(this, spec, retryDelay, election, timer, listener, sibling);
       siblings.add(job);
+      expect(job, true);
       jobs.add(job);
     }
     if (hasStarted) {
       job.watch();
     }
-    wake.run();
+    lookIn(job, 0);
     return job;
   }
 
@@ -116,32 +129,68 @@ public final class JobSet {
     return hasStarted;
   }
 
-  private long look() {
-    long rest = restsUntilNanos - platform.nanos();
-    if (rest > 0) {
-      return rest;
+  /** Returns whether a job of this name has yet to join its lock. It takes no lock. */
+  public boolean expects(String name) {
+    return expected.containsKey(name);
+  }
+
+  void expect(ScheduledJob job, boolean isExpected) {
+    expected.compute(
+        job.declared().election(),
+        (name, known) -> {
+          Set<ScheduledJob> all = known == null ? new HashSet<>() : known;
+          if (isExpected) {
+            all.add(job);
+          } else {
+            all.remove(job);
+          }
+          return all.isEmpty() ? null : all;
+        });
+  }
+
+  private long now() {
+    return platform.nanos() - startNanos;
+  }
+
+  /** Has a job look at its election after this time at the latest. */
+  void lookIn(ScheduledJob job, long nanos) {
+    long time = now() + nanos;
+    if (looks.plan(job, nanos == 0 ? time : (time / PRECISION_NANOS + 1) * PRECISION_NANOS)) {
+      wake.run();
     }
-    long nanos = LOOK_NANOS;
-    for (Iterator<ScheduledJob> each = jobs.iterator(); each.hasNext(); ) {
-      ScheduledJob job = each.next();
+  }
+
+  private long look() {
+    long now = now();
+    inHand = inHand == null ? looks.takeDue(now) : inHand;
+    for (; inHand != null; inHand = looks.takeDue(now)) {
+      ScheduledJob job = inHand;
+      boolean isUrgent = true;
       try {
-        long hold = job.look();
-        nanos = hold > 0 ? Math.min(nanos, hold) : nanos;
-        if (hold == 0 && job.isClosed()) {
-          each.remove();
-          leaveSiblings(job);
+        isUrgent = job.look();
+        if (job.isClosed() && !job.holdsDrains()) {
+          remove(job);
+          continue;
         }
       } catch (RuntimeException failure) {
         platform.log(
             Level.ERROR, "a scheduled job could not be checked against its election", failure);
       }
+      looks.plan(job, (now / LOOK_NANOS + (isUrgent ? 1 : turns())) * LOOK_NANOS);
     }
-    restsUntilNanos =
-        platform.nanos() + TimeUnit.MILLISECONDS.toNanos(jobs.size() / JOBS_PER_MILLI_OF_REST);
-    return jobs.isEmpty() ? JobPlatform.UNTIL_WOKEN : nanos;
+    long next = looks.nextTime();
+    return next == Long.MAX_VALUE ? JobPlatform.UNTIL_WOKEN : Math.max(0, next - now());
   }
 
-  private synchronized void leaveSiblings(ScheduledJob job) {
+  private synchronized int turns() {
+    return Math.max(1, byMethod.size() / JOBS_PER_LOOK);
+  }
+
+  private synchronized void remove(ScheduledJob job) {
+    looks.cancel(job);
+    if (!jobs.remove(job)) {
+      return;
+    }
     job.leaveSiblings();
     Objects.requireNonNull(byMethod.get(job.method)).remove(job);
     byMethod.remove(job.method, List.of());

@@ -5,15 +5,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at all jobs of a driver in slices, and rests after each. Otherwise a look at many jobs
- * would outlast a tick, and the driver would send only a few calls between two such looks. Used by
- * the driver's thread alone.
+ * Looks at the jobs that do not rest in slices, and pauses after each. Otherwise a look at many
+ * jobs would outlast a tick, and the driver would send only a few calls between two such looks.
+ * Used by the driver's thread alone.
  */
 final class JobSweep<T> {
 
@@ -21,14 +20,16 @@ final class JobSweep<T> {
 
   private final Iterable<T> jobs;
   private final LongSupplier clock;
+  private final long nanosPerJob;
 
   private Iterator<T> remaining = Collections.emptyIterator();
   private Poll poll = Poll.NONE;
   private @Nullable Poll owed;
   private long restsUntilNanos;
 
-  /** The iterators of the jobs must tolerate changes. */
-  JobSweep(Iterable<T> jobs, LongSupplier clock) {
+  /** The iterators of the jobs must tolerate changes. The pause follows a whole slice. */
+  JobSweep(Iterable<T> jobs, LongSupplier clock, long pauseNanos) {
+    this.nanosPerJob = pauseNanos / SLICE;
     this.jobs = jobs;
     this.clock = clock;
     this.restsUntilNanos = clock.getAsLong();
@@ -63,9 +64,7 @@ final class JobSweep<T> {
       end();
     }
     slice.forEach(job -> look.accept(job, poll));
-    restsUntilNanos =
-        clock.getAsLong()
-            + TimeUnit.MILLISECONDS.toNanos(slice.size() / JobSet.JOBS_PER_MILLI_OF_REST);
+    restsUntilNanos = clock.getAsLong() + slice.size() * nanosPerJob;
   }
 
   /** Lets go of the jobs of the present sweep. */

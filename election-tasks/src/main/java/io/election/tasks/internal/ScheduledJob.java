@@ -85,6 +85,7 @@ public final class ScheduledJob implements AutoCloseable {
   private final Queue<JobEvent> events = new ArrayDeque<>();
   private final Map<JobRequest, Firing> firings = new LinkedHashMap<>();
   private @Nullable Leadership latest;
+  private long observedToken = CronJob.NO_TOKEN;
   private @Nullable CompletableFuture<Void> drainHold;
 
   /** The election is null for {@code runOnce}. */
@@ -230,10 +231,12 @@ public final class ScheduledJob implements AutoCloseable {
   public void close() {
     isClosed = true;
     subscription.close();
-    change(JobMachine::close);
-    if (source != null) {
-      set.wake.run();
-    }
+    change(
+        job -> {
+          job.close();
+          showWhetherExpected();
+        });
+    lookIn(0);
   }
 
   boolean isClosed() {
@@ -257,8 +260,8 @@ public final class ScheduledJob implements AutoCloseable {
     }
   }
 
-  /** Looks at the election, and returns for how much longer the job holds drains. */
-  long look() {
+  /** Looks at the election, and returns whether the job depends on frequent looks. */
+  boolean look() {
     if (election != null && !isClosed && set.hasStarted()) {
       bind();
       if (ask(JobMachine::followsTimer)) {
@@ -267,7 +270,17 @@ public final class ScheduledJob implements AutoCloseable {
         demand();
       }
     }
-    return ask(job -> holdNanos());
+    return ask(job -> isClosed || !isDriven || job.followsTimer());
+  }
+
+  boolean holdsDrains() {
+    return ask(job -> holdNanos() > 0);
+  }
+
+  private void lookIn(long nanos) {
+    if (source != null) {
+      set.lookIn(this, nanos);
+    }
   }
 
   void demand() {
@@ -348,6 +361,7 @@ public final class ScheduledJob implements AutoCloseable {
                 isDriven = false;
                 job.stop();
               }
+              showWhetherExpected();
             }
           });
     }
@@ -367,11 +381,8 @@ public final class ScheduledJob implements AutoCloseable {
     return isDriven && asking.equals(driver);
   }
 
-  /**
-   * Returns whether it is a job of this name whose record no driver reads yet. It takes no lock.
-   */
-  public boolean isExpectedIn(String name) {
-    return !isDriven && declared.election().equals(name);
+  private void showWhetherExpected() {
+    set.expect(this, !isDriven && !isClosed);
   }
 
   void disconnect(JobDriver former) {
@@ -379,7 +390,9 @@ public final class ScheduledJob implements AutoCloseable {
         job -> {
           if (isDrivenBy(former)) {
             isDriven = false;
+            showWhetherExpected();
             job.disconnect();
+            lookIn(0);
           }
         });
   }
@@ -454,7 +467,6 @@ public final class ScheduledJob implements AutoCloseable {
           });
     } finally {
       release(spare.get());
-      lookWhenHoldEnds();
     }
   }
 
@@ -467,13 +479,6 @@ public final class ScheduledJob implements AutoCloseable {
   /** Nothing renews or records a run once the driver has closed. */
   private long holdNanos() {
     return driver != null && !isDriven ? 0 : machine.holdNanos();
-  }
-
-  void lookWhenHoldEnds() {
-    long nanos = ask(job -> holdNanos());
-    if (nanos > 0 && nanos < JobSet.LOOK_NANOS) {
-      set.wake.run();
-    }
   }
 
   /** Gives an input after which the job or a sibling may have a call to make. */
@@ -515,9 +520,12 @@ public final class ScheduledJob implements AutoCloseable {
         events.remove(event);
       }
       machine.updateLock();
-      if (drainHold != null && holdNanos() == 0) {
+      long hold = drainHold == null ? Long.MAX_VALUE : holdNanos();
+      if (hold == 0) {
         ended = drainHold;
         drainHold = null;
+      } else if (hold < Long.MAX_VALUE) {
+        lookIn(hold);
       }
     }
     release(ended);
@@ -543,6 +551,11 @@ public final class ScheduledJob implements AutoCloseable {
           && !declared.schedule().countsFromStart()) {
         otherLeads = deciding.leader().isPresent();
       }
+    }
+    if (token != observedToken) {
+      // A listener of the application may hold up the election's event.
+      wakeDriver();
+      observedToken = token;
     }
     boolean drains =
         token == CronJob.NO_TOKEN

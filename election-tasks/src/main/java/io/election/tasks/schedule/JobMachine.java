@@ -593,6 +593,16 @@ public final class JobMachine {
     return (leads() || method.isOnDemand()) && next.isAfter(now.wall()) ? next : Instant.MAX;
   }
 
+  /**
+   * Lets the job rest if it has no work before some time, unless an input or a jump of the wall
+   * clock brings some. To be called at the end of each look of the driver.
+   *
+   * @return that time, which may be {@link Instant#MAX}; empty if the job needs regular looks
+   */
+  public Optional<Instant> rest() {
+    return recorded().rest(!followsTimer() && refusal == null && problem.isEmpty());
+  }
+
   /** Returns whether this replica has seen no renewal of a run for its ttl. */
   public boolean hasExpired(JobRecord.Run run) {
     return recorded != null && recorded.hasExpired(run);

@@ -12,11 +12,13 @@ import io.election.tasks.schedule.JobState.Leased;
 import io.election.tasks.schedule.JobState.Lost;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +58,7 @@ final class RecordedPolicy {
   private long coveredSinceNanos;
   private long readToken = CronJob.NO_TOKEN;
   private long changes;
+  private Instant restsUntil = Instant.MIN;
 
   RecordedPolicy(
       JobSpec spec,
@@ -82,7 +85,9 @@ final class RecordedPolicy {
   }
 
   void observe(long ownToken, long covered, boolean isRefused, JobTime time) {
-    if (method.isOnDemand() && time.hasPassed(runner.ttl(), now.nanos())) {
+    if (method.isOnDemand()
+        && time.hasPassed(runner.ttl(), now.nanos())
+        && time.wall().minus(runner.ttl()).isAfter(restsUntil)) {
       // The process was frozen.
       readiness.interrupted(time);
     }
@@ -388,6 +393,42 @@ final class RecordedPolicy {
         && !view.isPaused()
         && !lease.awaitsRetry()
         && !now.hasPassed(runner.ttl(), lease.ended().nanos());
+  }
+
+  /** See {@link JobMachine#rest}. */
+  Optional<Instant> rest(boolean isAllowed) {
+    JobRecord record = view.record();
+    boolean isQuiet =
+        isAllowed
+            && !isBusy()
+            && isCurrent()
+            && runOfOther() == null
+            && !wantsRead(JobMachine.Poll.NONE)
+            && !(leads() && (awaitsSibling() || unfenced() != null))
+            && !(method.isOnDemand() && onDemand.need(now) != RunLock.Need.NONE);
+    restsUntil = isQuiet && record != null ? nextWork(record) : Instant.MIN;
+    return Optional.of(restsUntil).filter(now.wall()::isBefore);
+  }
+
+  /** Returns the earliest time at which {@link RecordDrafts#due} may find a firing. */
+  private Instant nextWork(JobRecord record) {
+    if (record.paused()) {
+      return Instant.MAX;
+    } else if (record.runRequested()
+        || Retries.isUndecided(record.result())
+        || spec.schedule().isFrequent()
+        || (spec.runsOnLeadership() && leads() && !readiness.hasRun())) {
+      return Instant.MIN;
+    }
+    boolean countsFromChange = spec.schedule().countsFromStart() && record.claim() != null;
+    return Stream.of(
+            nextDue(),
+            nextRetry(),
+            method.isOnDemand() ? onDemand.nextLook(now) : null,
+            countsFromChange ? spec.schedule().after(now.wallAt(view.seenNanos())) : null)
+        .filter(Objects::nonNull)
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   // Calls

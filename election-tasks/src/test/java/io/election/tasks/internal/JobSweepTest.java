@@ -17,7 +17,8 @@ class JobSweepTest {
   private long nanos;
 
   private JobSweep<Integer> of(int jobs) {
-    return new JobSweep<>(IntStream.range(0, jobs).boxed().toList(), () -> nanos);
+    return new JobSweep<>(
+        IntStream.range(0, jobs).boxed().toList(), () -> nanos, MILLISECONDS.toNanos(100));
   }
 
   /** Each slice takes a second, which is longer than a tick. */
@@ -37,6 +38,7 @@ class JobSweepTest {
     JobSweep<Integer> sweep = of(2);
     for (Poll poll : List.of(Poll.ALL, Poll.NONE)) {
       sweep.request(poll);
+      nanos += MILLISECONDS.toNanos(1);
       advance(sweep);
       advance(sweep);
     }

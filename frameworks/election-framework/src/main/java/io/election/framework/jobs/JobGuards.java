@@ -163,7 +163,7 @@ public final class JobGuards implements AutoCloseable {
 
   /** Returns whether a job of this name has yet to join its lock. It takes no lock. */
   public boolean expects(String name) {
-    return jobs.jobs().anyMatch(job -> job.isExpectedIn(name));
+    return jobs.expects(name);
   }
 
   /** Returns the methods that are overdue or cannot run (rule J12). */

@@ -82,7 +82,7 @@ final class JobReplica {
             Duration.ofMillis(JobWorld.TTL),
             0.05,
             () -> Long.toHexString(world.random.nextLong()));
-    driver = new JobDriver(world.store.connect(this), election, runner, process);
+    driver = new JobDriver(world.store.connect(this), election, runner, process, world.fullRead);
     Duration most = Duration.ofMillis(JobWorld.MAX_SKEW);
     Optional<JobRecords> records =
         Optional.of(

@@ -1,5 +1,6 @@
 package io.election.simulator.jobs;
 
+import io.election.tasks.internal.JobDriver;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ final class JobWorld {
   final IdealElection billing = new IdealElection(this, "billing");
 
   final CallLedger calls = new CallLedger(this);
+  int fullRead = JobDriver.FULL_READ;
   long now;
   Consumer<JobReplica> onExit = replica -> {};
   Consumer<JobRun> onRun = run -> {};

@@ -36,7 +36,7 @@ public final class JobsTrial {
   private final Demand demand;
   private final JobScenario scenario;
   private final boolean haveRecords;
-  private final JobWorld world;
+  final JobWorld world;
   private final SplittableRandom random;
   private final long period;
   private final long longestRun;

@@ -148,6 +148,10 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   }
 
   void changed() {
+    tell(listeners);
+  }
+
+  private void tell(List<Consumer<? super ElectionEvent>> hearers) {
     if (campaign.isKept) {
       replica.steadySince = world.now;
     } else {
@@ -156,7 +160,7 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
     replica.process.later(
         0,
         () ->
-            List.copyOf(listeners)
+            List.copyOf(hearers)
                 .forEach(
                     listener ->
                         listener.accept(
@@ -167,7 +171,7 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   @Override
   public Registration subscribe(Consumer<? super ElectionEvent> listener) {
     listeners.add(listener);
-    changed();
+    tell(List.of(listener));
     return () -> listeners.remove(listener);
   }
 

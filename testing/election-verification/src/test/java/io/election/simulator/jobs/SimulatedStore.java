@@ -32,6 +32,7 @@ final class SimulatedStore {
 
   int concurrency = 8;
   int requests;
+  int rowsRead;
   long leastLatency = 5;
   long mostLatency = 6;
   boolean losesAnswers;
@@ -118,6 +119,7 @@ final class SimulatedStore {
       @Override
       public Map<String, JobStore.Entry> read(Collection<String> ids) throws LeaseException {
         reach(replica, ids, () -> {});
+        rowsRead += ids.size();
         Map<String, JobStore.Entry> found = new HashMap<>(lagging == null ? records : lagging);
         damaged.forEach(id -> found.put(id, new JobStore.Damaged("a fault")));
         found.keySet().retainAll(ids);

@@ -1,0 +1,62 @@
+package io.election.tasks.internal;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds each item until its time, on any one clock. Items of the same time keep their order. Safe
+ * for use by any thread.
+ */
+public final class Agenda<T> {
+
+  private record Planned<T>(T item, long time, long number) {}
+
+  private final Map<T, Planned<T>> byItem = new HashMap<>();
+  private final TreeSet<Planned<T>> byTime =
+      new TreeSet<>(
+          Comparator.<Planned<T>>comparingLong(Planned::time).thenComparingLong(Planned::number));
+  private long count;
+
+  /** Plans an item unless it has an earlier time, and returns whether it has become the first. */
+  public synchronized boolean plan(T item, long time) {
+    Planned<T> before = byItem.get(item);
+    if (before != null && before.time() <= time) {
+      return false;
+    }
+    // In this order, a full heap loses no earlier plan.
+    Planned<T> next = new Planned<>(item, time, count++);
+    byTime.add(next);
+    byItem.put(item, next);
+    if (before != null) {
+      byTime.remove(before);
+    }
+    return byTime.first().equals(next);
+  }
+
+  /** Removes an item, if it is planned. */
+  public synchronized void cancel(T item) {
+    Planned<T> found = byItem.remove(item);
+    if (found != null) {
+      byTime.remove(found);
+    }
+  }
+
+  /** Returns the time of the first item; {@link Long#MAX_VALUE} if there is none. */
+  public synchronized long nextTime() {
+    return byTime.isEmpty() ? Long.MAX_VALUE : byTime.first().time();
+  }
+
+  /** Removes and returns the first item if its time has come. */
+  public synchronized @Nullable T takeDue(long now) {
+    if (nextTime() > now) {
+      return null;
+    }
+    Planned<T> first = byTime.first();
+    byTime.remove(first);
+    byItem.remove(first.item());
+    return first.item();
+  }
+}

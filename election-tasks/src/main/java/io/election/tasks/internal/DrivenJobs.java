@@ -1,0 +1,69 @@
+package io.election.tasks.internal;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The jobs of one driver, and their turns in the full read. Safe for use by any thread. */
+final class DrivenJobs {
+
+  /** J14: the read of any one of these jobs looks for a leader without records. */
+  private record Group(String election, JobTimer.@Nullable Marks marks) {}
+
+  private record Place(String id, Set<ScheduledJob> group) {}
+
+  private final Map<ScheduledJob, Place> places = new LinkedHashMap<>();
+  private final Map<String, List<ScheduledJob>> byId = new HashMap<>();
+  private final Map<Group, Set<ScheduledJob>> groups = new LinkedHashMap<>();
+
+  synchronized void add(ScheduledJob job) {
+    remove(job);
+    Set<ScheduledJob> group =
+        groups.computeIfAbsent(
+            new Group(job.spec().election(), job.timer.marks()), key -> new LinkedHashSet<>());
+    places.put(job, new Place(job.id(), group));
+    group.add(job);
+    byId.computeIfAbsent(job.id(), id -> new ArrayList<>(1)).add(job);
+  }
+
+  synchronized void remove(ScheduledJob job) {
+    Place place = places.remove(job);
+    if (place != null) {
+      place.group().remove(job);
+      byId.computeIfPresent(
+          place.id(), (id, same) -> same.remove(job) && same.isEmpty() ? null : same);
+    }
+  }
+
+  synchronized boolean isEmpty() {
+    return places.isEmpty();
+  }
+
+  synchronized List<ScheduledJob> all() {
+    return List.copyOf(places.keySet());
+  }
+
+  synchronized List<ScheduledJob> withId(String id) {
+    return List.copyOf(byId.getOrDefault(id, List.of()));
+  }
+
+  /** Returns about so many jobs whose turn it is. Each group gets its share, rounded up. */
+  synchronized List<ScheduledJob> takeTurns(int most) {
+    groups.values().removeIf(Set::isEmpty);
+    List<ScheduledJob> taken = new ArrayList<>();
+    for (Set<ScheduledJob> group : groups.values()) {
+      long share = ((long) most * group.size() + places.size() - 1) / places.size();
+      for (ScheduledJob job : group.stream().limit(share).toList()) {
+        group.remove(job);
+        group.add(job);
+        taken.add(job);
+      }
+    }
+    return taken;
+  }
+}
