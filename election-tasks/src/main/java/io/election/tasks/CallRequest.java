@@ -98,10 +98,10 @@ final class CallRequest {
   Optional<CallDenial> refusal(long now) {
     long waited = now - sinceNanos;
     boolean leads = election.isLeader();
-    if (!lock.cancelled.isEmpty()) {
+    if (lock.cancelled.keepName()) {
       // O12: that time counts against neither the usual wait nor the bound.
       behindCancelledNanos = behindCancelledNanos + now - lookedNanos;
-      lock.cancelled.forEach(NameHold::warnOfCancelled);
+      lock.cancelled.reportDelay();
     } else if (lock.isHeldHere()) {
       // The turns of other replicas do not count as a wait for this one's work.
       behindOwnWorkNanos += now - lookedNanos;

@@ -70,7 +70,6 @@ final class NameHold {
 
   private volatile State state;
   private List<GuardedCall> toStop = List.of();
-  private boolean hasWarned;
 
   /** The thread whose transaction it waits for. */
   private @Nullable Object transaction;
@@ -246,39 +245,15 @@ final class NameHold {
         member.leave();
       }
     }
-    noteCancelled();
+    // A run lasts as long as its hold, and the job's firings are skipped meanwhile.
+    if (lock.cancelled.note(this, state == State.FREED ? Set.of() : calls)
+        && (member == null || !waiting.isEmpty() || monitor.isAwaited())) {
+      lock.cancelled.reportDelay();
+    }
   }
 
   private boolean isIdle(boolean awaitsCommit) {
     return calls.isEmpty() && waiting.isEmpty() && !awaitsCommit;
-  }
-
-  /** O12: tells the lock if only cancelled calls keep it, and warns if that delays work. */
-  private void noteCancelled() {
-    if (state == State.FREED
-        || calls.isEmpty()
-        || !calls.stream().allMatch(call -> call.stop.isCancelled())) {
-      lock.cancelled.remove(this);
-      return;
-    }
-    lock.cancelled.add(this);
-    // A run lasts as long as its hold, and the job's firings are skipped meanwhile.
-    if (member == null || !waiting.isEmpty() || monitor.isAwaited()) {
-      warnOfCancelled();
-    }
-  }
-
-  void warnOfCancelled() {
-    if (!hasWarned && !calls.isEmpty()) {
-      hasWarned = true;
-      QueuedLogger.create()
-          .log(
-              Level.WARNING,
-              calls.iterator().next().description
-                  + " was cancelled, and keeps other work from the lock "
-                  + lock.name
-                  + " in case its own goes on; if that ends with the cancellation, set election.cancelled-call-time=0s");
-    }
   }
 
   private void answer(CallRequest request, GuardedCall call) {

@@ -7,7 +7,6 @@ import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign.SeenHolder;
 import io.election.tasks.schedule.RunLock;
 import io.election.tasks.schedule.RunLock.Place;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +32,7 @@ public final class NameLock {
   final String name;
   final NameCampaign campaign;
   final Container container;
+  final CancelledCalls cancelled;
 
   private volatile @Nullable ExpectedJobs expected;
 
@@ -41,9 +41,6 @@ public final class NameLock {
 
   /** The holds of direct calls, until the name is released. */
   private final Set<NameHold> holds = new LinkedHashSet<>();
-
-  /** The holds, also those of runs, that only cancelled calls keep (rule O12). */
-  final Set<NameHold> cancelled = new HashSet<>();
 
   private final Turns turns;
   private boolean isAsking;
@@ -55,6 +52,7 @@ public final class NameLock {
     this.name = name;
     this.campaign = campaign;
     this.container = container;
+    this.cancelled = new CancelledCalls(name);
     this.lookedNanos = campaign.nanos();
     this.turns = new Turns(lookedNanos);
   }

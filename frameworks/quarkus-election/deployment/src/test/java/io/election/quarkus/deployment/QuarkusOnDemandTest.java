@@ -15,6 +15,7 @@ import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.Cancellable;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
@@ -23,6 +24,8 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,6 +38,7 @@ class QuarkusOnDemandTest extends OnDemandContract {
               classes ->
                   classes.addClasses(
                       OnDemandContract.class, JobBackend.class, OnDemandWork.class, Work.class))
+          .overrideConfigKey("election.cancelled-call-time", "3s")
           .overrideConfigKey("quarkus.http.test-port", "0");
 
   static {
@@ -60,6 +64,11 @@ class QuarkusOnDemandTest extends OnDemandContract {
     Uni<Boolean> isOnEventLoop() {
       return Uni.createFrom().item(Context.isOnEventLoopThread());
     }
+
+    @LeaderOnly(NAME)
+    Uni<Void> serve(Supplier<Uni<Void>> request) {
+      return request.get();
+    }
   }
 
   @Override
@@ -78,6 +87,23 @@ class QuarkusOnDemandTest extends OnDemandContract {
   @Test
   void injectedElectionHasALastingLeader() throws InterruptedException {
     assertThat(bean(Work.class).injected.awaitLeadership(Duration.ofMinutes(1))).isPresent();
+  }
+
+  @Test
+  void callsAfterACancelledOneAreNotSkipped() {
+    CompletableFuture<Void> subscribed = new CompletableFuture<>();
+    Uni<Void> endless = Uni.createFrom().emitter(result -> subscribed.complete(null));
+    Cancellable client = bean(Work.class).serve(() -> endless).subscribe().with(nothing -> {});
+    subscribed.join();
+    client.cancel();
+    AtomicInteger served = new AtomicInteger();
+    Uni<Void> counting = Uni.createFrom().item(served::incrementAndGet).replaceWithVoid();
+
+    for (int request = 0; request < 10; request++) {
+      bean(Work.class).serve(() -> counting).await().indefinitely();
+    }
+
+    assertThat(served).hasValue(10);
   }
 
   @Test
