@@ -20,6 +20,7 @@
     <module>election</module>
     <module>released</module>
     <module>requests</module>
+    <module>burst</module>
     <module>shedlock</module>
     <module>db-scheduler</module>
     <module>quartz</module>
