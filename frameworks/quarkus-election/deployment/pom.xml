@@ -69,6 +69,11 @@
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
+      <artifactId>engine-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.election</groupId>
       <artifactId>election-test</artifactId>
       <scope>test</scope>
     </dependency>

@@ -233,12 +233,22 @@ class SpringFenceTest {
   }
 
   @Test
+  void defaultChoosesThePrimaryDataSource() {
+    context =
+        contexts.start(
+            with(Transactions.class, Archive.class), "election.fence.datasource=<default>");
+
+    jdbc = new JdbcTemplate(context.getBean(DataSource.class));
+    assertThat(jdbc.queryForList("select name from election_fence")).isEmpty();
+  }
+
+  @Test
   void startIsRefusedIfTheFenceCannotWork() {
     assertThat(contexts.refusal(with(Unguarded.class))).contains("no bean guards it");
     assertThat(contexts.refusal(with(SelfCaller.class))).contains("add @Fenced to the caller");
     assertThat(contexts.refusal(with())).contains("no supported transaction manager");
     assertThat(contexts.refusal(with(Transactions.class, Archive.class)))
-        .contains("several data sources");
+        .contains("several data sources", "election.fence.datasource, or write <default>");
     assertThat(
             contexts.refusal(
                 with(Transactions.class, Archive.class), "election.fence.datasource=archived"))

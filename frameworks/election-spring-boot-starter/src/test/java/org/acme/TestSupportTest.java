@@ -14,11 +14,16 @@ import io.election.test.FakeElection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
@@ -57,10 +62,23 @@ class TestSupportTest {
   @SpringBootTest(
       classes = {Contexts.Real.class, LifecycleTest.Database.class},
       properties = {"election.engine=jdbc", "url=jdbc:h2:mem:asked;DB_CLOSE_DELAY=-1"})
+  @ExtendWith(OutputCaptureExtension.class)
   class WithAnEngineOfItsOwn {
     @Test
     void thatEngineDecides(@Autowired ElectionMonitor monitor) {
       assertThat(monitor.engine().name()).isEqualTo("jdbc");
+    }
+
+    @Test
+    void cleanedDatabaseLogsTheSettingForTests(
+        @Autowired Election election, @Autowired DataSource database, CapturedOutput log)
+        throws InterruptedException {
+      assertThat(election.awaitLeadership(Contexts.PATIENCE)).isPresent();
+
+      new JdbcTemplate(database).execute("drop all objects");
+
+      String advice = "if the test cleans the database, remove election.engine from the test";
+      Contexts.await("the advice", () -> log.getAll().contains(advice));
     }
   }
 

@@ -21,6 +21,8 @@ import javax.sql.DataSource;
  */
 public final class JdbcBackendProvider implements LeaseBackendProvider, JobStoreFactory {
 
+  private static final String OR_ANOTHER = ", or name another one in election.jdbc.datasource";
+
   @Override
   public String name() {
     return "jdbc";
@@ -68,13 +70,15 @@ public final class JdbcBackendProvider implements LeaseBackendProvider, JobStore
         return database;
       } catch (SQLException | RuntimeException missing) {
         throw new IllegalArgumentException(
-            choosingKey + "=jdbc needs a data source; " + remedy.get(), missing);
+            choosingKey + "=jdbc needs a data source; " + remedy.get() + OR_ANOTHER, missing);
       }
     }
     String refusal =
         name.isPresent()
             ? "election.jdbc.datasource='" + name.get() + "' names no DataSource of the application"
-            : choosingKey + "=jdbc needs a DataSource, and the application has none";
+            : choosingKey
+                + "=jdbc needs a DataSource, and the application has no default one; add one"
+                + OR_ANOTHER;
     return resources
         .find(DataSource.class, name)
         .orElseThrow(() -> new IllegalArgumentException(refusal));

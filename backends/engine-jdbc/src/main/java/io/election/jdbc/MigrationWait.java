@@ -3,6 +3,7 @@ package io.election.jdbc;
 import io.election.api.internal.MigrationState;
 import io.election.api.lease.ApplicationResources;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ final class MigrationWait {
 
   private final BooleanSupplier mayMigrate;
   private final LongSupplier clock;
+  private final Optional<String> remedyForCleaning;
   private @Nullable Long sinceNanos;
 
   /**
@@ -27,8 +29,14 @@ final class MigrationWait {
    * @param mayMigrate whether the application may still run Flyway
    */
   MigrationWait(BooleanSupplier mayMigrate, LongSupplier clock) {
+    this(mayMigrate, clock, Optional.empty());
+  }
+
+  private MigrationWait(
+      BooleanSupplier mayMigrate, LongSupplier clock, Optional<String> remedyForCleaning) {
     this.mayMigrate = mayMigrate;
     this.clock = clock;
+    this.remedyForCleaning = remedyForCleaning;
   }
 
   /** For an application that does not tell when it has started. */
@@ -40,7 +48,8 @@ final class MigrationWait {
     boolean hasFlyway = hasFlyway();
     return new MigrationWait(
         () -> hasFlyway && !(resources instanceof MigrationState known && known.hasMigrated()),
-        System::nanoTime);
+        System::nanoTime,
+        resources instanceof MigrationState state ? state.remedyForCleaning() : Optional.empty());
   }
 
   static boolean hasFlyway() {
@@ -54,6 +63,18 @@ final class MigrationWait {
       sinceNanos = now;
     }
     return mayMigrate.getAsBoolean() && now - sinceNanos < LONGEST.toNanos();
+  }
+
+  /** Ends a message about a dropped table; empty outside a test. Any engine needs the fences. */
+  String adviceForTests(TableKind kind) {
+    return remedyForCleaning
+        .map(
+            remedy ->
+                kind.isLeases()
+                    ? remedy
+                    : "name a schema that it leaves alone in election.jdbc.schema")
+        .map(remedy -> "; if the test cleans the database, " + remedy)
+        .orElse("");
   }
 
   /** The table exists. If the schema is emptied later, the wait begins anew. */

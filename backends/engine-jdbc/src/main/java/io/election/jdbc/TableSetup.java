@@ -284,7 +284,8 @@ final class TableSetup {
             + ": "
             + SqlFailures.words(failure)
             + "; "
-            + kind.afterLoss(),
+            + kind.afterLoss()
+            + migrations.adviceForTests(kind),
         failure);
   }
 
@@ -381,7 +382,8 @@ final class TableSetup {
     if (pinned.get() != null && System.nanoTime() - droppedAtNanos < restoreWait.toNanos()) {
       throw new Unusable(
           table.shown()
-              + " was dropped; unless a restore brings it back within the ttl, it is created again",
+              + " was dropped; unless a restore brings it back within the ttl, it is created again"
+              + migrations.adviceForTests(kind),
           null);
     }
     if (creates.isEmpty() && awaitsMigration(call, table)) {

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Offers beans to a backend. The name of an {@link SSLContext} is that of an SSL bundle. */
 record BeanResources(BeanFactory beans)
@@ -61,5 +62,14 @@ record BeanResources(BeanFactory beans)
                     LibraryObjects.isA(singletons.getSingleton(name), "Flyway(MigrationStrategy)?"))
             .count()
         == 1;
+  }
+
+  @Override
+  public Optional<String> remedyForCleaning() {
+    return beans instanceof SingletonBeanRegistry singletons
+            && singletons.getSingleton("environment") instanceof ConfigurableEnvironment environment
+            && TestContexts.isTest(environment)
+        ? Optional.of("remove election.engine from the test's properties")
+        : Optional.empty();
   }
 }

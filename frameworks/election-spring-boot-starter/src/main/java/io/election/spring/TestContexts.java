@@ -23,7 +23,7 @@ final class TestContexts {
 
   private TestContexts() {}
 
-  private static boolean isTest(ConfigurableEnvironment environment) {
+  static boolean isTest(ConfigurableEnvironment environment) {
     return environment.getPropertySources().contains(MARK);
   }
 

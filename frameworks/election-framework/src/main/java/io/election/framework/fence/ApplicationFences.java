@@ -15,6 +15,7 @@ import io.election.tasks.GuardedCall;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationFences {
 
   private static final String KEY = "election.fence.datasource";
+
+  /** Chooses the data source that has no name. Quarkus calls it so. */
+  private static final String DEFAULT = "<default>";
 
   /** These move a call to another thread before it is guarded, so its work ends when it returns. */
   private static final Set<String> EXECUTOR_HOPS =
@@ -191,32 +195,40 @@ public final class ApplicationFences {
 
   /** Returns the name of the data source that fenced methods write to; empty for the default. */
   public static Optional<String> dataSourceName(Settings settings) {
-    return settings.text(KEY).or(() -> settings.text("election.jdbc.datasource"));
+    return settings
+        .text(KEY)
+        .or(() -> settings.text("election.jdbc.datasource"))
+        .filter(name -> !name.equals(DEFAULT));
   }
 
   /** The leases may have a pool of their own, so their key does not choose among several beans. */
   private static DataSource dataSource(
       String method, Settings settings, ApplicationResources resources) {
-    Optional<String> given = settings.text(KEY);
-    long beans =
-        given.isEmpty() && resources instanceof ApplicationBeans all
-            ? all.all(DataSource.class).count()
-            : 0;
-    String remedy = "; name the one that it writes to in " + KEY;
-    if (beans > 1) {
-      throw refusal(method, "the application has several data sources" + remedy);
-    }
     Optional<String> name = dataSourceName(settings);
-    if (name.isEmpty() && beans == 0 && resources instanceof ApplicationBeans) {
-      // A server's default data source is often a private database, in which no fence would meet
-      // another.
-      throw refusal(method, "the application has no data source bean" + remedy);
+    Optional<DataSource> onlyBean = Optional.empty();
+    String remedy = "; name the one that it writes to in " + KEY;
+    if (settings.text(KEY).isEmpty() && resources instanceof ApplicationBeans application) {
+      List<DataSource> beans = application.all(DataSource.class).toList();
+      if (beans.size() > 1) {
+        throw refusal(
+            method,
+            "the application has several data sources"
+                + remedy
+                + ", or write "
+                + DEFAULT
+                + " for the default one");
+      }
+      if (name.isEmpty() && beans.isEmpty()) {
+        // A server's default data source is often a private database, in which no fence would meet
+        // another.
+        throw refusal(method, "the application has no data source bean" + remedy);
+      }
+      onlyBean = name.isEmpty() ? beans.stream().findFirst() : Optional.empty();
     }
-    String missing = name.map(text -> " '" + text + "'").orElse("");
-    return resources
-        .find(DataSource.class, name)
-        .orElseThrow(
-            () -> refusal(method, "the application has no data source" + missing + remedy));
+    Optional<DataSource> found = resources.find(DataSource.class, name);
+    String missing = name.map(text -> "data source '" + text + "'").orElse("default data source");
+    return (found.isPresent() ? found : onlyBean)
+        .orElseThrow(() -> refusal(method, "the application has no " + missing + remedy));
   }
 
   /** Returns the failure of a start that would ignore a {@code @Fenced}. */

@@ -5,6 +5,7 @@ import io.election.api.internal.ResourceRemedies;
 import io.election.api.lease.ApplicationResources;
 import io.election.framework.internal.ApplicationBeans;
 import io.quarkus.arc.Arc;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import jakarta.enterprise.inject.Any;
@@ -29,6 +30,13 @@ final class QuarkusResources
   @Override
   public boolean hasMigrated() {
     return hasStarted;
+  }
+
+  @Override
+  public Optional<String> remedyForCleaning() {
+    return LaunchMode.current() == LaunchMode.TEST
+        ? Optional.of("set %test.election.engine=raft")
+        : Optional.empty();
   }
 
   @Override
