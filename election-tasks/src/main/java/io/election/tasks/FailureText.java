@@ -1,6 +1,7 @@
 package io.election.tasks;
 
 import io.election.api.lease.JobRecord;
+import io.election.tasks.schedule.RetryMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +32,7 @@ public final class FailureText {
 
   /** Returns the text for a job's record. */
   public static String of(Throwable thrown) {
-    return of(chain(thrown), JobRecord.LONGEST_TEXT);
+    return of(chain(thrown), RetryMark.LONGEST_ERROR);
   }
 
   /**

@@ -22,6 +22,12 @@ public final class StoredTexts {
   /** The error of an abandoned run that no later version of the job repeats (rule J10). */
   public static final String NOT_REPEATED = "the run was abandoned, and its firing is not repeated";
 
+  /** Ends the error of a failed run whose firing is to be repeated (rule J20). */
+  public static final String RETRY_OWED = "; a retry is owed";
+
+  /** Ends the error of any other failed run. Versions up to 0.5.0 store neither text. */
+  public static final String NO_RETRY_OWED = "; no retry is owed";
+
   /** Begins the schedule of a record whose job goes on under another id (rule J18). */
   public static final String REPLACED = "replaced: ";
 

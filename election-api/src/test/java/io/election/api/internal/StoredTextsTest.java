@@ -19,6 +19,8 @@ class StoredTextsTest {
           "SHARED_RUN", "shared-",
           "EARLIER_RUNS", "-earlier",
           "NOT_REPEATED", "the run was abandoned, and its firing is not repeated",
+          "RETRY_OWED", "; a retry is owed",
+          "NO_RETRY_OWED", "; no retry is owed",
           "REPLACED", "replaced: ",
           "FORGOTTEN", "forgotten: ",
           "CLAIMED_FOR", " for the election ");

@@ -154,7 +154,7 @@ public record JobSpec(
     return shorten(text, JobRecord.LONGEST_TEXT);
   }
 
-  private static String shorten(String text, int length) {
+  static String shorten(String text, int length) {
     return UNSTORABLE
         .matcher(text.substring(0, Math.min(text.length(), length)))
         .replaceAll(" ")

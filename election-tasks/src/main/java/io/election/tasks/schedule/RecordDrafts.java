@@ -37,7 +37,8 @@ record RecordDrafts(
         record = plan.create(now).withFlags(record.paused(), false);
       }
       return record.run() == null
-          ? retries.decide(inheritance.applyTo(record, now, reasons), now)
+          ? retries.markFailure(
+              retries.decide(inheritance.applyTo(record, now, reasons), now), now, reasons)
           : record;
     }
     RunLease lease = leased.lease();

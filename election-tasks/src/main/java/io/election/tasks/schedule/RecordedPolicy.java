@@ -365,7 +365,7 @@ final class RecordedPolicy {
       refuse();
     } else if (state instanceof Leased leased) {
       RunLease lease = leased.lease();
-      Claim claim = lease.end(request, outcome, error, retries.repeatsFailures(), now);
+      Claim claim = lease.end(request, outcome, error, retries, now);
       if (claim != null && outcome == Outcome.ABANDONED && !lease.isAbandoned()) {
         events.accept(
             new JobEvent.Stopped(

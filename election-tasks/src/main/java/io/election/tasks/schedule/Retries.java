@@ -9,16 +9,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an abandoned or failed firing is repeated (rules J10, J20). The record has no
- * field for that: {@link StoredTexts} mark an abandoned run, and the wait after a failure is
- * computed.
+ * field for that: {@link StoredTexts} mark the result, and the wait after a failure is computed.
  */
 final class Retries {
 
   private static final Duration LONGEST_WAIT = Duration.ofDays(36_525);
+
+  /**
+   * An older version's failure that has waited longer than this was probably never to be retried.
+   */
+  private static final Duration LATEST_UNMARKED = Duration.ofDays(7);
 
   private final int allowed;
 
@@ -129,12 +134,48 @@ final class Retries {
         || result == null
         || record.run() != null
         || result.outcome() != Outcome.FAILED
+        || RetryMark.of(result) == RetryMark.NOT_OWED
+        || isOutdated(record, claim, result, now)
         || hasSeenLaterEnd(claim, now)) {
       return null;
     }
     Instant ended = claim.started().plus(result.duration());
     Instant seen = now.wall().minus(unchanged);
     return waitAfter(claim).map((ended.isBefore(seen) ? ended : seen)::plus).orElse(null);
+  }
+
+  /** A pause explains the wait, and a second attempt shows that the job has had retries. */
+  private boolean isOutdated(JobRecord record, Claim claim, Result failure, JobTime now) {
+    Duration age = Duration.between(claim.started().plus(failure.duration()), now.wall());
+    return RetryMark.of(failure) == RetryMark.MISSING
+        && !record.paused()
+        && claim.attempt() == 1
+        && age.compareTo(delay.plus(LATEST_UNMARKED)) > 0;
+  }
+
+  /** J20: returns a record without a run, with the decision about an older version's failure. */
+  JobRecord markFailure(JobRecord record, JobTime now, Consumer<JobEvent> reasons) {
+    Claim claim = record.claim();
+    Result result = record.result();
+    if (!repeatsFailures()
+        || claim == null
+        || result == null
+        || result.outcome() != Outcome.FAILED
+        || RetryMark.of(result) != RetryMark.MISSING) {
+      return record;
+    }
+    RetryMark mark = allowsAnother(claim) ? RetryMark.OWED : RetryMark.NOT_OWED;
+    if (mark == RetryMark.OWED && isOutdated(record, claim, result, now)) {
+      mark = RetryMark.NOT_OWED;
+      reasons.accept(
+          new JobEvent.Missed(
+              claim.due(),
+              claim.due(),
+              1,
+              "it failed under an older version of Election, and a retry would be over seven days"
+                  + " late; request a run if you still need it"));
+    }
+    return RetryMark.withError(record, result, mark.appendTo(result.error()));
   }
 
   private boolean hasSeenLaterEnd(Claim claim, JobTime now) {

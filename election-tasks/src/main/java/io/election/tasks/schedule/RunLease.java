@@ -134,28 +134,26 @@ public final class RunLease {
     runs.put(run.request(), run);
   }
 
-  /**
-   * Returns the claim of the run; null if it is none of this lease.
-   *
-   * @param repeatsFailures whether the result decides about a retry of the claimed firing
-   */
+  /** Returns the claim of the run; null if it is none of this lease. */
   @Nullable Claim end(
-      JobRequest request, Outcome outcome, String error, boolean repeatsFailures, JobTime now) {
+      JobRequest request, Outcome outcome, String error, Retries retries, JobTime now) {
     JobEvent.Started run = runs.get(request);
     if (run == null) {
       return null;
     }
     boolean isLatest = run.claim().equals(latest);
     // The record can owe a retry only to its claim, and an earlier run must not erase that.
-    boolean keepsResult = repeatsFailures && hasLatestEnded && outcome != Outcome.ABANDONED;
+    boolean keepsResult =
+        retries.repeatsFailures() && hasLatestEnded && outcome != Outcome.ABANDONED;
     if (!awaitsRetry() && !keepsResult) {
+      RetryMark mark =
+          isLatest && retries.waitAfter(latest).isPresent() ? RetryMark.OWED : RetryMark.NOT_OWED;
+      String text = outcome == Outcome.FAILED ? mark.appendTo(error) : JobSpec.storable(error);
       result =
           new Result(
               outcome,
               now.since(run.atNanos()).truncatedTo(ChronoUnit.MILLIS),
-              outcome == Outcome.ABANDONED && !isLatest
-                  ? StoredTexts.NOT_REPEATED
-                  : JobSpec.storable(error));
+              outcome == Outcome.ABANDONED && !isLatest ? StoredTexts.NOT_REPEATED : text);
     }
     hasLatestEnded |= isLatest;
     hasEndedInTime = isValid(now.nanos());

@@ -14,6 +14,7 @@ import io.election.tasks.internal.StoredHistories;
 import io.election.tasks.schedule.FormerRecords;
 import io.election.tasks.schedule.JobActions;
 import io.election.tasks.schedule.JobSpec;
+import io.election.tasks.schedule.RetryMark;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -162,7 +163,7 @@ public final class JobAdmin {
         id,
         election(id).orElseThrow(),
         record.schedule(),
-        record,
+        RetryMark.hideIn(record),
         (run == null || driven == null) ? null : !driven.hasExpired(run),
         problem != null,
         JobActions.obstacleToRun(record, spec(id)).isEmpty(),

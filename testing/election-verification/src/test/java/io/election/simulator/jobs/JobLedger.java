@@ -251,17 +251,21 @@ final class JobLedger {
           .forEach(run -> run.isAbandoned = true);
       if (record.result() != null
           && before.claim().equals(record.claim())
-          && !mayBeRepeated(record.result())) {
+          && !mayBeRepeated(record.claim(), record.result())) {
         finished.add(record.claim().due().toEpochMilli());
       }
     }
   }
 
-  private boolean mayBeRepeated(JobRecord.Result result) {
+  /** The options of the run that has failed decide, and not those of a later deployment. */
+  private boolean mayBeRepeated(Claim claim, JobRecord.Result result) {
     return result.outcome() == Outcome.ABANDONED
         ? result.error().isEmpty()
         : result.outcome() == Outcome.FAILED
-            && runs.stream().anyMatch(run -> !run.plan.retryDelay().isZero());
+            && runs.stream()
+                .filter(run -> run.due == claim.due().toEpochMilli())
+                .filter(run -> run.call.attempt() == claim.attempt())
+                .anyMatch(run -> run.plan.repeatsFailureOf(claim.attempt()));
   }
 
   /** Nothing is owed from a pause or a reset until the next plan. */

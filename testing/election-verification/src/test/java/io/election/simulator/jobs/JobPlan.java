@@ -104,6 +104,19 @@ record JobPlan(String ledger, JobSpec spec, long period, Duration retryDelay, bo
         period);
   }
 
+  /** Returns another job with the same name and schedule, for another election. */
+  JobPlan namesake() {
+    return new JobPlan(
+        "namesake",
+        new JobSpec(
+            "namesake", "", spec.name(), "", spec.schedule(), spec.catchUp(), 0, false, true),
+        period);
+  }
+
+  boolean repeatsFailureOf(int attempt) {
+    return !retryDelay.isZero() && attempt <= spec.retries();
+  }
+
   boolean isRunOnce() {
     return spec.schedule().equals(JobSchedule.Stated.RUN_ONCE);
   }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.tasks.schedule.JobActions;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +15,8 @@ import org.junit.jupiter.api.Test;
 class RetryTest extends JobStage {
 
   private static final JobPlan RETRYING = HOURLY.retryingFailures(3, MINUTE);
+  private static final JobPlan YEARLY =
+      JobPlan.cron("job", 365 * 24 * HOUR, 10_000).retryingFailures(3, MINUTE);
 
   private void failAlways() {
     world.onRun = run -> run.fails = true;
@@ -139,11 +143,96 @@ class RetryTest extends JobStage {
 
   @Test
   void followerNamesTheOptionThatTheLeaderLacks() {
-    replica(HOURLY.retrying());
-    pass(1_000);
     replica(RETRYING);
     failOnce();
+    deploy(HOURLY.retrying());
+    pass(10_000);
+    replica(RETRYING);
     pass(90_000);
     assertLogged("its retry has not begun: no replica leads, or the leader lacks retryDelay");
+  }
+
+  @Test
+  void optionsOfALaterDeploymentRepeatNoEarlierFailure() {
+    replica(HOURLY);
+    failOnce();
+    deploy(RETRYING);
+    pass(30 * MINUTE);
+    assertThat(attempts()).containsExactly(1);
+    assertThat(world.log).isEmpty();
+  }
+
+  @Test
+  void moreRetriesRepeatNoFiringThatWasGivenUp() {
+    failAlways();
+    replica(HOURLY.retryingFailures(1, MINUTE));
+    pass(5 * MINUTE);
+    deploy(RETRYING);
+    pass(30 * MINUTE);
+    assertThat(attempts()).containsExactly(1, 2);
+  }
+
+  @Test
+  void owedRetryNeverExpires() {
+    replica(YEARLY);
+    failOnce();
+    returnAfter(20);
+    assertThat(attempts()).containsExactly(1, 2);
+  }
+
+  @Test
+  void failureOfAnOlderVersionIsRepeatedWithinAWeek() {
+    failUnderAnOlderVersion();
+    returnAfter(6);
+    assertThat(attempts()).containsExactly(1, 2);
+  }
+
+  @Test
+  void failureOfAnOlderVersionIsReportedOnceAfterAWeek() {
+    failUnderAnOlderVersion();
+    returnAfter(8);
+    returnAfter(9);
+    assertThat(attempts()).containsExactly(1);
+    assertThat(world.log)
+        .singleElement()
+        .asString()
+        .contains("missed its firing of 1970-01-01T00:00:10Z", "request a run");
+  }
+
+  @Test
+  void failureOfAnOlderVersionThatWasFirstSeenPausedStaysOwed() {
+    failUnderAnOlderVersion();
+    store.edit(ID, JobActions::pause);
+    returnAfter(20).kill();
+    store.edit(ID, record -> JobActions.resume(record, null, Instant.EPOCH));
+    returnAfter(40);
+    assertThat(attempts()).containsExactly(1, 2);
+  }
+
+  @Test
+  void failureOfAnOlderVersionThatWasFirstSeenInTimeStaysOwed() {
+    failUnderAnOlderVersion();
+    replica(YEARLY);
+    pass(10_000);
+    returnAfter(20);
+    assertThat(attempts()).containsExactly(1, 2);
+  }
+
+  /** Version 0.5.0 stores the error alone. */
+  private void failUnderAnOlderVersion() {
+    JobReplica old = replica(YEARLY);
+    failOnce();
+    old.kill();
+    world.log.clear();
+    JobRecord.Result bare = new JobRecord.Result(JobRecord.Outcome.FAILED, Duration.ZERO, "no");
+    store.edit(ID, record -> record.withResult(bare, Instant.EPOCH));
+  }
+
+  /** Replaces all replicas by one whose calendar is ahead. */
+  private JobReplica returnAfter(int days) {
+    List.copyOf(world.replicas).forEach(JobReplica::kill);
+    JobReplica next = new JobReplica(world, true, days * 24 * HOUR, 1_000_000).declare(YEARLY);
+    pass(2 * MINUTE);
+    return next;
   }
 }

@@ -105,8 +105,10 @@ final class SimulatedStore {
       world.trace(() -> (writer == null ? "an operator" : writer) + " stores " + record);
     }
     // The ledger follows the record that decides, and not its copy (rule J21).
-    if (!record.id().startsWith("billing/")
-        || !records.containsKey(record.id().replace("billing/", "shop/"))) {
+    String former = record.id().replace("billing/", "shop/");
+    if (former.equals(record.id())
+        || !records.containsKey(former)
+        || !owners.get(record.id()).equals(owners.get(former))) {
       owners.get(record.id()).stored(before == null ? null : before.record(), record, writer);
     } else if (writer == null && before != null && before.record().paused() && !record.paused()) {
       owners.get(record.id()).resumed();

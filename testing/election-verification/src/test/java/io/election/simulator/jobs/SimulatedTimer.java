@@ -36,7 +36,7 @@ final class SimulatedTimer implements JobTimer {
     this.process = replica.process;
     this.plan = plan;
     ledger = replica.world.ledger(plan.ledger());
-    replica.world.store.owners.put(plan.id(), ledger);
+    replica.world.store.owners.putIfAbsent(plan.id(), ledger);
     replica.world.store.owners.put(plan.spec().idIn(replica.enters.name), ledger);
     boolean isNamed = replica.isOnDemand() || !replica.enters.equals(replica.world.shop);
     job =
