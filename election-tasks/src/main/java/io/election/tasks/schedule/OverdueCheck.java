@@ -105,6 +105,8 @@ final class OverdueCheck {
     }
     if (due == null || !now.hasPassed(patience.plus(allowance), awaitedSinceNanos)) {
       return null;
+    } else if (record != null && delaysNextRun(record)) {
+      return "is still running: " + describeRun(record) + " and goes on; abandon it if it hangs";
     } else if (!isQueued(record, due, now)) {
       return "is overdue since "
           + due
@@ -116,9 +118,27 @@ final class OverdueCheck {
     return null;
   }
 
-  /** A firing that waits until the next one is due gets merged, so that wait is reported. */
+  /** A fixed delay counts from the end of a run, so no firing is due while that is renewed. */
+  private boolean delaysNextRun(JobRecord record) {
+    return spec.schedule() instanceof JobSchedule.Interval interval
+        && interval.countsFromEnd()
+        && record.run() != null
+        && !Retries.hasOnlyEarlierRuns(record)
+        && !view.hasExpired(record.run())
+        && !view.isFailing();
+  }
+
+  private static String describeRun(JobRecord record) {
+    Claim claim = Objects.requireNonNull(record.claim());
+    return "its run on " + claim.replica() + " began at " + claim.started();
+  }
+
+  /**
+   * A firing that waits until the next one is due gets merged, so that wait is reported. A failed
+   * call to the store changes nothing, since an outage stops the queue.
+   */
   private boolean isQueued(@Nullable JobRecord record, Instant due, JobTime now) {
-    if (record == null || view.isFailing() || !backlog.movesTowards(due, now)) {
+    if (record == null || !backlog.movesTowards(due, now)) {
       return false;
     }
     Instant next = spec.schedule().after(due);
@@ -169,12 +189,8 @@ final class OverdueCheck {
       return "the job store fails";
     } else if (record != null && Retries.hasOnlyEarlierRuns(record)) {
       return "an earlier run has not ended; abandon it if it hangs";
-    } else if (record != null && record.run() != null && record.claim() != null) {
-      return "its run on "
-          + record.claim().replica()
-          + " began at "
-          + record.claim().started()
-          + " and has not ended";
+    } else if (record != null && record.run() != null) {
+      return describeRun(record) + " and has not ended";
     } else if (isRetry(record, due, now)) {
       return "its retry has not begun: no replica leads, or the leader lacks retryDelay, as"
           + " older versions do, or a free scheduler thread";

@@ -2,6 +2,8 @@ package io.election.simulator.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.tasks.schedule.JobSchedule;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -75,5 +77,39 @@ class BacklogTest extends JobStage {
     assertThat(overdue()).isEmpty();
     pass(5_000);
     assertThat(overdue()).isNotEmpty();
+  }
+
+  @Test
+  void readThatTimesOutLeavesTheQueueOneLine() {
+    tenants(BacklogTest::hourly);
+    tenants(BacklogTest::hourly);
+    pass(30_000);
+    store.timingOut.add("shop/tenant-59");
+    pass(6_000);
+    store.timingOut.clear();
+    pass(2 * MINUTE);
+    assertLogged("the job store fails, and firings wait for it");
+    assertThat(overdue()).isEmpty();
+  }
+
+  @Test
+  void queueThatAnOutageStopsIsOverdue() {
+    tenants(BacklogTest::hourly);
+    pass(30_000);
+    store.awayUntil = world.now + MINUTE;
+    pass(20_000);
+    assertThat(overdue()).isNotEmpty().allMatch(line -> line.contains("the job store fails"));
+  }
+
+  @Test
+  void longRunWithAFixedDelayIsSaidToGoOn() {
+    JobPlan plan =
+        JobPlan.of(
+            "job", new JobSchedule.Interval(Duration.ofSeconds(5), true, Duration.ZERO), 5_000);
+    replica(plan);
+    replica(plan);
+    nextRun(46_000);
+    pass(45_000);
+    assertThat(world.log).hasSize(2).allMatch(line -> line.contains("is still running"));
   }
 }
