@@ -30,6 +30,12 @@ public final class RunLease {
   /** It never falls, since a write whose answer was lost must not shorten the lease. */
   private long ttlMillis;
 
+  /**
+   * Whether a run has stopped since the token was chosen. A successor may have raised the fence.
+   */
+  private boolean hasStoppedRun;
+
+  private volatile long token;
   private volatile long untilNanos;
   private volatile boolean isAbandoned;
 
@@ -38,6 +44,7 @@ public final class RunLease {
     this.id = (isShared ? StoredTexts.SHARED_RUN : "") + runner.runIds().get();
     this.latest = claim;
     this.first = claim;
+    this.token = claim.token();
     this.ended = now;
     this.ttlMillis = runner.ttl().toMillis();
     this.untilNanos = now.nanos();
@@ -55,7 +62,7 @@ public final class RunLease {
 
   /** Returns the token for the job's fence. Runs that share a lease must not exclude each other. */
   public long token() {
-    return first.token();
+    return token;
   }
 
   boolean isRunning() {
@@ -130,6 +137,11 @@ public final class RunLease {
       busySinceNanos = run.atNanos();
     }
     latest = run.claim();
+    if (hasStoppedRun) {
+      // X4: the fence might otherwise refuse every later run, for as long as they overlap.
+      token = latest.token();
+      hasStoppedRun = false;
+    }
     hasLatestEnded = false;
     runs.put(run.request(), run);
   }
@@ -156,6 +168,7 @@ public final class RunLease {
               outcome == Outcome.ABANDONED && !isLatest ? StoredTexts.NOT_REPEATED : text);
     }
     hasLatestEnded |= isLatest;
+    hasStoppedRun |= outcome == Outcome.ABANDONED;
     hasEndedInTime = isValid(now.nanos());
     ended = keepsResult ? ended : now;
     runs.remove(request);

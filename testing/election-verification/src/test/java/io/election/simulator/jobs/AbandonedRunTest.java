@@ -3,9 +3,11 @@ package io.election.simulator.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.election.api.internal.FenceStore;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.schedule.JobSpec;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -209,5 +211,32 @@ class AbandonedRunTest extends JobStage {
     abandon();
     pass(20_000);
     assertLogged("is overdue since 1970-01-01T00:00:10Z");
+  }
+
+  @Test
+  void fenceOfASuccessorThatAbandonedNothingDoesNotStopLaterOverlappingRuns() {
+    JobPlan plan = JobPlan.cron("job", 20_000);
+    JobReplica only = replica(plan.with(plan.spec().catchUp(), 0, true));
+    nextRun(5 * MINUTE);
+    JobRun fenced = nextRun(MINUTE, run -> run.isFenced = true);
+    only.cutOff(MINUTE, true);
+    await(() -> world.shop.holder == null && tryRaise(world.shop.token + 1));
+    world.shop.token++;
+    await(() -> !job.running.contains(fenced));
+
+    JobRun later = nextRun(1_000, run -> run.isFenced = true);
+    pass(5_000);
+
+    assertThat(later.lease).isSameAs(fenced.lease);
+    assertThat(later.commits).isPositive();
+  }
+
+  private boolean tryRaise(long token) {
+    try {
+      world.fences.exclude(FenceStore.rowOfJob(ID), token);
+      return true;
+    } catch (SQLException locked) {
+      return false;
+    }
   }
 }
