@@ -8,8 +8,10 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
+import io.election.api.LeaderScheduler;
 import io.election.api.LeadershipAcquired;
 import io.election.api.Partitions;
+import io.election.api.admin.ElectionAdmin;
 import io.election.framework.ElectionHealth;
 import java.time.Duration;
 import java.util.List;
@@ -149,6 +151,28 @@ class RolesTest {
 
     await("it shows no leader", () -> !health(web).containsKey("leader"));
     workerThatRunsBothJobs("second");
+  }
+
+  static class NoJobs {}
+
+  @Test
+  void keyKeepsAJobApartFromItsNamesakeInTheDefaultElection() {
+    ConfigurableApplicationContext home = replica(NoJobs.class, "home", "a=b");
+    sync(home, home.getBean(LeaderScheduler.class).job("sync"));
+    home.getBean(ElectionAdmin.class).pause("shop/sync");
+
+    ConfigurableApplicationContext eu =
+        replica(NoJobs.class, "eu", "election.schedule.share-former-records=false");
+    sync(eu, eu.getBean(LeaderScheduler.class).job("sync").election("eu"));
+
+    assertThat(eu.getBean(ElectionAdmin.class).job("eu/sync").orElseThrow().record().paused())
+        .isFalse();
+  }
+
+  private static void sync(ConfigurableApplicationContext replica, LeaderScheduler.Builder job) {
+    Set<String> runs = replica.getBean(Runs.class).jobs;
+    job.cron("* * * * * *").schedule(() -> runs.add("sync"));
+    await("the job runs", () -> runs.contains("sync"));
   }
 
   record Injects(Election election) {}

@@ -206,6 +206,7 @@ final class JobCalls {
           () -> {
             for (FenceStore table : tables) {
               table.exclude(FenceStore.rowOfJob(job.id()), raise.token());
+              driver.moves.fenceFormerRun(table, job.id(), raise.abandoned());
             }
             return raised;
           });

@@ -1,5 +1,6 @@
 package io.election.tasks.internal;
 
+import io.election.api.internal.FenceStore;
 import io.election.api.internal.RetiredRecords;
 import io.election.api.lease.JobHistoryStore;
 import io.election.api.lease.JobRecord;
@@ -8,6 +9,7 @@ import io.election.api.lease.LeaseException;
 import io.election.tasks.schedule.JobSpec;
 import io.election.tasks.schedule.SharedRecord;
 import java.lang.System.Logger.Level;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +33,8 @@ final class MovedJobs implements JobStore {
   /** Joins the versions of both records. */
   private static final String AND = "\n";
 
+  private static final String SWITCH_OFF = "set election.schedule.share-former-records=false";
+
   /**
    * A job of a named election, which may have had a record in the default one.
    *
@@ -47,7 +51,7 @@ final class MovedJobs implements JobStore {
   private final JobStore store;
   private final JobPlatform platform;
 
-  /** By the present id. A move ends for good when its former record is missing. */
+  /** By the present id. A move ends for good when its former record is missing or another job's. */
   private final Map<String, Move> moves = new ConcurrentHashMap<>();
 
   /** The former records that were shared at their latest read. */
@@ -57,6 +61,7 @@ final class MovedJobs implements JobStore {
   private final Map<String, Both> bothPaused = new ConcurrentHashMap<>();
 
   private final AtomicBoolean hasWarnedOfSharing = new AtomicBoolean();
+  private final AtomicBoolean hasWarnedOfNamesake = new AtomicBoolean();
   private final AtomicBoolean hasWarnedOfSchedule = new AtomicBoolean();
 
   MovedJobs(JobStore store, JobPlatform platform) {
@@ -173,12 +178,22 @@ final class MovedJobs implements JobStore {
     }
     if (copy instanceof JobStore.Damaged || !records.applies()) {
       return Optional.empty();
+    } else if (records.areOfTwoJobs()) {
+      moves.remove(move.job().id());
+      warnOnce(
+          hasWarnedOfNamesake,
+          move,
+          "is another job than %s, since each has run the same firing; a replica that starts later"
+              + " may take them for one, so "
+              + SWITCH_OFF);
+      return Optional.empty();
     }
     warnOnce(
         hasWarnedOfSharing,
         move,
         "shares its firings and its pause with its former record %s, so that none runs twice;"
-            + " delete that record when you need no rollback any more");
+            + " delete that record when you need no rollback any more, or, if it belongs to another job, "
+            + SWITCH_OFF);
     return Optional.of(
         new Both(records, own == null ? NO_VERSION : own.version(), former.version()));
   }
@@ -229,6 +244,23 @@ final class MovedJobs implements JobStore {
       return Optional.of(found.version());
     }
     return written;
+  }
+
+  /**
+   * X4: a run of the former election checks only the row of its former id. Its own token plus one
+   * refuses it and none of its successors, so no tokens of two elections are compared.
+   */
+  void fenceFormerRun(FenceStore table, String id, JobRecord.Claim abandoned)
+      throws LeaseException, SQLException {
+    List<String> ids = List.of(id);
+    Both both = moves.containsKey(id) ? readFormer(ids, store.read(ids)).get(id) : null;
+    if (both != null && both.records().isOfFormerElection(abandoned)) {
+      // If the run was ended before it expired, its leader probably goes on with this token.
+      boolean hasExpired = both.records().merged().run() != null;
+      table.exclude(
+          FenceStore.rowOfJob(both.records().former().id()),
+          abandoned.token() + (hasExpired ? 1 : 0));
+    }
   }
 
   @Override

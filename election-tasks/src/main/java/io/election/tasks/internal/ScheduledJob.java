@@ -354,7 +354,9 @@ public final class ScheduledJob implements AutoCloseable {
               id = spec.id();
               set.warnOfCopiedId(spec);
               job.connect(spec, retryDelay, next.runner, next.backlog, next.hadOutage());
-              next.moves.declare(spec, defaultElection, () -> hasNamesakeIn(defaultElection));
+              if (set.settings.sharesFormerRecords()) {
+                next.moves.declare(spec, defaultElection, () -> hasNamesakeIn(defaultElection));
+              }
               driver = next;
               isDriven = true;
               if (!next.add(this)) {

@@ -48,7 +48,7 @@ public final class SingleFiring implements JobTimer {
     JobSet alone =
         new JobSet(
             driver.platform,
-            new JobSettings(Duration.ZERO, Duration.ZERO, true),
+            new JobSettings(Duration.ZERO, Duration.ZERO, true, false),
             election -> Optional.empty(),
             Optional::empty);
     JobSpec spec =

@@ -7,5 +7,10 @@ import java.time.Duration;
  *
  * @param reservation the clock skew, but at most the drain timeout, which ends each wait for it
  * @param requiresStore whether jobs never run without their records
+ * @param sharesFormerRecords whether rule J21 applies
  */
-public record JobSettings(Duration maxClockSkew, Duration reservation, boolean requiresStore) {}
+public record JobSettings(
+    Duration maxClockSkew,
+    Duration reservation,
+    boolean requiresStore,
+    boolean sharesFormerRecords) {}

@@ -31,6 +31,29 @@ public record SharedRecord(JobSpec job, @Nullable JobRecord own, JobRecord forme
             || (isOfJob(own) && !FiringPlan.lastDue(own).isAfter(FiringPlan.lastDue(former))));
   }
 
+  /**
+   * Returns whether each record has its own claim of one firing, which shows two live jobs. A
+   * higher attempt in the former record does not: the former version may have made the retry alone.
+   */
+  public boolean areOfTwoJobs() {
+    Claim ours = own == null ? null : own.claim();
+    Claim theirs = former.claim();
+    return ours != null
+        && theirs != null
+        && !isMarked(theirs)
+        && ours.due().equals(theirs.due())
+        && ours.attempt() == theirs.attempt()
+        && !ours.equals(theirs);
+  }
+
+  /**
+   * Returns whether a leader of the former election has made this claim, with one of its tokens.
+   */
+  public boolean isOfFormerElection(Claim claim) {
+    // A replica's name can be too long for the mark.
+    return claim.equals(former.claim()) && !marked(claim).equals(claim);
+  }
+
   /** Two leaders with different schedules would replace each other's plan without end. */
   public boolean hasSameSchedule() {
     return isOfJob(former);
@@ -84,7 +107,12 @@ public record SharedRecord(JobSpec job, @Nullable JobRecord own, JobRecord forme
 
   /** The copy must never be ahead, so it comes first when a claim is taken back. */
   public boolean writesCopyFirst(JobRecord record) {
-    return FiringPlan.lastDue(record).isBefore(FiringPlan.lastDue(former));
+    int order = FiringPlan.lastDue(record).compareTo(FiringPlan.lastDue(former));
+    return order < 0 || (order == 0 && attemptOf(record) < attemptOf(former));
+  }
+
+  private static int attemptOf(JobRecord record) {
+    return record.claim() == null ? 0 : record.claim().attempt();
   }
 
   private String mark() {

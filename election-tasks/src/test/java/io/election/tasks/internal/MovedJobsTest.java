@@ -8,6 +8,7 @@ import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.schedule.JobSchedule;
 import io.election.tasks.schedule.JobSpec;
+import io.election.tasks.schedule.SharedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -83,5 +84,19 @@ class MovedJobsTest {
         .isEqualTo("ada for the election eu");
     assertThat(read(moves, "eu/bill").record().claim()).isEqualTo(claim);
     assertThat(read(moves, "us/bill").record().claim()).isNull();
+  }
+
+  /** An older leader would otherwise claim that attempt again, and look like a second job. */
+  @Test
+  void retryIsTakenBackInTheCopyFirst() {
+    JobRecord first = JobRecord.of("eu/bill", DAILY.text()).withRun(attempt(1), null);
+    JobRecord retried = first.withRun(attempt(2), null);
+
+    assertThat(new SharedRecord(JOB.in("eu"), retried, retried).writesCopyFirst(first)).isTrue();
+    assertThat(new SharedRecord(JOB.in("eu"), first, first).writesCopyFirst(retried)).isFalse();
+  }
+
+  private static JobRecord.Claim attempt(int number) {
+    return new JobRecord.Claim(Instant.EPOCH, null, number, "ada", 7, Instant.EPOCH);
   }
 }

@@ -276,6 +276,13 @@ public interface ElectionKeys {
     ConfigValue history();
 
     /**
+     * Whether a job of a named election shares the record that it would have in the default one, as
+     * a moved job must. Set {@code false} if another role has a job of the same name there.
+     */
+    @WithDefault("true")
+    ConfigValue shareFormerRecords();
+
+    /**
      * {@code summed}: all jobs in code share one set of meters. {@code each}: every job has its
      * own. The default is like {@code each}, with a warning above 1,000 jobs.
      */

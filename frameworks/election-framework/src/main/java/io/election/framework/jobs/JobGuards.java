@@ -69,7 +69,8 @@ public final class JobGuards implements AutoCloseable {
             new JobSettings(
                 skew,
                 Collections.min(List.of(skew, settings.drainTimeout())),
-                store == JobStoreChoice.JDBC),
+                store == JobStoreChoice.JDBC,
+                settings.flag("election.schedule.share-former-records")),
             store == JobStoreChoice.NONE
                 ? election -> Optional.of(new JobRecords("", Optional.empty(), true))
                 : records,

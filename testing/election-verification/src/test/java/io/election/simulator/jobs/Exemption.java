@@ -14,6 +14,10 @@ enum Exemption {
    * From all but Live: the store has refused the replica since its start, and in this leadership.
    */
   REFUSED("knows neither their pauses nor their claims"),
+  /**
+   * From Fenced, for a healthy run: a moved job has fenced out an earlier run of its leadership.
+   */
+  MOVED("its fenced runs of that job fail until it stops leading"),
   /** From Paused, for one ttl: the job fires more than once a second. */
   FREQUENT("a pause stops it within a ttl"),
   /** From Accounted, and from Fenced until the next fenced run: {@code runOnce} has no leader. */

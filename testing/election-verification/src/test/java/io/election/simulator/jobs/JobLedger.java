@@ -46,6 +46,10 @@ final class JobLedger {
   private final Set<Claim> freed = new HashSet<>();
   private final Set<RunLease> freedLeases = new HashSet<>();
   private final Set<Long> successes = new HashSet<>();
+
+  /** The tokens of the default election whose runs a leader of the named one has abandoned. */
+  private final Set<Long> fencedOutTokens = new HashSet<>();
+
   private long pausedAt = Long.MAX_VALUE;
   private long restoredAt = Long.MIN_VALUE / 2;
   private Long unplannedFrom = 0L;
@@ -79,6 +83,9 @@ final class JobLedger {
       long grace = run.plan.spec().schedule().isFrequent() ? JobWorld.TTL : 0;
       world.require(run.askedAt - grace <= pausedAt, "Paused: a run begins during a pause");
     }
+    if (fencedOutTokens.contains(run.call.token()) && run.replica.enters.equals(world.shop)) {
+      run.exemptions.add(Exemption.MOVED);
+    }
     world.require(
         run.call.token() != run.replica.election.drainedToken,
         "Alone: a run begins after its leader has handed over");
@@ -94,7 +101,7 @@ final class JobLedger {
   }
 
   void fencedWorkBegins(JobRun run) {
-    // The fences of two elections know nothing of each other.
+    // A run does not raise the fence of another election.
     running.stream()
         .filter(other -> other.replica.enters.equals(run.replica.enters))
         .filter(other -> other.began < run.began && !run.lease.equals(other.lease))
@@ -180,6 +187,12 @@ final class JobLedger {
       explain(stopped.claim().due(), stopped.claim().due());
     } else if (event instanceof JobEvent.Abandoned run) {
       explainAbandoned(run.claim(), run.mayOverlap());
+      if (replica.enters.equals(world.billing)) {
+        runs.stream()
+            .filter(each -> each.replica.enters.equals(world.shop))
+            .filter(each -> run.claim().equals(each.claim))
+            .forEach(each -> fencedOutTokens.add(each.call.token()));
+      }
       // A retry that was claimed by a replica that then failed has used up its attempt.
       owedRetry = run.claim().attempt() > plan.spec().retries() ? null : owedRetry;
     } else if (event instanceof JobEvent.Lost lost && lost.isByOperator()) {
@@ -247,7 +260,11 @@ final class JobLedger {
     } else {
       running.stream()
           .filter(run -> !run.plan.isRunOnce() && !run.replica.equals(writer))
-          .filter(run -> run.replica.enters.equals(writer.enters))
+          .filter(
+              run ->
+                  run.replica.enters.equals(writer.enters)
+                      || (run.replica.enters.equals(world.shop)
+                          && before.claim().equals(run.claim)))
           .forEach(run -> run.isAbandoned = true);
       if (record.result() != null
           && before.claim().equals(record.claim())

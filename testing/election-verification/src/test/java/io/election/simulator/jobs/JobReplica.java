@@ -90,7 +90,7 @@ final class JobReplica {
     jobs =
         new JobSet(
             process,
-            new JobSettings(most, most, false),
+            new JobSettings(most, most, false, world.sharesFormerRecords),
             any -> records,
             () -> Optional.of(world.fences));
     jobs.start();

@@ -32,6 +32,12 @@ final class JobWorld {
   final CallLedger calls = new CallLedger(this);
   int fullRead = JobDriver.FULL_READ;
   long now;
+
+  /**
+   * Each replica that starts from now on has this {@code election.schedule.share-former-records}.
+   */
+  boolean sharesFormerRecords = true;
+
   Consumer<JobReplica> onExit = replica -> {};
   Consumer<JobRun> onRun = run -> {};
 

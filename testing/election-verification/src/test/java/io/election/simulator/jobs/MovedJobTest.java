@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MovedJobTest extends JobStage {
 
   private static final String MOVED = "billing/job";
+  private static final String KEY = "election.schedule.share-former-records=false";
   private static final JobPlan OFTEN = JobPlan.cron("job", 5_000);
 
   private JobReplica moved(JobPlan plan) {
@@ -45,7 +46,7 @@ class MovedJobTest extends JobStage {
     fresh.stop();
     pass(MINUTE);
     assertThat(dueTimes()).hasSize(50).doesNotHaveDuplicates();
-    assertThat(world.log).singleElement().asString().contains("its former record shop/job");
+    assertThat(world.log).singleElement().asString().contains("its former record shop/job", KEY);
   }
 
   @Test
@@ -205,5 +206,93 @@ class MovedJobTest extends JobStage {
     assertThat(world.ledger("other").runs).hasSize(4);
     assertThat(store.record(ID).claim()).isEqualTo(paused.claim());
     assertLogged("takes neither the last run nor a pause from the record shop/job");
+  }
+
+  /** Version 0.4.0 shares no record. */
+  private JobReplica twoRolesOfAnOlderVersion() {
+    world.sharesFormerRecords = false;
+    replica(OFTEN);
+    JobReplica other = moved(OFTEN.namesake());
+    pass(12_000);
+    return other;
+  }
+
+  @Test
+  void namesakesThatHaveEachRunTheLatestFiringStayApart() {
+    twoRolesOfAnOlderVersion().stop();
+    world.sharesFormerRecords = true;
+    moved(OFTEN.namesake());
+    pass(40_000);
+    assertThat(job.runs).hasSize(10);
+    assertThat(world.ledger("namesake").runs).hasSize(10);
+    assertThat(world.log).singleElement().asString().contains("is another job than", KEY);
+  }
+
+  @Test
+  void keyKeepsNamesakesApartAlthoughOneHasFallenBehind() {
+    twoRolesOfAnOlderVersion().stop();
+    pass(5_000);
+    moved(OFTEN.namesake());
+    pass(35_000);
+    assertThat(job.runs).hasSize(10);
+    assertThat(world.ledger("namesake").runs).hasSize(10);
+    assertThat(world.log).noneMatch(line -> line.contains(KEY));
+  }
+
+  @Test
+  void retryOfTheFormerVersionIsNotMadeAgain() {
+    JobPlan plan = HOURLY.retryingFailures(1, MINUTE);
+    JobReplica first = replica(plan);
+    pass(1_000);
+    JobReplica fresh = moved(plan);
+    nextRun(100, run -> run.fails = true);
+    pass(10_000);
+    fresh.stop();
+    pass(2 * MINUTE);
+    first.stop();
+    assertThat(store.record(MOVED).claim().attempt()).isOne();
+    moved(plan);
+    pass(10 * MINUTE);
+    assertThat(attempts()).containsExactly(1, 2);
+  }
+
+  @Test
+  void frozenRunOfTheFormerVersionCannotCommitOnceTheMovedJobHasAbandonedIt() {
+    JobReplica old = replica(HOURLY);
+    JobRun frozen = nextRun(100, run -> run.isFenced = true);
+    pass(1);
+    old.freeze(MINUTE);
+    moved(HOURLY);
+    pass(2 * MINUTE);
+    assertLogged("job billing/job abandons its run");
+    assertThat(frozen.commits).isZero();
+
+    world.replicas.get(1).stop();
+    runNow();
+    JobRun afterRollback = nextRun(100, run -> run.isFenced = true);
+    pass(1_000);
+    assertThat(afterRollback.commits).isPositive();
+  }
+
+  @Test
+  void formerLeaderThatOutlastsItsAbandonedRunCommitsAgainUnderANewToken() {
+    JobReplica old = replica(HOURLY);
+    nextRun(100);
+    old.refusedUntil = world.now + 30_000;
+    JobReplica fresh = moved(HOURLY);
+    pass(MINUTE);
+    fresh.stop();
+
+    runNow();
+    JobRun refused = nextRun(100, run -> run.isFenced = true);
+    pass(1_000);
+    old.election.handOver();
+    runNow();
+    JobRun next = nextRun(100, run -> run.isFenced = true);
+    pass(1_000);
+
+    assertThat(refused.commits).isZero();
+    assertLogged("job shop/job abandons its run");
+    assertThat(next.commits).isPositive();
   }
 }

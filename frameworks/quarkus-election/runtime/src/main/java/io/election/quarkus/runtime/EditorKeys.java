@@ -130,6 +130,9 @@ interface EditorKeys {
     @WithDefault("true")
     boolean history();
 
+    @WithDefault("true")
+    boolean shareFormerRecords();
+
     Optional<String> meters();
 
     Optional<String> threads();
