@@ -43,6 +43,10 @@ enum JobScenario {
   MOVES,
   /** Like OPERATORS without hanging runs, for a job that often fails and repeats its failures. */
   FAILURES,
+  /** Like FAULTS, with pauses, for a job that often fails. Each deployment changes its options. */
+  OPTIONS,
+  /** Like FAULTS, with pauses, for two roles whose elections each have a job of the same name. */
+  NAMESAKES,
   /** Common outages and crashes, and jobs in code that are added at any time. */
   ADDITIONS,
   /** A cron job and an interval job share one or two threads, under the faults of all others. */
@@ -59,6 +63,8 @@ enum JobScenario {
             CHANGES,
             MOVES,
             FAILURES,
+            OPTIONS,
+            NAMESAKES,
             EVERYTHING)
         .contains(this);
   }
@@ -73,7 +79,7 @@ enum JobScenario {
           case MIXED, INTERVAL, SLOW -> Set.of(JobFault.CRASH, JobFault.TRANSFER);
           case ADDITIONS -> Set.of(JobFault.OUTAGE, JobFault.CRASH);
           case STARVED -> Set.of(JobFault.BUSY_THREAD);
-          case FREQUENT, CHANGES, RENAMES, MOVES -> Set.of(JobFault.PAUSE);
+          case FREQUENT, CHANGES, RENAMES, MOVES, OPTIONS, NAMESAKES -> Set.of(JobFault.PAUSE);
           case OPERATORS, FAILURES -> Set.of(JobFault.PAUSE, JobFault.RUN_NOW, JobFault.ABANDON);
           case RUN_ONCE -> Set.of(JobFault.PAUSE, JobFault.ABANDON);
           case RESTORES -> Set.of(JobFault.RESTORE);

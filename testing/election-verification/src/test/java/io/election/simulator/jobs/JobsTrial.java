@@ -63,7 +63,8 @@ public final class JobsTrial {
         switch (scenario) {
           case DEPLOYMENTS, OUTAGES, MIXED, STARVED, REFUSALS, RENAMES, ADDITIONS -> List.of(cron);
           case FAILURES -> List.of(withOptions(cron).retryingFailures(random.nextInt(1, 4), 500));
-          case FAULTS, OPERATORS, RESTORES, MOVES -> List.of(withOptions(cron));
+          case FAULTS, OPERATORS, RESTORES, MOVES, OPTIONS -> List.of(withOptions(cron));
+          case NAMESAKES -> List.of(withOptions(cron), cron.namesake());
           case CHANGES -> List.of(JobPlan.cron("job", 2 * period));
           case INTERVAL, FREQUENT -> List.of(JobPlan.rate("job", period));
           case SLOW -> List.of(cron, JobPlan.cron("second", period), JobPlan.cron("third", period));
@@ -82,14 +83,15 @@ public final class JobsTrial {
         random.nextInt(5) == 0);
   }
 
-  private JobReplica start() {
+  /** The role matters only for namesakes. */
+  private JobReplica start(IdealElection role) {
     boolean isDisturbed = world.now > 0 && world.now < FAULTS_END;
     boolean drifts = scenario.hasFaultsOfMachines();
     boolean moves = scenario == JobScenario.MOVES && world.now > 0 && random.nextInt(3) > 0;
     JobReplica replica =
         new JobReplica(
             world,
-            moves ? world.billing : world.shop,
+            scenario == JobScenario.NAMESAKES ? role : moves ? world.billing : world.shop,
             haveRecords && !(scenario == JobScenario.MIXED && isDisturbed && random.nextBoolean()),
             drifts || scenario == JobScenario.MIXED ? random.nextLong(JobWorld.MAX_SKEW) : 0,
             drifts ? random.nextLong(976_000, 1_024_000) : 1_000_000);
@@ -113,6 +115,11 @@ public final class JobsTrial {
           : replica.declare(withOptions(JobPlan.cron("job", random.nextInt(1, 3) * period)));
     } else if (scenario == JobScenario.RENAMES && random.nextBoolean()) {
       return replica.declare(plans.get(0).as("job", "eu"));
+    } else if (scenario == JobScenario.OPTIONS) {
+      return replica.declare(
+          withOptions(plans.get(0)).retryingFailures(random.nextInt(3), 500L * random.nextInt(2)));
+    } else if (scenario == JobScenario.NAMESAKES) {
+      return replica.declare(plans.get(role.equals(world.shop) ? 0 : 1));
     }
     return replica
         .declare(plans.toArray(JobPlan[]::new))
@@ -126,11 +133,15 @@ public final class JobsTrial {
     world.store.concurrency = random.nextBoolean() ? 3 : 8;
     world.ledger("job").expectsRetries =
         scenario == JobScenario.FAULTS || scenario == JobScenario.SIBLINGS;
+    world.sharesFormerRecords = scenario != JobScenario.NAMESAKES;
     world.onRun = this::choose;
     // The new process shares the outage of the old one.
-    world.onExit = ended -> start().cutUntil = ended.cutUntil;
+    world.onExit = ended -> start(ended.enters).cutUntil = ended.cutUntil;
     for (int count = 0; count < 3; count++) {
-      start();
+      start(world.shop);
+    }
+    for (int count = 0; scenario == JobScenario.NAMESAKES && count < 2; count++) {
+      start(world.billing);
     }
     JobDisturbances disturbances = new JobDisturbances(world, scenario);
     disturbances.until(FAULTS_END);
@@ -206,7 +217,9 @@ public final class JobsTrial {
 
   private boolean hasCalls() {
     // The calls of two names would not exclude each other.
-    return (demand == Demand.CALLS || demand == Demand.SOME) && scenario != JobScenario.MOVES;
+    return (demand == Demand.CALLS || demand == Demand.SOME)
+        && scenario != JobScenario.MOVES
+        && scenario != JobScenario.NAMESAKES;
   }
 
   private void callDirectly() {
@@ -223,7 +236,8 @@ public final class JobsTrial {
       run.asksMayWork = random.nextInt(4) == 0;
       run.callsInnerMethod = random.nextInt(8) == 0;
       run.isFenced = random.nextBoolean();
-      run.fails = random.nextInt(scenario == JobScenario.FAILURES ? 2 : 20) == 0;
+      boolean failsOften = scenario == JobScenario.FAILURES || scenario == JobScenario.OPTIONS;
+      run.fails = random.nextInt(failsOften ? 2 : 20) == 0;
       run.endsInInnerCall = hasCalls() && !run.fails && random.nextInt(4) == 0;
     }
     if (scenario == JobScenario.OPERATORS && world.now < FAULTS_END && random.nextInt(15) == 0) {
