@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -84,7 +85,7 @@ final class EtcdHistories implements JobHistoryStore {
   @Override
   public void append(String id, List<JobHistoryEvent> events) throws LeaseException {
     for (JobHistoryEvent event : events) {
-      for (int tries = 1; !put(id, event); tries++) {
+      for (int tries = 1; put(Map.of(id, event)).isEmpty(); tries++) {
         if (tries == MOST_TRIES) {
           throw new LeaseException("the keys below " + prefix(id) + " keep changing", null);
         }
@@ -92,19 +93,44 @@ final class EtcdHistories implements JobHistoryStore {
     }
   }
 
-  /** Returns false if another replica has written one of the keys first. */
-  private boolean put(String id, JobHistoryEvent event) throws LeaseException {
-    List<Ring> rings = new ArrayList<>();
-    rings.add(new Ring(prefix(id) + "event/", JobHistory.MOST_EVENTS));
-    if (event.kind().isTrouble()) {
-      rings.add(new Ring(prefix(id) + "trouble/", JobHistory.MOST_TROUBLES));
-    }
-    Map<String, List<KeyValue>> found =
-        all(batches.ranges(rings.stream().map(Ring::prefix).toList(), EtcdHistories::newestUnder));
+  /** The place of a job's second event depends on its first, so such a job is left out. */
+  @Override
+  public Set<String> appendAll(Map<String, List<JobHistoryEvent>> events) throws LeaseException {
+    Map<String, JobHistoryEvent> single = new HashMap<>();
+    events.forEach(
+        (id, ofJob) -> {
+          if (ofJob.size() == 1) {
+            single.put(id, ofJob.get(0));
+          }
+        });
+    return single.isEmpty() ? Set.of() : put(single);
+  }
+
+  /** Returns the ids, except those of which another replica has written a key first. */
+  private Set<String> put(Map<String, JobHistoryEvent> events) throws LeaseException {
+    List<String> prefixes = new ArrayList<>();
+    events.forEach((id, event) -> rings(id, event).forEach(ring -> prefixes.add(ring.prefix())));
+    Map<String, List<KeyValue>> found = all(batches.ranges(prefixes, EtcdHistories::newestUnder));
+    Map<String, RequestOp> steps = new HashMap<>();
+    events.forEach((id, event) -> steps.put(id, step(id, event, found)));
+    Map<String, Long> revisions = new HashMap<>(all(batches.change(steps)));
+    revisions.values().removeIf(revision -> revision == 0);
+    return revisions.keySet();
+  }
+
+  private static List<Ring> rings(String id, JobHistoryEvent event) {
+    Ring all = new Ring(prefix(id) + "event/", JobHistory.MOST_EVENTS);
+    return event.kind().isTrouble()
+        ? List.of(all, new Ring(prefix(id) + "trouble/", JobHistory.MOST_TROUBLES))
+        : List.of(all);
+  }
+
+  private static RequestOp step(
+      String id, JobHistoryEvent event, Map<String, List<KeyValue>> found) {
     ByteString value = ByteString.copyFromUtf8(JobHistoryJson.write(List.of(event)));
     List<Compare> unchanged = new ArrayList<>();
     List<RequestOp> puts = new ArrayList<>();
-    for (Ring ring : rings) {
+    for (Ring ring : rings(id, event)) {
       ByteString key = ring.key(0);
       long revision = 0;
       for (KeyValue newest : found.getOrDefault(ring.prefix(), List.of())) {
@@ -118,8 +144,7 @@ final class EtcdHistories implements JobHistoryStore {
               .build());
       puts.add(EtcdKeys.put(key, value, EtcdKeys.NO_LEASE));
     }
-    RequestOp step = EtcdKeys.step(unchanged, puts.toArray(RequestOp[]::new));
-    return all(batches.change(Map.of(id, step))).getOrDefault(id, 0L) != 0;
+    return EtcdKeys.step(unchanged, puts.toArray(RequestOp[]::new));
   }
 
   private static <T> Map<String, T> all(EtcdBatches.Results<T> results) throws LeaseException {

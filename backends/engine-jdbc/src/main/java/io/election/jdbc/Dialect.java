@@ -284,12 +284,11 @@ abstract class Dialect {
   abstract Set<String> insert(DatabaseCall call, Table table, List<Stored> writes)
       throws SQLException;
 
-  /** Replaces a row durably, unless it has another version or a lock. */
-  abstract boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
-      throws SQLException;
+  /** Replaces each row durably, unless it has another version or a lock, and counts them. */
+  abstract int updateRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException;
 
-  /** Inserts a row durably. If the row exists or is locked, it fails or returns false. */
-  abstract boolean insertRow(DatabaseCall call, Table table, VersionedRow row) throws SQLException;
+  /** Inserts rows durably, and counts them. It fails or skips a row that exists or is locked. */
+  abstract int insertRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException;
 
   /** The value that a column holds for an empty text. */
   String emptyText() {

@@ -202,33 +202,33 @@ final class H2Dialect extends CountingDialect {
   @Override
   Set<String> insert(DatabaseCall call, Table table, List<Stored> writes) throws SQLException {
     String sql = "INSERT INTO " + table.sql() + " (" + COLUMNS + ") SELECT * FROM " + ROWS;
-    return insertWithShortWait(call, table, sql, columns(writes))
+    return insertWithShortWait(call, table, sql, columns(writes)) > 0
         ? Set.copyOf(names(writes))
         : Set.of();
   }
 
   @Override
-  boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
-      throws SQLException {
-    if (unlockedNames(call, table.sql(), List.of(row.name())).isEmpty()) {
-      return false;
+  int updateRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException {
+    List<String> unlocked = unlockedNames(call, table.sql(), rows.names());
+    if (unlocked.isEmpty()) {
+      return 0;
     }
-    String conditions = " AND name = ? AND " + HAS_KEY;
+    String conditions = " AND " + VersionedRows.hasName(unlocked.size()) + " AND " + HAS_KEY;
     int count =
         call.update(
-            "UPDATE " + table.sql() + row.setIfVersion() + conditions,
-            row.valuesAnd(version, row.name(), table.schema(), table.name()));
+            "UPDATE " + table.sql() + rows.setIfVersion() + conditions,
+            withKey(rows.updatedAnd(unlocked), table));
     sync(call);
-    return count > 0;
+    return count;
   }
 
   @Override
-  boolean insertRow(DatabaseCall call, Table table, VersionedRow row) throws SQLException {
-    return insertWithShortWait(call, table, row.insertInto(table.sql()), row.valuesAnd(row.name()));
+  int insertRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException {
+    return insertWithShortWait(call, table, rows.insertInto(table.sql()), rows.inserted());
   }
 
-  private boolean insertWithShortWait(
-      DatabaseCall call, Table table, String sql, List<?> parameters) throws SQLException {
+  private int insertWithShortWait(DatabaseCall call, Table table, String sql, List<?> parameters)
+      throws SQLException {
     int usualMillis = Integer.parseInt(call.texts("SELECT LOCK_TIMEOUT()", List.of()).get(0));
     int count;
     try {
@@ -238,7 +238,7 @@ final class H2Dialect extends CountingDialect {
       call.restore("SET LOCK_TIMEOUT " + usualMillis);
     }
     sync(call);
-    return count > 0;
+    return count;
   }
 
   /**

@@ -10,6 +10,7 @@ import io.election.jdbc.TableSetup.Table;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -79,24 +80,52 @@ final class JobHistoryTable implements JobHistoryStore {
 
   @Override
   public void append(String id, List<JobHistoryEvent> events) throws LeaseException {
-    Table table = setup.table();
-    try {
-      for (int tries = 0; tries < MOST_TRIES; tries++) {
-        Row before = select(table, List.of(id)).getOrDefault(id, new Row("", JobStore.NO_VERSION));
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        values.put(
-            "events",
-            JobHistoryJson.write(JobHistoryJson.read(before.events()).plus(events).events()));
-        values.put("version", JobTable.newVersion());
-        VersionedRow row = new VersionedRow(id, values);
-        if (threads.call(call -> JobTable.write(call, table, row, before.version()))) {
-          return;
-        }
-        LockSupport.parkNanos(JobTable.RETRY_NANOS);
+    for (int tries = 0; tries < MOST_TRIES; tries++) {
+      if (!appendAll(Map.of(id, events)).isEmpty()) {
+        return;
       }
+      LockSupport.parkNanos(JobTable.RETRY_NANOS);
+    }
+    throw SqlFailures.locked(id + " in " + setup.table().shown(), null);
+  }
+
+  /** One query, and one statement each for the new rows and the others. */
+  @Override
+  public Set<String> appendAll(Map<String, List<JobHistoryEvent>> events) throws LeaseException {
+    Table table = setup.table();
+    long version = JobTable.newVersion();
+    // Two replicas lock their rows in the same order.
+    List<String> ids = events.keySet().stream().sorted().toList();
+    try {
+      Map<String, Row> stored = select(table, ids);
+      Map<Boolean, List<VersionedRow>> byPresence = new HashMap<>();
+      for (String id : ids) {
+        Row before = stored.getOrDefault(id, new Row("", JobStore.NO_VERSION));
+        JobHistory history =
+            JobHistoryJson.read(before.events()).plus(Objects.requireNonNull(events.get(id)));
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("events", JobHistoryJson.write(history.events()));
+        values.put("version", version);
+        byPresence
+            .computeIfAbsent(stored.containsKey(id), key -> new ArrayList<>())
+            .add(new VersionedRow(id, values, before.version()));
+      }
+      int count = 0;
+      for (List<VersionedRow> rows : byPresence.values()) {
+        count += threads.call(call -> JobTable.write(call, table, rows));
+      }
+      return count == 0
+          ? Set.of()
+          : count == ids.size() ? Set.copyOf(ids) : withVersion(table, ids, version);
     } catch (SQLException failure) {
       throw setup.failure(table, failure);
     }
-    throw SqlFailures.locked(id + " in " + table.shown(), null);
+  }
+
+  private Set<String> withVersion(Table table, List<String> ids, long version)
+      throws SQLException, LeaseException {
+    Map<String, Row> found = select(table, ids);
+    found.values().removeIf(row -> !row.version().equals(Long.toString(version)));
+    return found.keySet();
   }
 }

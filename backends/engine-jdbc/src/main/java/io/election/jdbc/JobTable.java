@@ -121,10 +121,10 @@ final class JobTable implements JobStore {
     long next = newVersion();
     Map<String, @Nullable Object> values = new JobColumns(table.dialect()).values(record);
     values.put("version", next);
-    VersionedRow row = new VersionedRow(record.id(), values);
+    VersionedRow row = new VersionedRow(record.id(), values, version);
     long end = System.nanoTime() + lockWait.toNanos();
     try {
-      while (!threads.call(call -> write(call, table, row, version))) {
+      while (!threads.call(call -> write(call, table, List.of(row)) > 0)) {
         if (!hasVersion(record.id(), version)) {
           return Optional.empty();
         } else if (System.nanoTime() - end > 0) {
@@ -138,27 +138,27 @@ final class JobTable implements JobStore {
     return Optional.of(Long.toString(next));
   }
 
-  /** Returns false if the row has another version or is locked. */
-  static boolean write(DatabaseCall call, Table table, VersionedRow row, String version)
-      throws SQLException {
+  /** Returns the number of rows that were written. The others have another version or a lock. */
+  static int write(DatabaseCall call, Table table, List<VersionedRow> writes) throws SQLException {
+    VersionedRows rows = new VersionedRows(writes);
     try {
       return TableSetup.write(
           call,
           table,
-          false,
+          0,
           same ->
-              version.equals(NO_VERSION)
-                  ? table.dialect().insertRow(call, table, row)
-                  : table.dialect().updateRow(call, table, row, Long.parseLong(version)));
+              rows.areNew()
+                  ? table.dialect().insertRows(call, table, rows)
+                  : table.dialect().updateRows(call, table, rows));
     } catch (SQLException failure) {
+      Map<String, @Nullable Object> values = writes.get(0).values();
       if (SqlFailures.isOfRace(failure)) {
-        return false;
-      } else if (SqlFailures.isOfValue(failure)
-          && row.values().get("error") instanceof String error) {
+        return 0;
+      } else if (SqlFailures.isOfValue(failure) && values.get("error") instanceof String error) {
         // The end of a run must be stored even if the database cannot encode its exception.
         String ascii = error.replaceAll("\\P{ASCII}", "?");
-        if (!ascii.equals(row.values().put("error", ascii))) {
-          return write(call, table, row, version);
+        if (!ascii.equals(values.put("error", ascii))) {
+          return write(call, table, writes);
         }
       }
       throw failure;

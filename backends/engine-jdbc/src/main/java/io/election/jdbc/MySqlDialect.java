@@ -231,25 +231,35 @@ final class MySqlDialect extends CountingDialect {
 
   /** Skips a locked row as {@link #updateIf} does. */
   @Override
-  boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
-      throws SQLException {
+  int updateRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException {
+    List<String> names = rows.names();
     String keyed = table.sql() + " t FORCE INDEX (PRIMARY)";
     String unlocked =
-        "(SELECT name FROM " + keyed + " WHERE name = ? LIMIT 1 FOR UPDATE SKIP LOCKED) s";
-    String rest = unlocked + " STRAIGHT_JOIN " + keyed + " ON t.name = s.name" + row.setIfVersion();
-    List<@Nullable Object> parameters = row.valuesAnd(version);
-    parameters.add(0, row.name());
-    return updateJoined(call, rest, parameters) > 0;
+        "(SELECT name AS unlocked FROM "
+            + keyed
+            + " WHERE "
+            + VersionedRows.hasName(names.size())
+            + " LIMIT "
+            + names.size()
+            + " FOR UPDATE SKIP LOCKED) s";
+    String rest =
+        unlocked + " STRAIGHT_JOIN " + keyed + " ON t.name = s.unlocked" + rows.setIfVersion();
+    List<@Nullable Object> parameters = rows.updatedAnd(List.of());
+    parameters.addAll(0, names);
+    return updateJoined(call, rest, parameters);
   }
 
   @Override
-  boolean insertRow(DatabaseCall call, Table table, VersionedRow row) throws SQLException {
+  int insertRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException {
+    List<String> names = rows.names();
     call.texts(
         "SELECT name FROM "
             + table.sql()
-            + " FORCE INDEX (PRIMARY) WHERE name = ? FOR UPDATE NOWAIT",
-        List.of(row.name()));
-    return call.update(row.insertInto(table.sql()), row.valuesAnd(row.name())) > 0;
+            + " FORCE INDEX (PRIMARY) WHERE "
+            + VersionedRows.hasName(names.size())
+            + " FOR UPDATE NOWAIT",
+        names);
+    return call.update(rows.insertInto(table.sql()), rows.inserted());
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL: each read and each write is one statement, with arrays as its parameters. */
 final class PostgreSqlDialect extends Dialect {
@@ -189,20 +190,27 @@ final class PostgreSqlDialect extends Dialect {
   }
 
   @Override
-  boolean updateRow(DatabaseCall call, Table table, VersionedRow row, long version)
-      throws SQLException {
+  int updateRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException {
+    List<String> names = rows.names();
     String unlocked =
-        "SELECT name FROM " + table.sql() + " WHERE name = ? FOR NO KEY UPDATE SKIP LOCKED";
-    String conditions =
-        " AND name = (" + unlocked + " LIMIT 1) AND NOT EXISTS (" + KEYLESS + ") AND " + DURABLY;
-    String sql = "UPDATE " + table.sql() + row.setIfVersion() + conditions + " RETURNING name";
-    return !written(call, sql, row.valuesAnd(version, row.name(), table.sql())).isEmpty();
+        "SELECT name FROM "
+            + table.sql()
+            + " WHERE "
+            + VersionedRows.hasName(names.size())
+            + " FOR NO KEY UPDATE SKIP LOCKED";
+    // The server expects ten elements in an array, and may scan a small table for them.
+    String name =
+        names.size() == 1 ? "(" + unlocked + " LIMIT 1)" : "ANY (ARRAY(" + unlocked + "))";
+    String conditions = " AND name = " + name + " AND NOT EXISTS (" + KEYLESS + ") AND " + DURABLY;
+    String sql = "UPDATE " + table.sql() + rows.setIfVersion() + conditions + " RETURNING name";
+    List<@Nullable Object> parameters = rows.updatedAnd(names);
+    parameters.add(table.sql());
+    return written(call, sql, parameters).size();
   }
 
   @Override
-  boolean insertRow(DatabaseCall call, Table table, VersionedRow row) throws SQLException {
-    return !written(call, row.insertInto(table.sql()) + UNLESS_PRESENT, row.valuesAnd(row.name()))
-        .isEmpty();
+  int insertRows(DatabaseCall call, Table table, VersionedRows rows) throws SQLException {
+    return written(call, rows.insertInto(table.sql()) + UNLESS_PRESENT, rows.inserted()).size();
   }
 
   private Set<String> write(DatabaseCall call, String sql, List<Stored> writes, String... further)

@@ -19,11 +19,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TimeZone;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -141,6 +145,30 @@ abstract class JobTableContract extends DatabaseTestBase {
     @Override
     protected void damageHistory(String id) throws SQLException {
       Servers.execute(url, "UPDATE election_job_history SET events = '{'");
+    }
+
+    @Test
+    void batchLeavesOutOnlyALockedRow() throws Exception {
+      JobHistoryStore histories = newHistories();
+      Map<String, List<JobHistoryEvent>> batch = new HashMap<>();
+      for (int round = 0; round < 2; round++) {
+        for (int number = 0; number < 100; number++) {
+          batch.put("job-" + number, List.of(event(Kind.SUCCEEDED, 100 * round + number)));
+        }
+        assertThat(histories.appendAll(batch)).isEqualTo(batch.keySet());
+      }
+      batch.replaceAll((id, events) -> List.of(event(Kind.FAILED, 200)));
+      try (Connection operator = DriverManager.getConnection(url);
+          Statement statement = operator.createStatement()) {
+        operator.setAutoCommit(false);
+        statement.execute("UPDATE election_job_history SET version = 1 WHERE name = 'job-7'");
+        assertThat(histories.appendAll(batch)).hasSize(99).doesNotContain("job-7");
+        operator.rollback();
+      }
+      assertThat(histories.read(batch.keySet()))
+          .hasSize(100)
+          .allSatisfy(
+              (id, found) -> assertThat(found.events()).hasSize(id.equals("job-7") ? 2 : 3));
     }
 
     @Test

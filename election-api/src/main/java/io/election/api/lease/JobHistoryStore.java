@@ -3,6 +3,7 @@ package io.election.api.lease;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Stores a bounded history for each job of a {@link JobStore}. No rule depends on it, and no run
@@ -33,6 +34,18 @@ public interface JobHistoryStore {
    * time.
    */
   void append(String id, List<JobHistoryEvent> events) throws LeaseException;
+
+  /**
+   * Adds the events of up to 100 jobs with few requests, as {@link #append} does. The replica gives
+   * each job that is left out to that method, and all of them after an exception. So one job's
+   * failure costs no other its events, and a store need not implement this.
+   *
+   * @param events by id
+   * @return the ids whose events are all stored
+   */
+  default Set<String> appendAll(Map<String, List<JobHistoryEvent>> events) throws LeaseException {
+    return Set.of();
+  }
 
   /**
    * Offers the backlog to a store in which {@link #append} changes the version of the job's record,

@@ -8,12 +8,14 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,11 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
 
   /** Bounds the backlog while writes fail and jobs come and go. */
   private static final int MOST_JOBS = 10_000;
+
+  private static final int BATCH = 100;
+
+  /** After a batch that was not full, further events gather for this time. */
+  private static final long GATHERING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** The delay is that of the latest event. */
   private record Waiting(JobHistory history, long dueNanos, long delayNanos) {}
@@ -57,12 +64,14 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
   private boolean isDormant;
 
   private long progressNanos;
+  private long gathersUntilNanos;
   private @Nullable Failure logged;
 
   private StoredHistories(JobHistoryStore store, Duration ttl, JobPlatform platform) {
     this.store = store;
     this.platform = platform;
     this.ttlNanos = ttl.toNanos();
+    this.gathersUntilNanos = platform.nanos();
     this.wake = platform.loop("election-job-history", this::step);
   }
 
@@ -95,7 +104,9 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
       backlog.put(id, new Waiting(events, before.dueNanos(), delayNanos));
     } else {
       backlog.put(id, new Waiting(events, due, delayNanos));
-      wake.run();
+      if (platform.nanos() - gathersUntilNanos >= 0) {
+        wake.run();
+      }
     }
   }
 
@@ -131,37 +142,73 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
   }
 
   private long step() {
-    String id = null;
-    long nanos = Long.MAX_VALUE;
-    synchronized (this) {
-      if (isDormant && !isClosing) {
-        return JobPlatform.UNTIL_WOKEN;
-      }
-      long now = platform.nanos();
-      long pause = nanosLeft(failedWrite);
-      for (Map.Entry<String, Waiting> each : backlog.entrySet()) {
-        id = each.getKey();
-        nanos = Math.min(nanos, isClosing ? 0 : Math.max(pause, each.getValue().dueNanos() - now));
-        if (nanos <= 0) {
-          break;
-        }
-      }
-    }
-    if (id == null) {
-      return JobPlatform.UNTIL_WOKEN;
-    } else if (nanos > 0) {
+    Map<String, List<JobHistoryEvent>> batch = new LinkedHashMap<>();
+    long nanos = takeDue(batch);
+    if (batch.isEmpty()) {
       return nanos;
+    } else if (batch.size() > 1) {
+      writeTogether(batch);
     }
+    for (String id : batch.keySet()) {
+      if (!writeAlone(id)) {
+        break;
+      }
+    }
+    return 0;
+  }
+
+  /** Fills the batch. Returns the loop's pause, which counts only if the batch stays empty. */
+  private synchronized long takeDue(Map<String, List<JobHistoryEvent>> batch) {
+    long now = platform.nanos();
+    if (!isClosing && gathersUntilNanos - now > 0) {
+      return gathersUntilNanos - now;
+    } else if (backlog.isEmpty() || (isDormant && !isClosing)) {
+      return JobPlatform.UNTIL_WOKEN;
+    }
+    long pause = nanosLeft(failedWrite);
+    long nanos = Long.MAX_VALUE;
+    for (Map.Entry<String, Waiting> each : backlog.entrySet()) {
+      nanos = Math.min(nanos, Math.max(pause, each.getValue().dueNanos() - now));
+      if (isClosing || (pause <= 0 && each.getValue().dueNanos() - now <= 0)) {
+        batch.put(each.getKey(), each.getValue().history().events());
+      }
+      if (batch.size() == BATCH) {
+        break;
+      }
+    }
+    return nanos;
+  }
+
+  /** Removes the jobs that it has stored from the batch. */
+  private void writeTogether(Map<String, List<JobHistoryEvent>> batch) {
+    Set<String> written;
+    try {
+      written = store.appendAll(Collections.unmodifiableMap(new LinkedHashMap<>(batch)));
+    } catch (LeaseException | RuntimeException failure) {
+      // The single writes show which job it concerns, and report it.
+      return;
+    }
+    synchronized (this) {
+      if (!written.isEmpty() && batch.size() < BATCH) {
+        gathersUntilNanos = platform.nanos() + GATHERING_NANOS;
+      }
+      written.forEach(id -> stored(id, batch.getOrDefault(id, List.of())));
+    }
+    batch.keySet().removeAll(written);
+  }
+
+  private boolean writeAlone(String id) {
     List<JobHistoryEvent> events = unstored(id);
     try {
       if (!events.isEmpty()) {
         store.append(id, events);
         stored(id, events);
       }
+      return true;
     } catch (LeaseException | RuntimeException failure) {
       writeFailed(id, describe(failure));
+      return false;
     }
-    return 0;
   }
 
   private synchronized void writeFailed(String id, Failure failure) {
@@ -176,9 +223,7 @@ public final class StoredHistories implements JobHistoryStore.Backlog {
     failedWrite = failure;
     Waiting waiting = backlog.remove(id);
     isDormant = failure.isRefusal();
-    if (isDormant && isClosing) {
-      backlog.clear();
-    } else if (waiting != null && !isClosing) {
+    if (waiting != null && !isClosing) {
       // The other jobs go first, since the failure may concern this one alone.
       backlog.put(id, waiting);
     }

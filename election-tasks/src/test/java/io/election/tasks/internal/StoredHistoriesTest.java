@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The way of an event from a job to the store, in virtual time unless it has a driver. */
 @Timeout(120)
@@ -93,6 +97,7 @@ class StoredHistoriesTest {
     final AtomicInteger writes = new AtomicInteger();
     CompletableFuture<Boolean> answer = CompletableFuture.completedFuture(true);
     boolean isInRecords;
+    boolean takesBatches;
 
     @Override
     public Map<String, JobHistory> read(Collection<String> ids) {
@@ -107,6 +112,20 @@ class StoredHistoriesTest {
         throw failures.get(id);
       }
       data.put(id, data.getOrDefault(id, JobHistory.EMPTY).plus(events));
+    }
+
+    @Override
+    public Set<String> appendAll(Map<String, List<JobHistoryEvent>> events) throws LeaseException {
+      if (!takesBatches) {
+        return JobHistoryStore.super.appendAll(events);
+      }
+      writes.incrementAndGet();
+      if (!Collections.disjoint(failures.keySet(), events.keySet())) {
+        throw new LeaseException("a row of the batch is refused", null);
+      }
+      events.forEach(
+          (id, added) -> data.put(id, data.getOrDefault(id, JobHistory.EMPTY).plus(added)));
+      return events.keySet();
     }
 
     @Override
@@ -246,6 +265,51 @@ class StoredHistoriesTest {
             new JobThreads(System::nanoTime));
     driver.keepHistory();
     return driver;
+  }
+
+  private static void addEvents(StoredHistories histories, int from, int to, Duration delay) {
+    for (int number = from; number < to; number++) {
+      histories.add("job" + number, JobHistoryEvent.ofAction(Kind.PAUSED, DUE, "ada", ""), delay);
+    }
+  }
+
+  @Test
+  void eventsOfABurstShareTheirWrites() {
+    store.takesBatches = true;
+    for (int number = 0; number < 1_000; number += 2) {
+      addEvents(histories, number, number + 2, Duration.ZERO);
+      time.pass(Duration.ofMillis(2));
+    }
+    time.pass(Duration.ofMillis(100));
+    assertThat(store.data).hasSize(1_000);
+    assertThat(store.writes).hasValueLessThanOrEqualTo(1_000 / 50);
+    assertThat(time.pass(Duration.ofMillis(100))).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void badEntryLosesNoOther(boolean takesBatches) {
+    store.takesBatches = takesBatches;
+    store.failures.put("job42", new LeaseException("too long", null));
+    addEvents(histories, 0, 250, Duration.ZERO);
+    time.pass(Duration.ZERO);
+    time.pass(TTL);
+    assertThat(store.data)
+        .hasSize(249)
+        .allSatisfy((id, own) -> assertThat(own.events()).hasSize(1));
+    assertThat(time.log).singleElement().asString().endsWith("too long");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void stopStoresAllBesideARefusedEntry(boolean takesBatches) {
+    store.takesBatches = takesBatches;
+    store.failures.put("job42", LeaseException.permanent("a policy refuses the row", null));
+    // The clock stands still, so the stop does not give up on a busy machine.
+    StoredHistories stopping = StoredHistories.open(store, TTL, new JobThreads(() -> 0));
+    addEvents(stopping, 0, 250, Duration.ofDays(1));
+    stopping.close();
+    assertThat(store.data).hasSize(249);
   }
 
   @Test

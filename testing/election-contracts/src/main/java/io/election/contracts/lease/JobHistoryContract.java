@@ -157,6 +157,32 @@ public abstract class JobHistoryContract {
     assertThat(store.ids()).isEqualTo(written.keySet());
   }
 
+  /** A store may leave any job of a batch to {@code append}. */
+  @Test
+  public void batchStoresExactlyTheJobsThatItNames() throws Exception {
+    JobStore store = newStore();
+    JobHistoryStore histories = store.history().orElseThrow();
+    Map<String, List<JobHistoryEvent>> expected = new HashMap<>();
+    Map<String, List<JobHistoryEvent>> batch = new HashMap<>();
+    for (String id : List.of("a", "A", "a ", "😀", "b", "B", "b ", "'?")) {
+      store.write(JobRecord.of(id, "daily"), JobStore.NO_VERSION);
+      expected.put(id, new ArrayList<>());
+      if (batch.size() < 4) {
+        List<JobHistoryEvent> earlier = List.of(event(Kind.SUCCEEDED, -batch.size()));
+        histories.append(id, earlier);
+        Objects.requireNonNull(expected.get(id)).addAll(earlier);
+      }
+      batch.put(id, List.of(event(Kind.FAILED, 1 + batch.size(), 1, "á😀" + id)));
+    }
+    for (String id : histories.appendAll(batch)) {
+      Objects.requireNonNull(expected.get(id)).addAll(batch.get(id));
+    }
+    Map<String, JobHistory> found = histories.read(batch.keySet());
+    expected.forEach(
+        (id, events) ->
+            assertThat(found.getOrDefault(id, JobHistory.EMPTY).events()).isEqualTo(events));
+  }
+
   @Test
   public void damageCostsNeitherTheRecordNorLaterEvents() throws Exception {
     JobHistoryStore histories = newHistories();
