@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -108,6 +109,32 @@ class JobsInCodeTest {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().startsWith("election-job"))
         .collect(Collectors.toSet());
+  }
+
+  @Test
+  void jobThatIsDueEachSecondOvertakesABurst() {
+    LeaderScheduler scheduler = scheduler(replica(SchedulingTest.Pool.class));
+    int tenants = 200;
+    AtomicInteger inBurst = new AtomicInteger();
+    for (int tenant = 0; tenant < tenants; tenant++) {
+      scheduler
+          .job("bill-" + tenant)
+          .fixedRate(DAY)
+          .schedule(
+              () -> {
+                // The burst is slow until it has been overtaken.
+                LockSupport.parkNanos(inBurst.get() < 2 ? 500_000_000 : 0);
+                runs.incrementAndGet();
+              });
+    }
+    await("the burst begins", () -> runs.get() > 0);
+    scheduler
+        .job("often")
+        .cron("* * * * * *")
+        .schedule(() -> inBurst.addAndGet(runs.get() < tenants * 3 / 4 ? 1 : 0));
+
+    await("it has run twice in the burst", () -> inBurst.get() >= 2);
+    await("the burst ends", () -> runs.get() == tenants);
   }
 
   @Test

@@ -38,6 +38,7 @@ final class CodeJob implements JobTimer {
 
   private volatile JobSpec spec;
   private volatile @Nullable Instant next;
+  private volatile Duration period = JobDispatcher.LONGEST;
   private volatile CodeScheduler.@Nullable Entered entered;
   private volatile boolean isSourceFailing;
 
@@ -102,7 +103,9 @@ final class CodeJob implements JobTimer {
     if (due != null && job != null) {
       Duration delay = Duration.between(scheduler.platform.wall(), due);
       nextNanos = scheduler.platform.nanos() + TimeUnit.NANOSECONDS.convert(delay);
-      steps.plan(onTime, delay);
+      Instant following = spec.schedule().after(due);
+      period = following == null ? JobDispatcher.LONGEST : Duration.between(due, following);
+      steps.plan(onTime, delay, period);
     }
   }
 
@@ -232,7 +235,7 @@ final class CodeJob implements JobTimer {
 
   @Override
   public void demandFiring() {
-    steps.plan(onDemand, Duration.ZERO);
+    steps.plan(onDemand, Duration.ZERO, period);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.framework.jobs;
 
+import io.election.tasks.internal.Agenda;
 import io.election.tasks.internal.JobPlatform;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * of the framework for each job would fill its pool with threads that wait for their claims, and
  * would stay in its queue when it is cancelled. Its one thread exists only while a step is planned.
  * Safe for use by any thread.
+ *
+ * <p>A step that has waited for its own period overtakes the others, the shortest period first.
+ * Such steps get at most half of the threads' time, so the others do not starve.
  */
 final class JobDispatcher {
 
@@ -37,7 +42,10 @@ final class JobDispatcher {
     @Nullable Runnable prepare();
   }
 
-  private record Planned(Step step, long nanos, long number) {}
+  private record Planned(Step step, long nanos, long periodNanos, long number) {}
+
+  private static final Comparator<Planned> BY_TIME =
+      Comparator.comparingLong(Planned::nanos).thenComparingLong(Planned::number);
 
   private final JobPlatform platform;
   private final Function<Runnable, Future<?>> threads;
@@ -46,10 +54,18 @@ final class JobDispatcher {
 
   // Guarded by this.
   private final Map<Step, Planned> planned = new HashMap<>();
-  private final TreeSet<Planned> queue =
-      new TreeSet<>(Comparator.comparingLong(Planned::nanos).thenComparingLong(Planned::number));
+  private final TreeSet<Planned> queue = new TreeSet<>(BY_TIME);
+
+  /** Each planned step is in one of these two as well. */
+  private final Agenda<Step> patient = new Agenda<>();
+
+  private final TreeSet<Planned> overtaking =
+      new TreeSet<>(Comparator.comparingLong(Planned::periodNanos).thenComparing(BY_TIME));
   private final List<Turn> turns = new ArrayList<>();
   private long count;
+
+  /** The time of the steps that have overtaken, less that of the other steps since. */
+  private long owedNanos;
 
   JobDispatcher(JobPlatform platform, Function<Runnable, Future<?>> threads) {
     this.platform = platform;
@@ -63,17 +79,23 @@ final class JobDispatcher {
     return platform.nanos() - startNanos;
   }
 
+  /** Plans a step that never overtakes. */
+  void plan(Step step, Duration delay) {
+    plan(step, delay, LONGEST);
+  }
+
   /** Plans a step, unless it is planned already. */
-  synchronized void plan(Step step, Duration delay) {
-    Planned next =
-        new Planned(
-            step,
-            now() + Math.min(TimeUnit.NANOSECONDS.convert(delay), LONGEST.toNanos()),
-            count++);
+  synchronized void plan(Step step, Duration delay, Duration period) {
+    Planned next = new Planned(step, now() + bounded(delay), bounded(period), count++);
     if (planned.putIfAbsent(step, next) == null) {
       queue.add(next);
+      patient.plan(step, next.nanos() + next.periodNanos());
       wake.run();
     }
+  }
+
+  private static long bounded(Duration time) {
+    return Math.min(TimeUnit.NANOSECONDS.convert(time), LONGEST.toNanos());
   }
 
   synchronized boolean isDue(Step step) {
@@ -85,6 +107,8 @@ final class JobDispatcher {
     Planned found = planned.remove(step);
     if (found != null) {
       queue.remove(found);
+      patient.cancel(step);
+      overtaking.remove(found);
       wake.run();
     }
   }
@@ -123,12 +147,22 @@ final class JobDispatcher {
 
   private synchronized @Nullable Step take(Turn turn) {
     turn.hasBegun = true;
-    if (queue.isEmpty() || queue.first().nanos() > now()) {
+    long now = now();
+    if (queue.isEmpty() || queue.first().nanos() > now) {
       return null;
     }
-    Step step = queue.first().step();
-    cancel(step);
-    return step;
+    for (Step late = patient.takeDue(now); late != null; late = patient.takeDue(now)) {
+      overtaking.add(Objects.requireNonNull(planned.get(late)));
+    }
+    Planned next = owedNanos > 0 || overtaking.isEmpty() ? queue.first() : overtaking.first();
+    turn.overtakes = !next.equals(queue.first());
+    cancel(next.step());
+    return next.step();
+  }
+
+  private synchronized void account(Turn turn, long nanos) {
+    boolean isQueueOver = queue.isEmpty() || queue.first().nanos() > now();
+    owedNanos = isQueueOver ? 0 : Math.max(0, owedNanos + (turn.overtakes ? nanos : -nanos));
   }
 
   private synchronized void release(Turn turn) {
@@ -143,6 +177,7 @@ final class JobDispatcher {
     private final long sentNanos = now();
     private volatile @Nullable Future<?> submitted;
     private volatile boolean hasBegun;
+    private boolean overtakes;
 
     boolean isLost() {
       Future<?> future = submitted;
@@ -151,6 +186,15 @@ final class JobDispatcher {
 
     @Override
     public void run() {
+      long began = now();
+      try {
+        runStep();
+      } finally {
+        account(this, now() - began);
+      }
+    }
+
+    private void runStep() {
       Runnable task;
       try {
         Step step = take(this);

@@ -84,6 +84,63 @@ class JobDispatcherTest implements JobPlatform {
     assertThat(runs).hasSize(20);
   }
 
+  /** Plans steps of 100 ms each. */
+  private List<Integer> planBurst(int count, Duration period) {
+    List<Integer> all = IntStream.range(0, count).boxed().toList();
+    for (int number : all) {
+      dispatcher.plan(() -> () -> work(number, Duration.ofMillis(100)), Duration.ZERO, period);
+    }
+    return all;
+  }
+
+  private void work(int number, Duration length) {
+    runs.add(number);
+    now += length.toNanos();
+  }
+
+  /** Its runs have the number -1. */
+  private void planEverySecond(Duration length) {
+    Duration second = Duration.ofSeconds(1);
+    dispatcher.plan(
+        () -> {
+          planEverySecond(length);
+          return () -> work(-1, length);
+        },
+        second,
+        second);
+  }
+
+  private void runOnOneThreadUntil(int number) {
+    while (!runs.contains(number)) {
+      pass(0);
+      pool.remove().run();
+    }
+  }
+
+  /** The burst lasts 100 s, so its own steps come to wait longer than their period too. */
+  @Test
+  void stepOvertakesOnlyWhenItHasWaitedForItsPeriod() {
+    List<Integer> burst = planBurst(1_000, Duration.ofSeconds(30));
+    planEverySecond(Duration.ZERO);
+    runOnOneThreadUntil(999);
+
+    assertThat(runs.stream().filter(number -> number >= 0)).isEqualTo(burst);
+    assertThat(IntStream.range(0, runs.size()).filter(index -> runs.get(index) < 0))
+        .hasSize(49)
+        .allMatch(index -> index % 21 == 20);
+  }
+
+  @Test
+  void slowStepsThatOvertakeLeaveHalfOfTheTimeToTheOthers() {
+    planBurst(1_000, Duration.ofHours(1));
+    for (int job = 0; job < 5; job++) {
+      planEverySecond(Duration.ofSeconds(2));
+    }
+    runOnOneThreadUntil(999);
+
+    assertThat(Duration.ofNanos(now)).isBetween(Duration.ofSeconds(190), Duration.ofSeconds(202));
+  }
+
   @Override
   public long nanos() {
     return now;
