@@ -176,6 +176,7 @@ public final class ApplicationElections {
             wait != null ? wait : ours.flatMap(ElectionRuntime::callWait).orElse(null),
             () -> ours.filter(made -> made.awaitsLock(name)).isPresent(),
             () -> isStopping,
+            () -> testEngine.isFakeLock(name),
             () -> existing().orElseGet(testEngine::runtime).hasParallelAsyncCalls()));
   }
 

@@ -7,6 +7,7 @@ import io.election.api.internal.TestKit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class TestEngine {
   private final Map<String, SteeredLock> names = new ConcurrentHashMap<>();
   private final Map<String, Election> locks = new ConcurrentHashMap<>();
   private volatile @Nullable ElectionRuntime runtime;
+  private volatile Predicate<String> isLock = name -> false;
 
   // Guarded by this.
   private boolean hasStopped;
@@ -52,16 +54,19 @@ final class TestEngine {
 
   /** Returns the election for the guarded methods and jobs of a fake's name. */
   Election steered(TestKit.Locks fakes, String name, Election fake) {
+    isLock = each -> scheduler != null || fakes.isLock(each);
     SteeredLock steered =
         new SteeredLock(
             fake,
-            () ->
-                (scheduler != null || fakes.isLock(name)) && fake.leader().isEmpty()
-                    ? lock(name)
-                    : Optional.empty());
+            () -> isLock.test(name) && fake.leader().isEmpty() ? lock(name) : Optional.empty());
     names.put(name, steered);
     fakes.grantLocksBy(this::granting);
     return steered;
+  }
+
+  /** Returns whether another leader of this fake name stands for the holder of a lock. */
+  boolean isFakeLock(String name) {
+    return names.containsKey(name) && isLock.test(name) && lock(name).isPresent();
   }
 
   /** Not {@code computeIfAbsent}: opening the runtime may ask for another name. */

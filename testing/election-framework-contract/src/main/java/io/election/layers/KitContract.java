@@ -160,7 +160,10 @@ public abstract class KitContract {
 
     long first = work.lock(() -> {});
     elections.occupyLock("stock");
-    assertThatThrownBy(() -> work.lock(this::note)).isInstanceOf(NotLeaderException.class);
+    assertThatThrownBy(() -> work.lock(this::note))
+        .isInstanceOfSatisfying(
+            NotLeaderException.class,
+            busy -> assertThat(busy.reason()).isEqualTo(NotLeaderException.Reason.BUSY));
     assertThat(elections.runExclusively("stock", this::note)).isFalse();
     assertThat(fire("restock")).isFalse();
     elections.freeLock("stock");

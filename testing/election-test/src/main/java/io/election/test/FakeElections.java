@@ -83,8 +83,8 @@ public class FakeElections implements Elections, ReenterableElections, TestKit.L
   }
 
   /**
-   * Another replica holds this name until {@link #freeLock}. Its calls are skipped or refused
-   * without a wait.
+   * Another replica holds this name until {@link #freeLock}. Its calls are skipped without a wait,
+   * or refused with the reason {@link NotLeaderException.Reason#BUSY}.
    */
   public void occupyLock(String name) {
     lockNames.add(ElectionName.check(name));

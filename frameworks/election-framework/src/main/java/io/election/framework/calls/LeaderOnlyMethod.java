@@ -56,12 +56,14 @@ public final class LeaderOnlyMethod {
    * @param waitAtMost null for the usual wait
    * @param awaitsStart whether the name will be a lock when the application has started
    * @param isStopping whether the application has begun to stop
+   * @param isFakeLock whether a test decides who holds the name as a lock
    * @param hasParallelAsyncCalls the key {@code election.parallel-async-calls}
    */
   public record OnDemand(
       @Nullable Duration waitAtMost,
       BooleanSupplier awaitsStart,
       BooleanSupplier isStopping,
+      BooleanSupplier isFakeLock,
       BooleanSupplier hasParallelAsyncCalls) {}
 
   /** Runs the body of a call that leads, as a fence does. */
@@ -292,8 +294,12 @@ public final class LeaderOnlyMethod {
   }
 
   private CallDenial asFollower(GuardedCall call) {
-    return onDemand.awaitsStart().getAsBoolean()
-        ? new CallDenial(description + NOT_STARTED, null, Reason.FOLLOWER, false)
-        : CallDenial.ofFollower(call, name, onDemand.isStopping().getAsBoolean());
+    if (onDemand.awaitsStart().getAsBoolean()) {
+      return new CallDenial(description + NOT_STARTED, null, Reason.FOLLOWER, false);
+    }
+    CallDenial denial = CallDenial.ofFollower(call, name, onDemand.isStopping().getAsBoolean());
+    return denial.reason() == Reason.FOLLOWER && onDemand.isFakeLock().getAsBoolean()
+        ? new CallDenial(denial.message(), denial.holder(), Reason.BUSY, true)
+        : denial;
   }
 }
