@@ -11,6 +11,7 @@ import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.Owner;
 import io.election.client.LeasedElections;
 import io.election.layers.JobBackend;
+import io.election.layers.WaitingWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -105,6 +106,30 @@ class StatedWaitTest {
     assertOnlyAFreeNameIsTaken(billing::atOnce);
 
     assertThat(logged(output, "atOnce() does not run")).hasSize(2);
+  }
+
+  static class Waiting extends WaitingWork {
+    Waiting(Elections elections) {
+      elections.election(LASTING);
+    }
+  }
+
+  @Test
+  void waitThatTakesNoLockGetsAWarningAtTheStart(CapturedOutput output) {
+    contexts.start(
+        List.of(Contexts.Real.class, JobBackend.class, Waiting.class),
+        "election.engine=own-jobs",
+        "election.campaign=on-demand");
+
+    WaitingWork.assertWarningsOnDemand(logged(output, "WaitAtMost"));
+  }
+
+  @Test
+  void waitWithoutTheKeyGetsAWarningAtTheStart(CapturedOutput output) {
+    contexts.start(
+        List.of(Contexts.Real.class, JobBackend.class, Waiting.class), "election.engine=own-jobs");
+
+    WaitingWork.assertWarningsWithoutKey(logged(output, "WaitAtMost"));
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.election.api.named.ElectionName;
 import io.election.framework.ApplicationElections;
 import io.election.framework.Candidacy;
 import io.election.framework.ElectionRuntime;
+import io.election.framework.IgnoredWaits;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
@@ -394,6 +395,8 @@ final class CdiApplication {
       jobs().start();
       suspension.start();
       scheduler().start();
+      IgnoredWaits waits = new IgnoredWaits(application, Settings.unchecked(keys));
+      found.waits().forEach((method, written) -> waits.check(method, written.map(this::expanded)));
       hasStarted = true;
       return true;
     } catch (RuntimeException refused) {

@@ -5,9 +5,11 @@ import io.election.api.ElectionMonitor;
 import io.election.api.Elections;
 import io.election.api.LeaderScheduler;
 import io.election.api.MembersControl;
+import io.election.api.WaitAtMost;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.log.QueuedLogger;
 import io.election.framework.Candidacy;
+import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.MessageRules;
 import io.election.member.keys.KeySource;
 import jakarta.enterprise.inject.Default;
@@ -54,6 +56,9 @@ final class Discovery {
   /** The names that are injected or observed, and so need a lasting leader. */
   private final Set<String> lastingNames = new TreeSet<>();
 
+  /** The written election of each {@link WaitAtMost} method, if it is guarded. */
+  private final Map<String, Optional<String>> waits = new TreeMap<>();
+
   private final Set<Type> ownDefaults = new HashSet<>();
   private final Set<String> ownNames = new HashSet<>();
   private boolean usesDefault;
@@ -92,6 +97,16 @@ final class Discovery {
     List<GuardedUse> ofClass = GuardedUse.allOf(type, beans);
     classes.put(type.getJavaClass(), ofClass);
     problems.addAll(CdiRules.problems(type, ofClass));
+    for (AnnotatedMethod<?> method : type.getMethods()) {
+      if (method.isAnnotationPresent(WaitAtMost.class)) {
+        waits.put(
+            LeaderOnlyRules.describe(type.getJavaClass(), method.getJavaMember()),
+            ofClass.stream()
+                .filter(use -> use.matches(method.getJavaMember()))
+                .map(use -> use.annotation().value())
+                .findFirst());
+      }
+    }
     if (!ofClass.isEmpty()) {
       uses.put(type.getJavaClass(), ofClass);
       if (bean.getTypes().contains(type.getJavaClass())) {
@@ -184,6 +199,10 @@ final class Discovery {
                     .stream())
         .forEach(problems::add);
     return List.copyOf(problems);
+  }
+
+  synchronized Map<String, Optional<String>> waits() {
+    return new TreeMap<>(waits);
   }
 
   synchronized Map<String, String> names() {

@@ -23,6 +23,8 @@ import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.EngineMonitor;
 import io.election.member.runtime.RepeatedLook;
+import io.election.tasks.LeaderCalls;
+import io.election.tasks.NameLock;
 import io.election.tasks.internal.GivesWay;
 import io.election.tasks.internal.JobDriver;
 import io.election.tasks.internal.JobRecords;
@@ -174,6 +176,11 @@ public final class ElectionRuntime {
 
   boolean holdsNamesOnDemand() {
     return elections.isOnDemand;
+  }
+
+  boolean hasLastingLeader(String name) {
+    return !elections.awaitsLock(name)
+        && elections.ifEntered(name).filter(named -> NameLock.onDemand(named) == null).isPresent();
   }
 
   boolean awaitsLock(String name) {

@@ -16,6 +16,7 @@ import org.springframework.context.support.AbstractApplicationContext;
 final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
 
   private final RuntimeHolder holder;
+  private final GuardedMethods methods;
   private final @Nullable Election election;
   private final ApplicationEventPublisher events;
   private @Nullable Registration publishing;
@@ -27,8 +28,12 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
    * @param election null if the application has several of its own, and none is primary
    */
   CampaignLifecycle(
-      RuntimeHolder holder, @Nullable Election election, ApplicationEventPublisher events) {
+      RuntimeHolder holder,
+      GuardedMethods methods,
+      @Nullable Election election,
+      ApplicationEventPublisher events) {
     this.holder = holder;
+    this.methods = methods;
     this.election = election;
     this.events = events;
   }
@@ -46,6 +51,7 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
       }
     }
     holder.start();
+    methods.warnOfIgnoredWaits(holder.application());
     isRunning = true;
   }
 

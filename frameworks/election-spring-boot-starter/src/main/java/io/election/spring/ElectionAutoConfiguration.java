@@ -110,8 +110,11 @@ public class ElectionAutoConfiguration {
   @Bean
   @DependsOnDatabaseInitialization
   CampaignLifecycle electionCampaign(
-      RuntimeHolder holder, ObjectProvider<Election> election, ApplicationEventPublisher events) {
-    return new CampaignLifecycle(holder, election.getIfUnique(), events);
+      RuntimeHolder holder,
+      GuardedMethods methods,
+      ObjectProvider<Election> election,
+      ApplicationEventPublisher events) {
+    return new CampaignLifecycle(holder, methods, election.getIfUnique(), events);
   }
 
   @Bean

@@ -6,6 +6,8 @@ import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.WaitAtMost;
 import io.election.api.named.ElectionName;
+import io.election.framework.ApplicationElections;
+import io.election.framework.IgnoredWaits;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.calls.NameTemplate;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
@@ -84,6 +87,9 @@ final class GuardedMethods {
   private final ListableBeanFactory beans;
   private final Map<Class<?>, Map<Method, Use>> known = new ConcurrentHashMap<>();
 
+  /** The election of each {@link WaitAtMost} method that no start has checked, if it is guarded. */
+  private final Map<String, Optional<String>> waits = new ConcurrentSkipListMap<>();
+
   GuardedMethods(ConfigurableEnvironment environment, ListableBeanFactory beans) {
     this.beans = beans;
     this.environment = environment;
@@ -134,6 +140,12 @@ final class GuardedMethods {
     }
     Use use = uses.get(AopUtils.getMostSpecificMethod(method, type));
     return use == null ? uses.get(method) : use;
+  }
+
+  void warnOfIgnoredWaits(ApplicationElections application) {
+    waits.forEach(
+        new IgnoredWaits(application, Settings.unchecked(new EnvironmentKeys(environment)))::check);
+    waits.clear();
   }
 
   JobSpec declaration(Use use, String qualifier, JobSchedule schedule) {
@@ -196,6 +208,10 @@ final class GuardedMethods {
                         ApplicationFences.unguarded(LeaderOnlyRules.describe(bean, method))
                             .reason());
                   }
+                  if (found == null
+                      && AnnotatedElementUtils.hasAnnotation(method, WaitAtMost.class)) {
+                    waits.put(LeaderOnlyRules.describe(bean, method), Optional.empty());
+                  }
                   return found;
                 });
     Map<Method, Use> uses = new LinkedHashMap<>();
@@ -208,6 +224,9 @@ final class GuardedMethods {
     // A wrong option fails the start even if its bean is lazy or its schedule is switched off.
     uses.values()
         .forEach(use -> refusals.attempt(() -> declaration(use, "", new JobSchedule.Local(true))));
+    uses.values().stream()
+        .filter(use -> use.waitAtMost() != null)
+        .forEach(use -> waits.put(use.description(), Optional.of(use.election())));
     Map<Method, String> elections = new LinkedHashMap<>();
     uses.forEach((method, use) -> elections.put(method, use.election()));
     // A refused method would look like an unguarded caller.

@@ -10,6 +10,7 @@ import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
+import io.election.framework.IgnoredWaits;
 import io.election.framework.UsedElections;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
@@ -21,6 +22,8 @@ import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
+import io.election.quarkus.KeyValues;
+import io.election.tasks.LeaderCalls;
 import io.quarkus.arc.InjectableBean;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
@@ -33,7 +36,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +131,12 @@ public class ElectionBeans {
   public @Nullable Duration waitOf(String method, String written) {
     return LeaderOnlyMethod.waitOf(
         method, written, key -> config.getOptionalValue(key, String.class));
+  }
+
+  /** See {@link IgnoredWaits#check}. It takes the name before it is expanded. */
+  public void checkWait(String method, Optional<String> written) {
+    new IgnoredWaits(application, KeyValues.unchecked(config))
+        .check(method, written.map(this::name));
   }
 
   /** See {@link ApplicationElections#checkCampaign}. */

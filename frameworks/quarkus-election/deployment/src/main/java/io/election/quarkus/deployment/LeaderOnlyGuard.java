@@ -2,6 +2,9 @@ package io.election.quarkus.deployment;
 
 import io.election.api.LeaderOnly;
 import java.lang.annotation.Inherited;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.IndexView;
@@ -23,6 +26,22 @@ final class LeaderOnlyGuard {
   @Nullable AnnotationInstance of(MethodInfo method) {
     AnnotationInstance own = method.declaredAnnotation(LeaderOnlyUses.LEADER_ONLY);
     return own == null ? of(method.declaringClass()) : own;
+  }
+
+  /** Also looks into the method's other annotations, and at the classes that inherit it. */
+  Optional<AnnotationInstance> ofAnyCall(MethodInfo method) {
+    Stream<AnnotationInstance> implied =
+        method.declaredAnnotations().stream()
+            .map(each -> index.getClassByName(each.name()))
+            .filter(Objects::nonNull)
+            .map(binding -> binding.declaredAnnotation(LeaderOnlyUses.LEADER_ONLY));
+    return Stream.of(
+            implied,
+            Stream.ofNullable(of(method)),
+            index.getAllKnownSubclasses(method.declaringClass().name()).stream().map(this::of))
+        .flatMap(guards -> guards)
+        .filter(Objects::nonNull)
+        .findFirst();
   }
 
   private @Nullable AnnotationInstance of(ClassInfo declaring) {

@@ -104,11 +104,26 @@ final class LeaderOnlyUses {
   static Map<String, String> waits(IndexView index) {
     Map<String, String> waits = new TreeMap<>();
     for (AnnotationInstance wait : index.getAnnotations(WaitAtMost.class)) {
-      MethodInfo method = wait.target().asMethod();
-      waits.put(
-          method.declaringClass().name() + "." + method.name() + "()", wait.value().asString());
+      waits.put(place(wait.target().asMethod()), wait.value().asString());
     }
     return waits;
+  }
+
+  /** Returns the written election of each guarded {@link WaitAtMost} method. */
+  static Map<String, String> electionsOfWaits(IndexView index) {
+    Map<String, String> elections = new TreeMap<>();
+    for (AnnotationInstance wait : index.getAnnotations(WaitAtMost.class)) {
+      MethodInfo method = wait.target().asMethod();
+      new LeaderOnlyGuard(index)
+          .ofAnyCall(method)
+          .map(guard -> guard.value() == null ? "" : guard.value().asString())
+          .ifPresent(written -> elections.put(place(method), written));
+    }
+    return elections;
+  }
+
+  private static String place(MethodInfo method) {
+    return method.declaringClass().name() + "." + method.name() + "()";
   }
 
   private static boolean isSkipped(AnnotationInstance binding) {

@@ -80,7 +80,10 @@ class NamedElectionsProcessor {
     beans.produce(
         SyntheticBeanBuildItem.configure(CallWaits.class)
             .scope(Singleton.class)
-            .runtimeValue(recorder.callWaits(LeaderOnlyUses.waits(index.getIndex())))
+            .runtimeValue(
+                recorder.callWaits(
+                    LeaderOnlyUses.waits(index.getIndex()),
+                    LeaderOnlyUses.electionsOfWaits(index.getIndex())))
             .done());
     beans.produce(
         SyntheticBeanBuildItem.configure(JobElections.class)

@@ -46,7 +46,13 @@ public class ElectionRecorder {
 
   /** See {@link CallWaits}. */
   public RuntimeValue<CallWaits> callWaits(Map<String, String> byPlace) {
-    return new RuntimeValue<>(new CallWaits(byPlace));
+    return callWaits(byPlace, Map.of());
+  }
+
+  /** The same with the elections of the methods. */
+  public RuntimeValue<CallWaits> callWaits(
+      Map<String, String> byPlace, Map<String, String> elections) {
+    return new RuntimeValue<>(new CallWaits(byPlace, elections));
   }
 
   /** See {@link JobElections}. */

@@ -12,6 +12,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.interceptor.Interceptor;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
@@ -41,6 +42,20 @@ public class NameExpressionCheck {
       ElectionBeans beans) {
     if (uses.places().isEmpty() && !uses.ofOwnElection().isEmpty()) {
       beans.checkCampaign(List.of(""));
+    }
+  }
+
+  void warnOfIgnoredWaits(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
+      ElectionUses uses,
+      CallWaits waits,
+      ElectionBeans beans) {
+    for (String place : waits.byPlace().keySet()) {
+      String written = waits.elections().get(place);
+      // A name without a place belongs to a class that is left out of this build.
+      if (written == null || written.isEmpty() || uses.places().containsKey(written)) {
+        beans.checkWait(place, Optional.ofNullable(written));
+      }
     }
   }
 
