@@ -2,9 +2,12 @@ package org.acme;
 
 import static io.election.fixtures.servers.LocalHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.election.api.Election;
+import io.election.api.Elections;
 import io.election.api.Leadership;
+import io.election.api.NotLeaderException;
 import io.election.fixtures.LogLines;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -81,6 +84,29 @@ class SuspensionTest {
 
     server.become("normal");
     assertThat(wait.join().term()).isPositive();
+  }
+
+  @Test
+  void locksLastWhileTheServerWaitsForItsRequests() {
+    Elections elections =
+        deployments
+            .start(
+                List.of(ReplicasTest.Database.class),
+                "election.engine=jdbc",
+                "election.drain-timeout=3m")
+            .select(Elections.class)
+            .get();
+
+    server.become("suspending");
+    assertThat(elections.callExclusively("stock", () -> "sold")).isEqualTo("sold");
+    server.become("suspended");
+    assertThatThrownBy(() -> elections.callExclusively("stock", () -> "sold"))
+        .isInstanceOf(NotLeaderException.class);
+
+    server.become("normal");
+    server.become("suspending");
+    server.become("normal");
+    assertThat(elections.callExclusively("stock", () -> "sold")).isEqualTo("sold");
   }
 
   @Test

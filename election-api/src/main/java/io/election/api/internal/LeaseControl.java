@@ -33,6 +33,7 @@ public interface LeaseControl {
    * timeout (rule O10).
    *
    * @param served completes when the application takes no further request
+   * @return completes when that close has drained all other leaderships
    */
-  void keepLocksUntil(CompletableFuture<?> served);
+  CompletableFuture<?> keepLocksUntil(CompletableFuture<?> served);
 }

@@ -49,6 +49,9 @@ public sealed interface ClientEffect<E> {
   /** Ask the server for the holder, and call {@link ClientStates#sawHolder} if there is one. */
   record LookUp<E>(E election) implements ClientEffect<E> {}
 
+  /** O10: the elections that {@link ClientStates#beginClose} has left are drained. */
+  record OnlyLocksLeft<E>() implements ClientEffect<E> {}
+
   /** The client is closed and keeps no lease for any work: the session may end. */
   record Closed<E>() implements ClientEffect<E> {}
 }

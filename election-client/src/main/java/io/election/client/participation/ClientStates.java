@@ -53,6 +53,7 @@ public final class ClientStates<E> {
   private List<ClientEffect<E>> effects = new ArrayList<>();
   private long nowNanos;
   private long closesByNanos = NEVER;
+  private boolean drainsAllButLocks;
   private boolean isClosing;
   private boolean isClosed;
 
@@ -186,6 +187,7 @@ public final class ClientStates<E> {
   public void beginClose(Predicate<E> leaves, long now) {
     catchUp(now);
     closesByNanos = Math.min(closesByNanos, after(drainNanos));
+    drainsAllButLocks = true;
     seats.values().stream()
         .filter(seat -> seat.entered != null && leaves.test(seat.entered))
         .toList()
@@ -219,6 +221,11 @@ public final class ClientStates<E> {
     seats.values().forEach(Seat::watchObstacle);
     seats.values().forEach(Seat::watchRecovery);
     seats.values().stream().filter(seat -> now >= seat.dueNanos).toList().forEach(Seat::timeOut);
+    if (drainsAllButLocks
+        && seats.values().stream().noneMatch(seat -> seat.entered == null && seat.protectsWork())) {
+      drainsAllButLocks = false;
+      effects.add(new ClientEffect.OnlyLocksLeft<>());
+    }
     if (isClosing && !isClosed && seats.values().stream().noneMatch(Seat::protectsWork)) {
       isClosed = true;
       effects.add(new ClientEffect.Closed<>());

@@ -416,6 +416,16 @@ final class CdiApplication {
     subscriptions.add(Candidacy.relay(election(written), observers));
   }
 
+  /** Drains, and grants locks until {@link #stop}. */
+  void stopAllButLocks() {
+    synchronized (this) {
+      if (hasStopped) {
+        return;
+      }
+    }
+    application.stopAllButLocks();
+  }
+
   /** Waits for running calls, releases the leases, and ends all threads. */
   void stop() {
     boolean wasWatching;

@@ -129,7 +129,12 @@ public class ElectionExtension implements Extension {
   }
 
   /** Comes first, so that the calls that drain still find their beans. */
-  void stop(@Observes @Priority(FIRST) Shutdown event) {
+  void drain(@Observes @Priority(FIRST) Shutdown event) {
+    application().stopAllButLocks();
+  }
+
+  /** Comes last, so that the application's own observers can take locks. */
+  void stop(@Observes @Priority(LAST) Shutdown event) {
     application().stop();
   }
 

@@ -5,6 +5,7 @@ import io.election.api.log.QueuedLogger;
 import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
 import io.election.framework.ApplicationElections;
+import io.election.framework.ElectionRuntime;
 import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
@@ -100,6 +101,13 @@ final class ServerSuspension implements NotificationListener {
 
   private synchronized void follow(MBeanServer server, ObjectName name) throws JMException {
     String state = server.getAttribute(name, STATE).toString();
+    // O10: the server waits for its requests and timers in this state, and those may take locks.
+    boolean servesOn = state.equalsIgnoreCase("suspending");
+    if (!servesOn
+        && isSuspended
+        && application.existing().filter(ElectionRuntime::keepsLocks).isPresent()) {
+      application.suspend();
+    }
     if (isClosed || isSuspended == isAway(state)) {
       return;
     }
@@ -112,7 +120,9 @@ final class ServerSuspension implements NotificationListener {
                 + ", so this replica "
                 + (isSuspended ? "leaves" : "rejoins")
                 + " its elections");
-    if (isSuspended) {
+    if (servesOn) {
+      application.suspendAllButLocks();
+    } else if (isSuspended) {
       application.suspend();
     } else {
       container.run(application::start);

@@ -317,7 +317,13 @@ public final class ApplicationElections {
 
   /** See {@link ElectionRuntime#stopAllButLocks}. */
   public void stopAllButLocks() {
-    setStopped().ifPresent(ElectionRuntime::stopAllButLocks);
+    // An observer of the shutdown may be the first bean that needs the runtime.
+    setStopped(ElectionRuntime::startLocksOfStop).ifPresent(ElectionRuntime::stopAllButLocks);
+  }
+
+  /** The same ahead of {@link #suspend}. */
+  public void suspendAllButLocks() {
+    setStopped().ifPresent(ElectionRuntime::suspendAllButLocks);
   }
 
   /** Stops, but keeps the stages of {@link Election#whenLeader} for the next start. */
@@ -333,9 +339,13 @@ public final class ApplicationElections {
   }
 
   private Optional<ElectionRuntime> setStopped() {
+    return setStopped(made -> {});
+  }
+
+  private Optional<ElectionRuntime> setStopped(Consumer<ElectionRuntime> lateStart) {
     schedulers.forEach(CodeScheduler::warnOfUnaskedExit);
     isStopping = true;
-    return setStart(made -> {});
+    return setStart(lateStart);
   }
 
   private synchronized Optional<ElectionRuntime> setStart(Consumer<ElectionRuntime> start) {

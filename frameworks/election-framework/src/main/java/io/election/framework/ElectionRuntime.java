@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -56,6 +57,7 @@ public final class ElectionRuntime {
   private final Supplier<Participant> opening;
   private final Supplier<Instruments.Factory> metrics;
   private final Runnable afterDrain;
+  private final LeaderCalls otherWork;
   private final boolean keepsHistory;
   private final Duration drainTimeout;
   private final Duration cancelledCallTime;
@@ -95,6 +97,7 @@ public final class ElectionRuntime {
     this.defaultName = ClientKeys.electionOf(builder.application);
     // A host interrupts calls itself, after its server has waited for requests.
     this.afterDrain = builder.host == null ? builder.afterDrain : () -> {};
+    this.otherWork = builder.otherWork;
     this.showsDefault = builder.host == null;
     this.election = new RestartableElection(builder.container);
     this.elections =
@@ -248,6 +251,13 @@ public final class ElectionRuntime {
     }
   }
 
+  /** Grants locks to an application that is stopping. A member would begin to campaign. */
+  void startLocksOfStop() {
+    if (!isMember) {
+      openLocks();
+    }
+  }
+
   private void finishEarlierStop() {
     ShutdownDrain earlier;
     synchronized (this) {
@@ -371,7 +381,7 @@ public final class ElectionRuntime {
     beginStop(RestartableElection::stopWaiting);
   }
 
-  private synchronized void beginStop(Consumer<RestartableElection> waits) {
+  private synchronized @Nullable ShutdownDrain beginStop(Consumer<RestartableElection> waits) {
     watches.forEach(Registration::close);
     watches.clear();
     election.candidacy.enterBy(() -> {});
@@ -381,30 +391,45 @@ public final class ElectionRuntime {
     if (participant != null) {
       // A member would open its client only for this.
       boolean keepsLocks = !isMember || elections.usesLocks();
-      drain = new ShutdownDrain(participant, all, keepsLocks, afterDrain);
+      drain = new ShutdownDrain(participant, all, keepsLocks, this::otherWorkEnded, afterDrain);
       participant = null;
       campaigns = false;
     }
+    return drain;
+  }
+
+  private CompletableFuture<Void> otherWorkEnded() {
+    return elections.usesLocks() ? otherWork.ended() : CompletableFuture.completedFuture(null);
   }
 
   /**
-   * Drains like {@link #stop}, for a server that answers requests after that. If the application
-   * uses locks, they last until that stop. A member's last only as long as its running work, since
-   * its node must hand over before.
+   * Returns whether a {@link #stop} would now wait for {@linkplain Builder#otherWork other work}.
+   */
+  public boolean awaitsOtherWork() {
+    return !otherWorkEnded().isDone();
+  }
+
+  /**
+   * Drains like {@link #stop}, for an application that goes on after that, as its server and its
+   * observers of the shutdown do. Locks last until that stop. A member's last only as long as its
+   * running work, since its node must hand over before.
    */
   public void stopAllButLocks() {
-    if (isMember || !elections.usesLocks()) {
-      stop();
-      return;
-    }
-    ShutdownDrain begun;
-    synchronized (this) {
-      beginStop();
-      begun = drain;
-    }
-    if (begun != null) {
+    stopAllButLocks(RestartableElection::stopWaiting);
+  }
+
+  private void stopAllButLocks(Consumer<RestartableElection> waits) {
+    ShutdownDrain begun = beginStop(waits);
+    if (begun != null && isMember) {
+      begun.finish();
+    } else if (begun != null) {
       begun.awaitWork(drainTimeout);
     }
+  }
+
+  /** Returns whether a stop has begun, and still grants locks. */
+  public synchronized boolean keepsLocks() {
+    return drain != null && drain.isInFirstPhase();
   }
 
   /**
@@ -417,14 +442,14 @@ public final class ElectionRuntime {
   }
 
   private void stop(Consumer<RestartableElection> waits) {
-    ShutdownDrain begun;
-    synchronized (this) {
-      beginStop(waits);
-      begun = drain;
-    }
+    ShutdownDrain begun = beginStop(waits);
     if (begun != null) {
       begun.finish();
     }
+  }
+
+  void suspendAllButLocks() {
+    stopAllButLocks(RestartableElection::expectRestart);
   }
 
   void suspend() {
@@ -465,6 +490,7 @@ public final class ElectionRuntime {
     private Container container = Container.NONE;
     private ClassLoader loader = ElectionRuntime.class.getClassLoader();
     private Runnable afterDrain = () -> {};
+    private LeaderCalls otherWork = new LeaderCalls();
     private @Nullable NodeHost host;
     private Supplier<Instruments.Factory> metrics = () -> Instruments.Factory.NONE;
     private @Nullable BooleanSupplier healthCheck;
@@ -505,6 +531,15 @@ public final class ElectionRuntime {
     /** Sets where backends, stores and transports are found. */
     public Builder classLoader(ClassLoader loader) {
       this.loader = loader;
+      return this;
+    }
+
+    /**
+     * Sets the work for which the framework does not wait before its beans end. If the application
+     * uses locks, a stop grants them until that work has ended.
+     */
+    public Builder otherWork(LeaderCalls running) {
+      this.otherWork = running;
       return this;
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * One stop in two phases (rules R2, R3, O10). The first ends all leaderships and keeps their
@@ -24,13 +25,20 @@ final class ShutdownDrain {
   private final List<LeaderCalls> calls;
   private final List<CompletableFuture<Void>> holds;
   private final CompletableFuture<Void> served = new CompletableFuture<>();
+  private final long sinceNanos = System.nanoTime();
+  private final CompletableFuture<?> leadershipsEnded;
   private final Thread closing;
 
-  /** Begins the first phase. */
+  /**
+   * Begins the first phase.
+   *
+   * @param otherWork returns the end of the running work that is no call, but may take locks
+   */
   ShutdownDrain(
       Participant participant,
       List<RestartableElection> elections,
       boolean keepsLocks,
+      Supplier<CompletableFuture<Void>> otherWork,
       Runnable afterDrain) {
     calls = elections.stream().map(LeaderCalls::of).filter(Objects::nonNull).toList();
     // Work that only asked isLeader() is unknown here, but the framework waits for it.
@@ -44,7 +52,13 @@ final class ShutdownDrain {
             .toList();
     if (keepsLocks && participant.elections().get() instanceof WatchableElections client) {
       // A running job may still need locks.
-      client.leaseControl().keepLocksUntil(served.thenCompose(now -> workEnded()));
+      leadershipsEnded =
+          client
+              .leaseControl()
+              .keepLocksUntil(
+                  served.thenCompose(now -> otherWork.get()).thenCompose(now -> workEnded()));
+    } else {
+      leadershipsEnded = CompletableFuture.completedFuture(null);
     }
     closing = DaemonThreads.named("election-stop", () -> close(participant, afterDrain));
     closing.start();
@@ -66,18 +80,27 @@ final class ShutdownDrain {
     }
   }
 
-  /** Lets the leases go without the locks, and waits for the calls that run now. */
+  /**
+   * Lets the leases go without the locks, and waits for their drain and for the calls that run now.
+   * If those outlast the drain timeout, it {@linkplain #finish finishes}. It may be repeated.
+   */
   void awaitWork(Duration drainTimeout) {
-    CompletableFuture<Void> ended = workEnded();
+    CompletableFuture<Void> ended = CompletableFuture.allOf(workEnded(), leadershipsEnded);
     try {
       if (!ApplicationWork.isCalledByWork()) {
-        ended.get(drainTimeout.toNanos(), TimeUnit.NANOSECONDS);
+        ended.get(drainTimeout.toNanos() - (System.nanoTime() - sinceNanos), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException outlasting) {
       // The drain reports the calls.
+      finish();
     }
+  }
+
+  /** Returns whether the second phase is still to come. */
+  boolean isInFirstPhase() {
+    return !served.isDone();
   }
 
   /**

@@ -118,16 +118,24 @@ class NodeLifecycle {
     answers.await();
   }
 
-  /** Locks last until now. Dev mode and tests stop without the event above. */
+  /** Dev mode and tests stop without the event above. */
   void drainAtTheLatest(
       @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) ShutdownEvent shutdown) {
-    beans.stop();
+    beans.stopAllButLocks();
   }
 
   void close(@Observes ShutdownEvent shutdown) {
     if (!beans.hasOwnElection() && KeyValues.haveNode(config)) {
       nodes.get().close();
     }
+    if (!beans.keepsLocks()) {
+      // A later observer may wait for the calls that have outlasted the drain.
+      beans.interruptCalls();
+    }
+  }
+
+  void endLocks(@Observes @Priority(ElectionBeans.END_OF_LOCKS) ShutdownEvent shutdown) {
+    beans.stop();
     beans.interruptCalls();
     // Quarkus closes its log handlers soon after this event.
     LogQueue.shared().flush();

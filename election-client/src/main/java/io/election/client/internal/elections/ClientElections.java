@@ -110,8 +110,9 @@ public final class ClientElections implements LeaseControl {
   }
 
   @Override
-  public void keepLocksUntil(CompletableFuture<?> served) {
+  public CompletableFuture<?> keepLocksUntil(CompletableFuture<?> served) {
     locksEnd = served.thenCompose(now -> keeper.demanded.callsEnded());
+    return CompletableFuture.anyOf(keeper.drainedAllButLocks, closed);
   }
 
   private DemandedNames.Demanded demand(String name) {

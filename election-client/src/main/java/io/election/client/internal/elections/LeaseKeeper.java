@@ -80,6 +80,9 @@ abstract class LeaseKeeper {
   /** Completes after {@link #drain}, when no lease is kept for any work. */
   final CompletableFuture<Void> drained = new CompletableFuture<>();
 
+  /** Completes after {@link #drainAllButLocks}, when leases are kept only for locks. */
+  final CompletableFuture<Void> drainedAllButLocks = new CompletableFuture<>();
+
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
   private final Set<String> announced = ConcurrentHashMap.newKeySet();
   private final LeaderLookups lookups;
@@ -621,6 +624,8 @@ abstract class LeaseKeeper {
               + "; it has recently offered the name for the same reason");
     } else if (effect instanceof ClientEffect.LookUp<LeasedElection> look) {
       lookUp(look.election());
+    } else if (effect instanceof ClientEffect.OnlyLocksLeft) {
+      drainedAllButLocks.complete(null);
     } else if (effect instanceof ClientEffect.Closed) {
       watched().forEach(LeasedElection::end);
       // The calls that wait get their answer before the thread ends.

@@ -47,7 +47,11 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class ElectionBeans {
 
+  /** The priority at which a shutdown ends the locks: after the application's own observers. */
+  public static final int END_OF_LOCKS = Integer.MAX_VALUE - 1;
+
   private final ApplicationElections application;
+  private final LeaderCalls plainFirings = new LeaderCalls();
   private final Config config;
   private final Instance<Election> elections;
   private final Instance<Elections> named;
@@ -61,7 +65,7 @@ public class ElectionBeans {
       @Any Instance<Election> elections,
       Instance<Elections> named,
       Instance<TestKit.Scheduler> fakeScheduler) {
-    this.application = new ApplicationElections(description::get);
+    this.application = new ApplicationElections(() -> description.get().otherWork(plainFirings));
     this.config = config;
     this.elections = elections;
     this.named = named;
@@ -196,6 +200,21 @@ public class ElectionBeans {
   /** See {@link ElectionRuntime#stopAllButLocks}. */
   public void stopAllButLocks() {
     application.stopAllButLocks();
+  }
+
+  /** See {@link ElectionRuntime#keepsLocks}. */
+  public boolean keepsLocks() {
+    return application.existing().filter(ElectionRuntime::keepsLocks).isPresent();
+  }
+
+  /** O10: notes a firing that is no job, but may take locks. Its end must complete the result. */
+  public CompletableFuture<Void> beginPlainFiring() {
+    return plainFirings.begin();
+  }
+
+  /** Returns whether {@link #stop} would now wait for such a firing. */
+  public boolean awaitsPlainFiring() {
+    return application.existing().filter(ElectionRuntime::awaitsOtherWork).isPresent();
   }
 
   /** Drains all work and releases all leases. A member's node keeps running. */

@@ -2,6 +2,7 @@ package io.election.quarkus.runtime;
 
 import io.election.api.thread.CallScope;
 import io.election.framework.jobs.UnrecordedCalls;
+import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.Diagnostics;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.RunIdentity;
@@ -39,6 +40,12 @@ public class JobInvokers {
       Collections.synchronizedMap(new IdentityHashMap<>());
 
   private final UnrecordedCalls unrecorded = new UnrecordedCalls();
+
+  private final ElectionBeans beans;
+
+  JobInvokers(ElectionBeans beans) {
+    this.beans = beans;
+  }
 
   /** A proxy also passes on the methods that a later Quarkus adds. */
   @Produces
@@ -84,9 +91,7 @@ public class JobInvokers {
       throws Exception {
     CompletableFuture<Optional<GuardedCall>> claim = claims.remove(execution);
     if (claim == null) {
-      try (CallScope watched = CallScope.enter(unrecorded)) {
-        return method.invoke(execution);
-      }
+      return runPlain(method, execution);
     } else if (claim.isDone()) {
       return run(method, execution, claim.join());
     }
@@ -95,6 +100,20 @@ public class JobInvokers {
     return claim.thenComposeAsync(
         call -> run(method, execution, call),
         Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run())));
+  }
+
+  /** O10: a stop grants locks until a firing that is no job has ended. */
+  private CompletionStage<Void> runPlain(ScheduledInvoker method, ScheduledExecution execution)
+      throws Exception {
+    CompletableFuture<Void> end = beans.beginPlainFiring();
+    try (CallScope watched = CallScope.enter(unrecorded)) {
+      CompletionStage<Void> result = method.invoke(execution);
+      result.whenComplete((nothing, failure) -> end.complete(null));
+      return result;
+    } catch (Exception | Error failure) {
+      end.complete(null);
+      throw failure;
+    }
   }
 
   private static CompletionStage<Void> run(

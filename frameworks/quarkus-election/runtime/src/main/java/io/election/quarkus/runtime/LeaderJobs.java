@@ -218,7 +218,10 @@ public class LeaderJobs {
     guards.start();
   }
 
-  void stop(@Observes(notifyObserver = Reception.IF_EXISTS) ShutdownEvent shutdown) {
+  /** A lock respects the runs of its jobs to the last. */
+  void stop(
+      @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(ElectionBeans.END_OF_LOCKS + 1)
+          ShutdownEvent shutdown) {
     guards.close();
   }
 }

@@ -16,6 +16,7 @@ import io.election.tasks.schedule.JobSchedule;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
+import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.spi.JobInstrumenter;
 import jakarta.annotation.Priority;
@@ -97,7 +98,17 @@ public class QuarkusSchedulerHost implements SchedulerHost {
     }
   }
 
-  synchronized void stop(@Observes ShutdownEvent shutdown) {
+  /** A firing that began while the stop waits for another one would lose its locks halfway. */
+  void endFirings(
+      @Observes @Priority(ElectionBeans.END_OF_LOCKS - 1) ShutdownEvent shutdown,
+      Instance<Scheduler> ofQuarkus) {
+    if (beans.awaitsPlainFiring()) {
+      ofQuarkus.get().pause();
+    }
+  }
+
+  synchronized void stop(
+      @Observes @Priority(ElectionBeans.END_OF_LOCKS + 1) ShutdownEvent shutdown) {
     if (scheduler != null) {
       scheduler.stop();
     }
