@@ -67,6 +67,7 @@ public final class DirectCall {
     boolean followsSibling = false;
     try {
       if (inner == null) {
+        lock.container.checkTransaction(lock.name, description);
         followsSibling = lock.add(request, context);
         Objects.requireNonNull(request.hold).keepForTransaction();
       } else {

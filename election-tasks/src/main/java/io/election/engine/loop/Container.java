@@ -49,6 +49,13 @@ public interface Container {
     };
   }
 
+  /**
+   * Warns if the calling thread's transaction defeats the lock that it is about to ask for.
+   *
+   * @param call the description of a guarded method or of an exclusive task
+   */
+  default void checkTransaction(String lock, String call) {}
+
   /** Returns a stage that ends with the calling thread's transaction, if it has one. */
   default Optional<CompletionStage<Void>> transactionEnd() {
     return Optional.empty();

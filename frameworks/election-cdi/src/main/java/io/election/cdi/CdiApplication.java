@@ -202,7 +202,8 @@ final class CdiApplication {
   }
 
   private ElectionRuntime.Builder describe() {
-    ServerResources resources = new ServerResources(beans, keys);
+    ServerResources resources =
+        new ServerResources(beans, keys, level -> container.isolation = level);
     return ElectionRuntime.builder(keys, resources.applicationName())
         .resources(resources)
         .hasDataSource(resources.hasDataSource())
@@ -278,6 +279,10 @@ final class CdiApplication {
                     expanded(written),
                     CdiRules.SHARED,
                     found.fences.hooking(use, Settings.unchecked(keys))));
+      }
+      if (use.isOfEjb()) {
+        // No interceptor can tell its own transaction from that of its caller.
+        container.outerTransactions.exempt(method.description());
       }
       guard =
           new MethodGuard(

@@ -1,6 +1,7 @@
 package io.election.cdi;
 
 import io.election.framework.fence.JtaTransactionEnd;
+import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -15,9 +16,17 @@ final class EjbTransactions {
 
   /** Returns the end of the thread's transaction, if it has one. A rollback makes it fail. */
   static Optional<CompletionStage<Void>> completion() {
+    return registry().flatMap(JtaTransactionEnd::in);
+  }
+
+  static boolean isActive() {
+    return registry()
+        .filter(found -> found.getTransactionStatus() == Status.STATUS_ACTIVE)
+        .isPresent();
+  }
+
+  private static Optional<TransactionSynchronizationRegistry> registry() {
     return OptionalApis.lookUp(
-            "java:comp/TransactionSynchronizationRegistry",
-            TransactionSynchronizationRegistry.class)
-        .flatMap(JtaTransactionEnd::in);
+        "java:comp/TransactionSynchronizationRegistry", TransactionSynchronizationRegistry.class);
   }
 }

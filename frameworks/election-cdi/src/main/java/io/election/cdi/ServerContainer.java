@@ -2,6 +2,7 @@ package io.election.cdi;
 
 import io.election.api.thread.DaemonThreads;
 import io.election.engine.loop.Container;
+import io.election.framework.calls.OuterTransactions;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -16,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Runs listeners and tasks with the application's class loader, JNDI names and a request context.
  */
 final class ServerContainer implements Container {
+
+  final OuterTransactions outerTransactions = new OuterTransactions();
+
+  /** The JDBC isolation level of the engine's data source, since JTA tells none; 0 if unknown. */
+  volatile int isolation;
 
   private final BeanManager beans;
   private final ClassLoader loader;
@@ -110,6 +116,13 @@ final class ServerContainer implements Container {
     if (Thread.currentThread().equals(starting)) {
       throw new IllegalStateException(
           "awaitLeadership would wait in vain: the application campaigns only after its observers of Startup; use whenLeader() or runAsLeader()");
+    }
+  }
+
+  @Override
+  public void checkTransaction(String lock, String call) {
+    if (OptionalApis.TRANSACTIONS && EjbTransactions.isActive()) {
+      outerTransactions.checkIsolation(lock, call, isolation);
     }
   }
 

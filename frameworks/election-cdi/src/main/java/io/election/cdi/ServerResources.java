@@ -1,5 +1,6 @@
 package io.election.cdi;
 
+import io.election.api.internal.IsolationListener;
 import io.election.api.lease.ApplicationResources;
 import io.election.framework.internal.ApplicationBeans;
 import io.election.framework.internal.DatabaseUrl;
@@ -12,12 +13,13 @@ import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** Finds the application's name, and the objects that a backend needs: beans first, then JNDI. */
-record ServerResources(BeanManager beans, KeySource keys)
-    implements ApplicationResources, ApplicationBeans {
+record ServerResources(BeanManager beans, KeySource keys, IntConsumer isolation)
+    implements ApplicationResources, ApplicationBeans, IsolationListener {
 
   private static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
 
@@ -44,6 +46,11 @@ record ServerResources(BeanManager beans, KeySource keys)
     return text("election.jdbc.datasource").isPresent()
         || !beans.getBeans(DataSource.class).isEmpty()
         || OptionalApis.lookUp(DEFAULT_DATA_SOURCE, DataSource.class).isPresent();
+  }
+
+  @Override
+  public void sawIsolation(int level) {
+    isolation.accept(level);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.election.quarkus;
 
 import io.election.engine.loop.Container;
+import io.election.framework.calls.OuterTransactions;
 import io.election.quarkus.internal.ExtensionSupport;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 class ApplicationContainer implements Container {
 
   private final Instance<ExtensionSupport> extension;
+  private final OuterTransactions outer = new OuterTransactions();
   private volatile @Nullable Thread starting;
 
   ApplicationContainer(Instance<ExtensionSupport> extension) {
@@ -71,6 +73,11 @@ class ApplicationContainer implements Container {
   @Override
   public Executor callersContext() {
     return extension.get().callersContext();
+  }
+
+  @Override
+  public void checkTransaction(String lock, String call) {
+    outer.checkIsolation(lock, call, extension.get().transactionIsolation());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.api.Registration;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.SubscribedCall;
 import io.election.tasks.GuardedCall;
@@ -87,7 +88,7 @@ final class ReactorCalls {
    * J13: a guarded publisher inside a call is a part of it, on whatever thread it is subscribed.
    */
   private static SubscribedCall begin(LeaderOnlyMethod guard, ContextView context) {
-    try {
+    try (Registration shown = ReactiveTransaction.show(context)) {
       return new SubscribedCall(guard, context.getOrDefault(GuardedCall.class, null), null);
     } catch (Exception failure) {
       throw Exceptions.propagate(failure);

@@ -1,9 +1,11 @@
 package io.election.spring;
 
 import io.election.api.log.QueuedLogger;
+import io.election.api.thread.CallScope;
 import io.election.engine.loop.Container;
 import io.election.framework.ApplicationElections;
 import io.election.framework.ElectionRuntime;
+import io.election.framework.calls.OuterTransactions;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.Instruments;
 import java.lang.System.Logger.Level;
@@ -134,6 +136,22 @@ final class RuntimeHolder implements AutoCloseable {
     private final boolean hasTransactions =
         ClassUtils.isPresent(
             "org.springframework.transaction.TransactionManager", getClass().getClassLoader());
+
+    private final @Nullable SpringIsolation isolation =
+        ClassUtils.isPresent(
+                "org.springframework.jdbc.datasource.ConnectionHolder", getClass().getClassLoader())
+            ? new SpringIsolation()
+            : null;
+    private final OuterTransactions outer = new OuterTransactions();
+
+    @Override
+    public void checkTransaction(String lock, String call) {
+      if (!CallScope.all(ReactiveTransaction.class).isEmpty()) {
+        outer.warnOfReactive(lock, call);
+      } else if (isolation != null) {
+        outer.checkIsolation(lock, call, isolation.ofThisThread());
+      }
+    }
 
     @Override
     public Optional<CompletionStage<Void>> transactionEnd() {

@@ -27,6 +27,9 @@ public interface ExtensionSupport {
   /** Returns the calling thread's context of Vert.x, or else the pool of workers. */
   Executor callersContext();
 
+  /** Returns the JDBC isolation level of the calling thread's transaction; 0 if it is unknown. */
+  int transactionIsolation();
+
   /** Returns the end of the calling thread's transaction, if it has one. */
   Optional<CompletionStage<Void>> transactionEnd();
 }

@@ -102,7 +102,12 @@ public class ClientLifecycle {
   @Singleton
   ExtensionSupport support(Instance<TransportSettings> transport, JobElections jobElections) {
     return new ClientSupport(
-        config, !uses.ofOwnElection().isEmpty(), jobElections, transport::get, resources);
+        config,
+        !uses.ofOwnElection().isEmpty(),
+        jobElections,
+        transport::get,
+        resources,
+        new AgroalIsolation(resources));
   }
 
   @Produces

@@ -33,7 +33,8 @@ record ClientSupport(
     boolean usesDefaultElection,
     JobElections jobElections,
     Supplier<TransportSettings> transport,
-    ApplicationResources resources)
+    ApplicationResources resources,
+    AgroalIsolation isolation)
     implements ExtensionSupport {
 
   /** Dev mode and tests ask only their own node, so the keys for others may be unusable there. */
@@ -56,6 +57,11 @@ record ClientSupport(
     return context != null && Context.isOnEventLoopThread()
         ? work -> context.runOnContext(begun -> work.run())
         : Arc.container().getExecutorService();
+  }
+
+  @Override
+  public int transactionIsolation() {
+    return isolation.ofThisThread();
   }
 
   @Override

@@ -1,0 +1,143 @@
+package org.acme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Election;
+import io.election.api.Elections;
+import io.election.api.LeaderOnly;
+import io.election.fixtures.LogLines;
+import io.election.layers.JobBackend;
+import io.election.layers.OnDemandWork;
+import io.election.layers.WaitingWork;
+import io.election.layers.calls.ThreadTransactions;
+import jakarta.ejb.LocalBean;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.naming.Context;
+import javax.sql.DataSource;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Locks at the start, at the stop, and inside a transaction. */
+@Timeout(180)
+class LockEdgesTest {
+  private static final String ON_DEMAND = "election.campaign=on-demand";
+
+  @RegisterExtension final Deployments deployments = new Deployments();
+  @AutoClose private final LogLines log = LogLines.open();
+
+  @ApplicationScoped
+  static class Waiting extends WaitingWork {
+    @Inject
+    @Named(LASTING)
+    Election injected;
+  }
+
+  @Singleton
+  static class Farewell {
+    final List<String> seen = new CopyOnWriteArrayList<>();
+
+    void stop(@Observes Shutdown event, Elections elections, Election election) {
+      elections.runExclusively("farewell", () -> seen.add("leads=" + election.isLeader()));
+    }
+  }
+
+  @ApplicationScoped
+  static class Work extends OnDemandWork {}
+
+  @ApplicationScoped
+  @LocalBean
+  static class Session {
+    @LeaderOnly("stock")
+    public void sell() {}
+  }
+
+  static class Database {
+    @Produces
+    @Singleton
+    DataSource database() {
+      JdbcDataSource database = new JdbcDataSource();
+      database.setURL(
+          "jdbc:h2:mem:"
+              + UUID.randomUUID()
+              + ";DB_CLOSE_DELAY=-1;INIT=SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL "
+              + ConfigProvider.getConfig().getValue("isolation", String.class));
+      return database;
+    }
+  }
+
+  @Test
+  void waitThatTakesNoLockGetsAWarningAtTheStart() {
+    deployments.start(
+        List.of(Waiting.class, JobBackend.class), "election.engine=own-jobs", ON_DEMAND);
+
+    WaitingWork.assertWarningsOnDemand(log.told());
+  }
+
+  @Test
+  void waitWithoutTheKeyGetsAWarningAtTheStart() {
+    deployments.start(List.of(Waiting.class, JobBackend.class), "election.engine=own-jobs");
+
+    WaitingWork.assertWarningsWithoutKey(log.told());
+  }
+
+  @Test
+  void observerOfTheShutdownTakesALockAfterTheLeadershipHasEnded() throws InterruptedException {
+    SeContainer application =
+        deployments.start(
+            List.of(Farewell.class, JobBackend.class),
+            "election.engine=own-jobs",
+            "election.drain-timeout=3m");
+    Farewell farewell = application.select(Farewell.class).get();
+    assertThat(application.select(Election.class).get().awaitLeadership(Duration.ofMinutes(1)))
+        .isPresent();
+
+    application.close();
+
+    assertThat(farewell.seen).containsExactly("leads=false");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REPEATABLE READ,1", "READ COMMITTED,0"})
+  void transactionAroundTheLockIsJudgedByTheEnginesDataSource(String isolation, int warnings) {
+    System.setProperty(Context.INITIAL_CONTEXT_FACTORY, EjbServer.class.getName());
+    try {
+      SeContainer application =
+          deployments.start(
+              List.of(Work.class, Session.class, Database.class),
+              "election.engine=jdbc",
+              ON_DEMAND,
+              "isolation=" + isolation);
+      Work work = application.select(Work.class).get();
+
+      work.failing(() -> ThreadTransactions.run(() -> work.failing(() -> {})));
+      ThreadTransactions.run(application.select(Session.class).get()::sell);
+      ThreadTransactions.run(() -> work.skipping(() -> {}));
+      ThreadTransactions.run(() -> work.skipping(() -> {}));
+
+      assertThat(log.told())
+          .filteredOn(line -> line.contains("take the lock before the transaction begins"))
+          .hasSize(warnings)
+          .allMatch(line -> line.contains("skipping() takes the lock billing"));
+    } finally {
+      deployments.stopAll();
+      System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package org.acme;
+
+import static org.acme.Contexts.logged;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.api.Elections;
+import io.election.api.LeaderOnly;
+import io.election.layers.JobBackend;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
+import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Mono;
+
+/** The warnings about a lock inside a transaction. */
+@Timeout(120)
+@ExtendWith(OutputCaptureExtension.class)
+class OuterTransactionTest {
+  private static final String REMEDY = "take the lock before the transaction begins";
+
+  @RegisterExtension final Contexts contexts = new Contexts();
+  private final Snapshots snapshots = new Snapshots();
+  private final TransactionTemplate transaction =
+      new TransactionTemplate(new DataSourceTransactionManager(snapshots));
+  private final TransactionalOperator reactive = TransactionalOperator.create(new NoResource());
+  private Shop shop;
+  private Elections elections;
+
+  static class Shop {
+    @LeaderOnly("stock")
+    void sell(Runnable work) {
+      work.run();
+    }
+
+    @LeaderOnly("stock")
+    Mono<Void> sellLater(Mono<Void> work) {
+      return work;
+    }
+  }
+
+  /** Its default isolation is repeatable read, as on MySQL. */
+  private static final class Snapshots extends DriverManagerDataSource {
+    final AtomicInteger opened = new AtomicInteger();
+
+    Snapshots() {
+      super("jdbc:h2:mem:");
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+      opened.incrementAndGet();
+      Connection connection = super.getConnection();
+      connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+      return connection;
+    }
+  }
+
+  private static final class NoResource extends AbstractReactiveTransactionManager {
+    @Override
+    protected Object doGetTransaction(TransactionSynchronizationManager manager) {
+      return new Object();
+    }
+
+    @Override
+    protected Mono<Void> doBegin(
+        TransactionSynchronizationManager manager, Object begun, TransactionDefinition definition) {
+      return Mono.empty();
+    }
+
+    @Override
+    protected Mono<Void> doCommit(
+        TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
+      return Mono.empty();
+    }
+
+    @Override
+    protected Mono<Void> doRollback(
+        TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
+      return Mono.empty();
+    }
+  }
+
+  @BeforeEach
+  void start() {
+    var context =
+        contexts.start(
+            List.of(Contexts.Real.class, JobBackend.class, Shop.class),
+            "election.engine=own-jobs",
+            "election.campaign=on-demand");
+    shop = context.getBean(Shop.class);
+    elections = context.getBean(Elections.class);
+  }
+
+  private void sellInTransaction() {
+    transaction.executeWithoutResult(open -> shop.sell(() -> {}));
+  }
+
+  @Test
+  void methodGetsOneWarningWithoutAFurtherConnection(CapturedOutput output) {
+    sellInTransaction();
+    sellInTransaction();
+
+    assertThat(logged(output, REMEDY))
+        .singleElement()
+        .asString()
+        .endsWith(
+            "Shop.sell() takes the lock stock inside a transaction with the isolation REPEATABLE READ, so it may read old rows and lose updates; "
+                + REMEDY
+                + ", or use READ COMMITTED");
+    assertThat(snapshots.opened).hasValue(2);
+  }
+
+  @Test
+  void lazyConnectionStaysUnopened(CapturedOutput output) throws SQLException {
+    var lazy = new LazyConnectionDataSourceProxy(snapshots);
+    lazy.getConnection().close();
+    int before = snapshots.opened.get();
+
+    new TransactionTemplate(new DataSourceTransactionManager(lazy))
+        .executeWithoutResult(open -> shop.sell(() -> {}));
+
+    assertThat(logged(output, REMEDY)).hasSize(1);
+    assertThat(snapshots.opened).hasValue(before);
+  }
+
+  @Test
+  void eachCallSiteGetsOneWarningForAllItsNames(CapturedOutput output) {
+    for (String name : List.of("customer-1", "customer-2")) {
+      transaction.executeWithoutResult(open -> elections.runExclusively(name, () -> {}));
+      transaction.executeWithoutResult(open -> elections.callExclusively(name, () -> 1));
+    }
+
+    assertThat(logged(output, REMEDY))
+        .hasSize(2)
+        .allMatch(
+            line ->
+                line.matches(".*OuterTransactionTest.java:\\d+\\) takes the lock customer-1 .*"));
+  }
+
+  @Test
+  void statedIsolationReplacesTheDefault(CapturedOutput output) {
+    transaction.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+    sellInTransaction();
+    assertThat(logged(output, REMEDY)).isEmpty();
+
+    transaction.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+    sellInTransaction();
+    assertThat(logged(output, "with the isolation SERIALIZABLE")).hasSize(1);
+  }
+
+  @Test
+  void transactionInsideTheLockGetsNoWarningAlsoAroundAnInnerCall(CapturedOutput output) {
+    shop.sell(this::sellInTransaction);
+    shop.sellLater(reactive.transactional(shop.sellLater(Mono.empty()))).block();
+
+    assertThat(logged(output, REMEDY)).isEmpty();
+  }
+
+  @Test
+  void callAfterTheCommitGetsNoWarning(CapturedOutput output) {
+    TransactionSynchronization listener =
+        new TransactionSynchronization() {
+          @Override
+          public void afterCompletion(int status) {
+            shop.sell(() -> {});
+          }
+        };
+
+    transaction.executeWithoutResult(
+        open ->
+            org.springframework.transaction.support.TransactionSynchronizationManager
+                .registerSynchronization(listener));
+
+    assertThat(logged(output, REMEDY)).isEmpty();
+  }
+
+  @Test
+  void databaseOutsideTheTransactionGetsNoWarning(CapturedOutput output) {
+    new TransactionTemplate(
+            new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+        .executeWithoutResult(
+            open -> {
+              new JdbcTemplate(snapshots).execute("SELECT 1");
+              shop.sell(() -> {});
+            });
+
+    assertThat(logged(output, REMEDY)).isEmpty();
+  }
+
+  @Test
+  void reactiveTransactionAroundTheLockGetsOneWarning(CapturedOutput output) {
+    reactive.transactional(shop.sellLater(Mono.empty())).repeat(1).blockLast();
+
+    assertThat(logged(output, REMEDY))
+        .singleElement()
+        .asString()
+        .contains("Shop.sellLater() takes the lock stock inside a reactive transaction");
+  }
+}
