@@ -272,7 +272,7 @@ abstract class Dialect {
       throws SQLException;
 
   /**
-   * G12: whether the table refuses a second row of a name. Also true of a table that is missing.
+   * G12: whether the table refuses a second row of a name. For a missing table it is true or fails.
    */
   abstract boolean hasKey(DatabaseCall call, Table table) throws SQLException;
 

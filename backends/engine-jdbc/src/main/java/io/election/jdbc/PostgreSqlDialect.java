@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL: each read and each write is one statement, with arrays as its parameters. */
 final class PostgreSqlDialect extends Dialect {
@@ -40,17 +39,6 @@ final class PostgreSqlDialect extends Dialect {
   private static final String TABLES =
       " FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace"
           + " WHERE c.relkind IN ('r', 'p', 'v', 'f') AND c.relpersistence <> 't' AND ";
-
-  /**
-   * Finds the table if it lacks a unique index on the name alone. A view has no index of its own.
-   * The server plans this for each write, so it has no join.
-   */
-  private static final String KEYLESS =
-      "SELECT c.relname FROM pg_catalog.pg_class c WHERE c.oid = pg_catalog.to_regclass(?::text)"
-          + " AND c.relkind IN ('r', 'p') AND (SELECT attnum FROM pg_catalog.pg_attribute"
-          + " WHERE attrelid = c.oid AND attname = 'name') <> ALL (ARRAY(SELECT indkey[0]"
-          + " FROM pg_catalog.pg_index WHERE indrelid = c.oid AND indisunique AND indisvalid"
-          + " AND indnkeyatts = 1))";
 
   /** Pgpool-II would send a query to a standby, which may lag. */
   private static final String ON_PRIMARY = "/*NO LOAD BALANCE*/ ";
@@ -147,7 +135,24 @@ final class PostgreSqlDialect extends Dialect {
 
   @Override
   boolean hasKey(DatabaseCall call, Table table) throws SQLException {
-    return texts(call, KEYLESS, table.sql()).isEmpty();
+    return !texts(call, "SELECT 1 WHERE " + isKeyed(table)).isEmpty();
+  }
+
+  /**
+   * Returns a condition that is false for a table without a unique index on the name alone. A view
+   * has no index of its own. The server plans this for each write, and each further catalog table
+   * would cost more than these functions. An empty insert with {@code ON CONFLICT} costs as little,
+   * but it fires the triggers for inserts, and fails on some views and keys.
+   */
+  private static String isKeyed(Table table) {
+    String id = "E'" + table.sql().replace("\\", "\\\\").replace("'", "''") + "'::regclass";
+    return "(EXISTS (SELECT FROM pg_catalog.pg_index WHERE indrelid = "
+        + id
+        + " AND (indisunique AND indisvalid AND indnkeyatts = 1"
+        + " AND pg_catalog.pg_get_indexdef(indexrelid, 1, false) = pg_catalog.quote_ident('name'))"
+        + " IS TRUE) OR (pg_catalog.pg_identify_object('pg_catalog.pg_class'::regclass, "
+        + id
+        + ", 0)).type <> 'table')";
   }
 
   @Override
@@ -161,26 +166,16 @@ final class PostgreSqlDialect extends Dialect {
       throws SQLException {
     // As a mere filter, the condition adds no ways to join that the server would have to plan.
     String sameRow = "t.name = w.name AND (" + condition + ") IS TRUE";
+    String isUnlocked =
+        "EXISTS (SELECT FROM "
+            + table.sql()
+            + " t WHERE "
+            + sameRow
+            + " FOR NO KEY UPDATE SKIP LOCKED)";
+    String conditions = String.join(" AND ", sameRow, isUnlocked, DURABLY, isKeyed(table));
     String sql =
-        "WITH unlocked AS (SELECT w.* FROM "
-            + ROWS
-            + " JOIN "
-            + table.sql()
-            + " t ON "
-            + sameRow
-            + " FOR NO KEY UPDATE OF t SKIP LOCKED)"
-            + " UPDATE "
-            + table.sql()
-            + " t SET "
-            + assignments.replace("@", "")
-            + " FROM unlocked w WHERE "
-            + sameRow
-            + " AND "
-            + DURABLY
-            + " AND NOT EXISTS ("
-            + KEYLESS
-            + ") RETURNING t.name";
-    return write(call, sql, rows, table.sql());
+        "UPDATE " + table.sql() + " t SET " + assignments.replace("@", "") + " FROM " + ROWS;
+    return write(call, sql + " WHERE " + conditions + " RETURNING t.name", rows);
   }
 
   @Override
@@ -201,11 +196,9 @@ final class PostgreSqlDialect extends Dialect {
     // The server expects ten elements in an array, and may scan a small table for them.
     String name =
         names.size() == 1 ? "(" + unlocked + " LIMIT 1)" : "ANY (ARRAY(" + unlocked + "))";
-    String conditions = " AND name = " + name + " AND NOT EXISTS (" + KEYLESS + ") AND " + DURABLY;
+    String conditions = " AND name = " + name + " AND " + isKeyed(table) + " AND " + DURABLY;
     String sql = "UPDATE " + table.sql() + rows.setIfVersion() + conditions + " RETURNING name";
-    List<@Nullable Object> parameters = rows.updatedAnd(names);
-    parameters.add(table.sql());
-    return written(call, sql, parameters).size();
+    return written(call, sql, rows.updatedAnd(names)).size();
   }
 
   @Override
@@ -213,14 +206,13 @@ final class PostgreSqlDialect extends Dialect {
     return written(call, rows.insertInto(table.sql()) + UNLESS_PRESENT, rows.inserted()).size();
   }
 
-  private Set<String> write(DatabaseCall call, String sql, List<Stored> writes, String... further)
+  private Set<String> write(DatabaseCall call, String sql, List<Stored> writes)
       throws SQLException {
     List<Object> parameters = new ArrayList<>();
     for (Object[] column : columns(writes)) {
       String type = parameters.size() < TEXT_COLUMNS ? "text" : "int8";
       parameters.add(call.connection().createArrayOf(type, column));
     }
-    parameters.addAll(List.of(further));
     return written(call, sql, parameters);
   }
 
