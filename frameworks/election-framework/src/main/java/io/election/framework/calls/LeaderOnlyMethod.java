@@ -196,6 +196,7 @@ public final class LeaderOnlyMethod {
   }
 
   /** The same within a call that has begun, which it ends. */
+  @SuppressWarnings("NullAway") // It does not see that the result of a Work may be null.
   public @Nullable Object call(GuardedCall call, Callable<@Nullable Object> body) throws Exception {
     if (!call.leads()) {
       return call.endAfter(() -> onFollower(call), false);
