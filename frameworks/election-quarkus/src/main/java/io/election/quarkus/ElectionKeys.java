@@ -358,8 +358,8 @@ public interface ElectionKeys {
   interface Fence {
 
     /**
-     * The data source that fenced methods write to. It is required if the application has several
-     * such beans; by default as {@code election.jdbc.datasource}.
+     * The data source that fenced methods write to, or {@code <default>}. It is required if the
+     * application has several such beans; by default as {@code election.jdbc.datasource}.
      */
     ConfigValue datasource();
 
