@@ -47,6 +47,17 @@ class RecordedJobTest {
   }
 
   @Test
+  void leaderThatIsSlowToCreateTheRecordDoesNotWarnOfAnotherLeader() {
+    SteppedJob replica = leader(NIGHTLY, EVENING);
+
+    replica.missRecord(ofMinutes(1), true);
+    assertThat(replica.events(JobEvent.LacksLeader.class)).isEmpty();
+
+    replica.missRecord(ofMinutes(1), false);
+    assertThat(replica.events(JobEvent.LacksLeader.class)).hasSize(1);
+  }
+
+  @Test
   void catchesUpOnceWithinTheWindow() {
     leader(NIGHTLY, EVENING);
     assertThat(leader(NIGHTLY, MIDNIGHT.plus(ofMinutes(10))).run()).contains(MIDNIGHT);

@@ -93,6 +93,16 @@ final class SteppedJob {
     observe();
   }
 
+  /** The store shows no record for a time, in which this replica writes nothing. */
+  void missRecord(Duration time, boolean leads) {
+    token = leads ? token : CronJob.NO_TOKEN;
+    read(null);
+    nanos += time.toNanos();
+    wall = wall.plus(time);
+    read(null);
+    job.report();
+  }
+
   private void observe() {
     job.observe(token, token, false, now());
   }
