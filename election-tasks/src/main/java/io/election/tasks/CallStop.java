@@ -54,11 +54,13 @@ public final class CallStop {
    */
   public static void stopAll(Set<Election> elections) {
     // No drain has waited for the calls of an election that the application implements.
+    // An exclusive task inside a run reaches the run's election through another object.
     List<CallStop> drained =
         atWork(
             call ->
                 call.awaitedBy != null
-                    && elections.contains(call.election)
+                    && (elections.contains(call.election)
+                        || elections.contains(call.outermost.election))
                     && (call.lease instanceof ClaimedRun || !call.stop.isStopped()));
     for (GuardedCall call : drained.stream().map(each -> each.call.outermost).distinct().toList()) {
       LOG.log(
