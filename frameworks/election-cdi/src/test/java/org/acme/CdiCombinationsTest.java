@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.fixtures.servers.SqlServer;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Call;
 import io.election.layers.calls.Combination.Entrance;
@@ -10,7 +11,6 @@ import io.election.layers.calls.Combination.Shape;
 import io.election.layers.calls.CombinationContract;
 import io.election.layers.calls.Lane;
 import io.election.layers.calls.LeftOut;
-import io.election.layers.calls.ThreadTransactions;
 import jakarta.ejb.LocalBean;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.ScheduleExpression;
@@ -159,12 +159,19 @@ class CdiCombinationsTest extends CombinationContract {
   static class LaneT extends CdiLane {}
 
   @Override
+  protected SqlServer.Kind database() {
+    return SqlServer.Kind.POSTGRESQL;
+  }
+
+  @Override
   protected List<LeftOut> leftOut() {
     return List.of(
         new LeftOut(
             "Jakarta EE has no reactive types",
             it -> Set.of(Shape.MONO, Shape.FLUX, Shape.UNI).contains(it.shape())),
-        new LeftOut("Weld SE does not implement @Asynchronous", it -> it.shape() == Shape.ASYNC),
+        new LeftOut(
+            "Weld SE does not implement @Asynchronous",
+            it -> it.shape() == Shape.ASYNC || it.shape() == Shape.VOID_ASYNC),
         new LeftOut(
             "the method of an EJB timer returns nothing",
             it -> it.entrance() == Entrance.ANNOTATED_JOB && it.shape() != Shape.BLOCKING));
@@ -206,11 +213,6 @@ class CdiCombinationsTest extends CombinationContract {
   @Override
   protected <T> T bean(Class<T> type) {
     return application.select(type).get();
-  }
-
-  @Override
-  protected void inTransaction(Runnable work) {
-    ThreadTransactions.run(work);
   }
 
   @Override

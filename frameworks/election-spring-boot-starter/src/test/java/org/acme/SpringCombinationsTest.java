@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.fixtures.servers.SqlServer;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Call;
 import io.election.layers.calls.Combination;
@@ -12,20 +13,27 @@ import io.election.layers.calls.Combination.Shape;
 import io.election.layers.calls.CombinationContract;
 import io.election.layers.calls.Lane;
 import io.election.layers.calls.LeftOut;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.aop.interceptor.AsyncUncaughtExceptionHandler;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.AsyncConfigurer;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -46,13 +54,14 @@ class SpringCombinationsTest extends CombinationContract {
 
   @RegisterExtension final Contexts contexts = new Contexts();
   private volatile TransactionTemplate transactions;
+  private volatile DataSource database;
 
   @EnableAsync(proxyTargetClass = true)
   @EnableScheduling
   static class Infrastructure {
     @Bean
-    DataSource database() {
-      return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    DataSource database(@Value("${database}") String url) {
+      return new DriverManagerDataSource(url);
     }
 
     @Bean
@@ -70,6 +79,18 @@ class SpringCombinationsTest extends CombinationContract {
       ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
       scheduler.setPoolSize(64);
       return scheduler;
+    }
+  }
+
+  /** Reports the failure or the refusal of a {@code void @Async} call to its case. */
+  static class AsyncFailures implements AsyncConfigurer {
+    @Override
+    public AsyncUncaughtExceptionHandler getAsyncUncaughtExceptionHandler() {
+      return (failure, method, arguments) -> {
+        if (arguments.length == 2 && arguments[1] instanceof CompletableFuture<?> outcome) {
+          outcome.completeExceptionally(failure);
+        }
+      };
     }
   }
 
@@ -128,6 +149,12 @@ class SpringCombinationsTest extends CombinationContract {
     public CompletableFuture<Void> async(Call call) {
       call.block();
       return CompletableFuture.completedFuture(null);
+    }
+
+    @Async
+    public void voidAsync(Call call, CompletableFuture<Void> outcome) {
+      call.block();
+      outcome.complete(null);
     }
 
     @Scheduled(cron = RARELY)
@@ -217,6 +244,11 @@ class SpringCombinationsTest extends CombinationContract {
   static class LaneT extends SpringLane {}
 
   @Override
+  protected SqlServer.Kind database() {
+    return SqlServer.Kind.MARIADB;
+  }
+
+  @Override
   protected List<LeftOut> leftOut() {
     return List.of(
         new LeftOut("Uni belongs to Quarkus", it -> it.shape() == Shape.UNI),
@@ -230,15 +262,21 @@ class SpringCombinationsTest extends CombinationContract {
     onServerStart =
         () -> {
           transactions = new TransactionTemplate(bean(PlatformTransactionManager.class));
+          database = bean(DataSource.class);
           whenServing.run();
         };
     List<Class<?>> beans =
         new ArrayList<>(
-            List.of(Contexts.Real.class, JobBackend.class, Infrastructure.class, Server.class));
+            List.of(
+                Contexts.Real.class,
+                JobBackend.class,
+                Infrastructure.class,
+                AsyncFailures.class,
+                Server.class));
     beans.addAll(lanes());
     contexts.start(
         beans,
-        KEYS.entrySet().stream()
+        Stream.concat(KEYS.entrySet().stream(), Stream.of(Map.entry("database", url())))
             .map(key -> key.getKey() + "=" + key.getValue())
             .toArray(String[]::new));
   }
@@ -260,8 +298,14 @@ class SpringCombinationsTest extends CombinationContract {
   }
 
   @Override
-  protected void inTransaction(Runnable work) {
-    transactions.executeWithoutResult(transaction -> work.run());
+  protected void inTransaction(Consumer<Connection> work) {
+    transactions.executeWithoutResult(
+        transaction -> work.accept(DataSourceUtils.getConnection(database)));
+  }
+
+  @Override
+  protected boolean hasTransactionManager() {
+    return true;
   }
 
   @Override
@@ -274,6 +318,12 @@ class SpringCombinationsTest extends CombinationContract {
     SpringLane bean = (SpringLane) lane;
     if (combination.shape() == Shape.ASYNC) {
       return bean::async;
+    } else if (combination.shape() == Shape.VOID_ASYNC) {
+      return call -> {
+        CompletableFuture<Void> outcome = new CompletableFuture<>();
+        bean.voidAsync(call, outcome);
+        return outcome;
+      };
     }
     return call -> {
       Mono<Void> work =

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -29,6 +31,7 @@ public class JobBackend implements LeaseBackendFactory {
   private final RecordsInMemory leases = new RecordsInMemory();
   private final MemoryJobStore jobs = new MemoryJobStore();
   private final AtomicInteger calls = new AtomicInteger();
+  private final Queue<String> writes = new ConcurrentLinkedQueue<>();
   private volatile boolean isCut;
   private volatile boolean isAway;
 
@@ -51,6 +54,11 @@ public class JobBackend implements LeaseBackendFactory {
   public boolean isHeld(String name) {
     return leases.read(List.of(name)).values().stream()
         .anyMatch(lease -> lease.record().holder() != null);
+  }
+
+  /** Counts the application's writes of the job records of a name. */
+  public long writes(String name) {
+    return writes.stream().filter(id -> id.startsWith(name + "/")).count();
   }
 
   /** Returns a record, and waits until a leader has created it. */
@@ -109,6 +117,7 @@ public class JobBackend implements LeaseBackendFactory {
 
     @Override
     public Optional<String> write(JobRecord record, String version) throws LeaseException {
+      writes.add(record.id());
       return reach().write(record, version);
     }
 

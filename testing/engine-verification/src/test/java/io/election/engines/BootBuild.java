@@ -164,6 +164,7 @@ final class BootBuild {
             "SpringContractTest.java",
             "SpringJobContractTest.java",
             "SpringKitTest.java",
+            "SpringNoWorseTest.java",
             "SpringOnDemandTest.java",
             "StatedWaitTest.java",
             "TenantJobsTest.java");

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The work of one call or run, and what has happened to it. Safe for use by any thread. */
@@ -18,6 +19,18 @@ public final class Call {
   /** The next run of each annotated job, by the job's id. Such a method has no parameter. */
   static final Map<String, Call> REQUESTED = new ConcurrentHashMap<>();
 
+  /** The call that the calling thread is asking for. */
+  static final ThreadLocal<Call> ASKED = new ThreadLocal<>();
+
+  private static final AtomicInteger IDS = new AtomicInteger();
+
+  /** Says when the work writes back the counter that it has read at its beginning. */
+  enum Effect {
+    AT_END,
+    AT_ONCE,
+    NONE
+  }
+
   enum Role {
     OUTER,
     SUBJECT,
@@ -26,6 +39,12 @@ public final class Call {
     RIVAL,
     FIRING,
     CROWD,
+    /** The second attempt of a run. */
+    RETRY,
+    /** It commits between a transaction's first read and its call. */
+    EARLIER,
+    /** It asks with a wait of zero, as soon as the callers have their results. */
+    NEXT,
     /** It asks for the name when all other work has ended. */
     PROBE
   }
@@ -36,6 +55,7 @@ public final class Call {
   /** The work of a subject throws this. */
   static final class Failure extends RuntimeException {}
 
+  final int id = IDS.incrementAndGet();
   final Role role;
   final String name;
   final boolean isElsewhere;
@@ -59,13 +79,34 @@ public final class Call {
   /** The id of the job, if this is a run. */
   volatile @Nullable String job;
 
+  volatile Effect effect = Effect.AT_END;
+
+  /** Whether the hold has to last until the end of its caller's transaction. */
   volatile boolean isInTransaction;
+
+  /** Whether a transaction's thread has asked for it, and has not passed it to an executor. */
+  volatile boolean isAskedInTransaction;
+
+  volatile boolean sawCaller;
+  volatile long askedAt = NEVER;
   volatile long beganAt = NEVER;
   volatile long endedAt = NEVER;
   volatile long answeredAt = NEVER;
   volatile @Nullable Throwable heard;
 
-  Call(Role role, String name, boolean isElsewhere, @Nullable Call outer) {
+  private final Ledger ledger;
+  private final int counter;
+  private volatile int read;
+
+  Call(
+      Role role,
+      String name,
+      boolean isElsewhere,
+      @Nullable Call outer,
+      Ledger ledger,
+      int counter) {
+    this.ledger = ledger;
+    this.counter = counter;
     this.role = role;
     this.name = name;
     this.isElsewhere = isElsewhere;
@@ -130,6 +171,11 @@ public final class Call {
   private LeaderCall begin() {
     LeaderCall call = LeaderCall.current();
     beganAt = System.nanoTime();
+    sawCaller = equals(ASKED.get());
+    read = ledger.read(counter);
+    if (effect == Effect.AT_ONCE) {
+      ledger.write(counter, read + 1, id);
+    }
     begun.complete(call);
     return call;
   }
@@ -137,6 +183,9 @@ public final class Call {
   /** The question must not hide an earlier answer to another thread. */
   private void end(LeaderCall call) {
     call.mayWork();
+    if (effect == Effect.AT_END) {
+      ledger.write(counter, read + 1, id);
+    }
     endedAt = System.nanoTime();
     ended.complete(null);
   }
@@ -148,7 +197,7 @@ public final class Call {
   }
 
   boolean hasBegun() {
-    return beganAt != NEVER;
+    return begun.isDone();
   }
 
   boolean isDecided() {

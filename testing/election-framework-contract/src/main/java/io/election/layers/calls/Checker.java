@@ -10,10 +10,12 @@ import io.election.layers.calls.Combination.Beside;
 import io.election.layers.calls.Combination.End;
 import io.election.layers.calls.Combination.Inside;
 import io.election.layers.calls.Combination.Moment;
+import io.election.layers.calls.Combination.Shape;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +64,7 @@ final class Checker {
         if (first.name.equals(second.name)
             && !first.holder.equals(second.holder)
             && first.beganAt <= second.beganAt
-            && !hasLapsed(first, second)) {
+            && lapse(history, first, second).isEmpty()) {
           require(first.endedAt <= second.beganAt, "Exclusive: %s began during %s", second, first);
           require(
               !first.isInTransaction
@@ -76,18 +78,22 @@ final class Checker {
     }
   }
 
-  /** Lists each limit of the lock that the guarantees state, and that a case can reach. */
-  private boolean hasLapsed(Call first, Call second) {
+  /** Returns the limit of the lock by which the second call may begin during the first. */
+  static Optional<Limit> lapse(History history, Call first, Call second) {
     long time = second.beganAt;
     boolean isAtStake = first.role == Role.SUBJECT || first.role == Role.OUTER;
-    return isDrained(history.stopAt, time)
-        || (isAtStake && history.freedAt <= time)
-        || (isAtStake && combination.isReactive() && isDrained(history.cancelledAt, time))
-        // The other replica does not declare the job, so it cannot see the run.
-        || (isAtStake
-            && history.outageAt <= time
-            && first.holder.job != null
-            && second.isElsewhere);
+    if (isAtStake && history.combination.isReactive() && isDrained(history.cancelledAt, time)) {
+      return Optional.of(Limit.CANCELLED_WORK);
+    }
+    boolean isLost =
+        isDrained(history.stopAt, time)
+            || (isAtStake && history.freedAt <= time)
+            // The other replica does not declare the job, so it cannot see the run.
+            || (isAtStake
+                && history.outageAt <= time
+                && first.holder.job != null
+                && second.isElsewhere);
+    return isLost ? Optional.of(Limit.LOST_LEASE) : Optional.empty();
   }
 
   private static boolean isDrained(long since, long time) {
@@ -151,12 +157,17 @@ final class Checker {
     boolean hasLostHold = history.freedAt != NEVER || (sharesHold && history.outageAt != NEVER);
     boolean isServed = history.stopAt == NEVER || history.servesDuringStop || sharesHold;
     return switch (call.role) {
-      case OUTER, SUBJECT, FIRING -> true;
-      case SIBLING -> call.isInner() || (isServed && !hasLostHold);
+      case OUTER, SUBJECT, FIRING, RETRY -> true;
+      // A void @Async sibling waits for the subject, and the hold may be lost by then.
+      case SIBLING ->
+          combination.shape() == Shape.VOID_ASYNC
+              ? history.isUndisturbed()
+              : call.isInner() || (isServed && !hasLostHold);
       // Cancelled work still holds the name.
       case CONTINUATION ->
           isServed && !hasLostHold && (call.isInner() || combination.end() != End.CANCELLED);
-      case RIVAL, CROWD, PROBE -> false;
+      case RIVAL -> combination.beside() == Beside.PATIENT_RIVAL && history.stopAt == NEVER;
+      case CROWD, EARLIER, NEXT, PROBE -> false;
     };
   }
 
@@ -170,13 +181,9 @@ final class Checker {
           call.heard);
     }
     require(
-        history.commitFailure == null || !isUndisturbed(),
+        history.commitFailure == null || !history.isUndisturbed(),
         "Own: the commit failed with %s",
         history.commitFailure);
-  }
-
-  private boolean isUndisturbed() {
-    return history.outageAt == NEVER && history.freedAt == NEVER && history.stopAt == NEVER;
   }
 
   /** A run that was told to stop, or lost an inner call, is no success. Any other one is. */
@@ -186,7 +193,14 @@ final class Checker {
           JobRecord.Result result = record.run() == null ? record.result() : null;
           Outcome outcome = result == null ? null : result.outcome();
           List<Call> parts = history.calls.stream().filter(it -> it.holder.equals(run)).toList();
-          boolean hasSubject = parts.stream().anyMatch(it -> it.role == Role.SUBJECT);
+          // A void @Async call that gets its thread after the run's end is no part of it.
+          boolean hasSubject =
+              parts.stream()
+                  .anyMatch(
+                      it ->
+                          it.role == Role.SUBJECT
+                              && it.hasBegun()
+                              && it.begun.join().job().isPresent());
           boolean wasTold =
               hasSubject && (history.outageAt != NEVER || combination.end() == End.HANGS);
           if (wasTold || !parts.stream().allMatch(Call::hasBegun)) {
@@ -197,7 +211,7 @@ final class Checker {
                 wasTold ? "was told to stop" : "lost an inner call");
           } else if (run.gate.isCompletedExceptionally()) {
             require(outcome != Outcome.SUCCEEDED, "Truthful: %s threw, but is a success", run);
-          } else if (isUndisturbed()) {
+          } else if (history.isUndisturbed()) {
             require(outcome == Outcome.SUCCEEDED, "Truthful: %s returned, but is %s", run, outcome);
           }
         });

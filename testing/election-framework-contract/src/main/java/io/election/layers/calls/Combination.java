@@ -23,6 +23,8 @@ public record Combination(
     FLUX,
     UNI,
     ASYNC,
+    /** An {@code @Async} method without a result. */
+    VOID_ASYNC,
     /** It blocks a thread of a pool, to which the outer call was passed with {@code run}. */
     POOL
   }
@@ -31,9 +33,15 @@ public record Combination(
   public enum Inside {
     NOTHING,
     TRANSACTION,
+    /** A transaction that rolls back. */
+    ROLLBACK,
+    /** A transaction that has read the counter, which another replica has changed since. */
+    READING_TRANSACTION,
     /** A fenced call of this name, in a transaction. */
     FENCE,
     CALL_OF_NAME,
+    /** The same, but it waits on a latch until the subject has begun. */
+    WAITING_CALL_OF_NAME,
     RUN_OF_NAME,
     /** A reactive call of this name, which subscribes to the subject on another thread. */
     CHAIN_OF_NAME,
@@ -52,6 +60,8 @@ public record Combination(
     LATE_SIBLING,
     RIVAL_HERE,
     RIVAL_ELSEWHERE,
+    /** A rival here, whose {@code @WaitAtMost} outlasts the subject. */
+    PATIENT_RIVAL,
     /** A job of this name is due. */
     FIRING,
     /** Several threads on each of two replicas call without a pause. */
@@ -62,6 +72,10 @@ public record Combination(
   public enum End {
     RETURNS,
     THROWS,
+    /** It throws, and its job has a {@code retryDelay}. */
+    RETRIED,
+    /** It returns only when its caller's transaction has ended. */
+    AFTER_COMMIT,
     /** The caller cancels the result, and the work goes on. */
     CANCELLED,
     /** It ends only when {@code abandon}, {@code release} or the stop tells it to. */
@@ -102,12 +116,45 @@ public record Combination(
   }
 
   boolean hasOuterOfName() {
-    return inside == Inside.FENCE || inside == Inside.CALL_OF_NAME || inside == Inside.RUN_OF_NAME;
+    return inside == Inside.FENCE
+        || inside == Inside.CALL_OF_NAME
+        || inside == Inside.WAITING_CALL_OF_NAME
+        || inside == Inside.RUN_OF_NAME;
+  }
+
+  /** Returns whether a transaction surrounds the subject, and no call does. */
+  boolean hasTransaction() {
+    return inside == Inside.TRANSACTION
+        || inside == Inside.ROLLBACK
+        || inside == Inside.READING_TRANSACTION;
+  }
+
+  /** Returns whether the subject waits until the outer call and its transaction have ended. */
+  boolean followsOuter() {
+    return shape == Shape.VOID_ASYNC && hasOuterOfName() && inside != Inside.WAITING_CALL_OF_NAME;
+  }
+
+  /** Returns whether the caller's thread waits for the subject in its second call. */
+  boolean blocksInSibling() {
+    return joinsTransaction() && beside == Beside.SIBLING;
+  }
+
+  /** Returns whether the callers know when the work of the name has ended. */
+  boolean hasKnownEnd() {
+    return moment == Moment.STEADY
+        && !isJob()
+        && shape != Shape.VOID_ASYNC
+        && inside != Inside.RUN_OF_NAME
+        && beside != Beside.FIRING
+        && beside != Beside.CROWD
+        && beside != Beside.PATIENT_RIVAL
+        && end != End.CANCELLED
+        && end != End.HANGS;
   }
 
   /** Returns whether the subject begins on the thread of a transaction, and so is a part of it. */
   boolean joinsTransaction() {
-    return inside == Inside.TRANSACTION && (shape == Shape.BLOCKING || shape == Shape.FUTURE);
+    return hasTransaction() && (shape == Shape.BLOCKING || shape == Shape.FUTURE);
   }
 
   @Override

@@ -1,13 +1,18 @@
 package io.election.layers.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.election.api.LeaderOnly;
+import io.election.fixtures.servers.SqlServer;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Combination.End;
 import io.election.layers.calls.Combination.Entrance;
 import io.election.layers.calls.Combination.Moment;
 import io.election.layers.calls.Combination.Shape;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -30,7 +36,9 @@ import org.junit.jupiter.api.Timeout;
  * application has the {@link #KEYS}, a {@link JobBackend}, and the {@link #lanes}.
  *
  * <p>By default it plays each valid pair of values. With {@code -Dcombinations.seed=N} it plays a
- * random mixture, and with {@code -Dcombinations.only='TEXT'} the one case of a failure.
+ * random mixture, and with {@code -Dcombinations.only='TEXT'} the one case of a failure. {@code
+ * -Dcombinations.database=POSTGRESQL} or {@code MARIADB} replaces the framework's {@link
+ * #database}.
  */
 public abstract class CombinationContract {
   static final Duration TTL = Duration.ofSeconds(3);
@@ -45,6 +53,9 @@ public abstract class CombinationContract {
           "election.drain-timeout", DRAIN_TIMEOUT.toSeconds() + "s",
           "election.schedule.max-clock-skew", "0s");
 
+  /** Version 0.4.0, which a {@link Replay} may run, has neither stated waits nor retry delays. */
+  static final boolean HAS_WAITS = LeaderOnly.class.getResource("WaitAtMost.class") != null;
+
   /** A mixture has so many cases of each moment for each lane. */
   private static final Map<Moment, Integer> MIXTURE =
       Map.of(Moment.START, 1, Moment.STEADY, 12, Moment.OUTAGE, 4, Moment.STOP, 1);
@@ -52,6 +63,15 @@ public abstract class CombinationContract {
   private final List<History> played = new CopyOnWriteArrayList<>();
   private final List<Combination> pending = new ArrayList<>();
   private @Nullable Stage stage;
+  private volatile String url = "";
+
+  /** Returns the kind of server that has the application's data by default. */
+  protected abstract SqlServer.Kind database();
+
+  /** Returns the JDBC URL of the application's data. */
+  protected final String url() {
+    return url;
+  }
 
   /** Starts the application, and runs the action as soon as a web server would serve. */
   protected abstract void start(Runnable whenServing);
@@ -80,8 +100,15 @@ public abstract class CombinationContract {
   /** Returns what this framework lacks. */
   protected abstract List<LeftOut> leftOut();
 
-  /** Runs work in a transaction of the calling thread, and commits it. */
-  protected abstract void inTransaction(Runnable work);
+  /** Runs work in a transaction of the calling thread, and commits it unless the work throws. */
+  protected void inTransaction(Consumer<Connection> work) {
+    ThreadTransactions.run(url, work);
+  }
+
+  /** Returns whether {@link #inTransaction} uses a real one, which knows the isolation. */
+  protected boolean hasTransactionManager() {
+    return false;
+  }
 
   /** Returns whether a lane has an annotated job of this shape, whose id is the shape's name. */
   protected boolean hasJob(String lane, Shape shape) {
@@ -105,23 +132,14 @@ public abstract class CombinationContract {
 
   @Test
   @Timeout(1800)
-  public void everyCombinationKeepsTheInvariants() {
+  public void everyCombinationKeepsTheInvariants() throws IOException, SQLException {
     Long seed = Long.getLong("combinations.seed");
-    plan(seed);
-    List<CompletableFuture<?>> lanes = new ArrayList<>();
-    start(() -> lanes.addAll(playStartAndSteadyCases()));
-    try (Stage running = stage()) {
-      lanes.forEach(CompletableFuture::join);
-      while (pending.stream().anyMatch(each -> each.moment() == Moment.OUTAGE)) {
-        playOutage();
-      }
-      playStop();
-    }
-
-    assertThat(played).isNotEmpty();
     List<String> violations = new ArrayList<>();
-    for (History history : played) {
+    for (History history : playPlan()) {
       Checker.judge(history).forEach(line -> violations.add(history.combination + ": " + line));
+      DataChecker.judge(history).stream()
+          .filter(finding -> finding.limit() == null)
+          .forEach(finding -> violations.add(history.combination + ": " + finding.text()));
     }
     assertThat(violations)
         .withFailMessage("with the seed %s:%n%s", seed, String.join("\n", violations))
@@ -131,6 +149,29 @@ public abstract class CombinationContract {
     }
   }
 
+  /** Plays the cases that the system properties choose. */
+  final List<History> playPlan() throws IOException, SQLException {
+    plan(Long.getLong("combinations.seed"));
+    SqlServer.Kind kind =
+        SqlServer.Kind.valueOf(System.getProperty("combinations.database", database().name()));
+    assumeTrue(kind.isInstalled(), kind + " is not installed");
+    try (SqlServer server = SqlServer.start(kind);
+        Ledger ledger = new Ledger(server.url())) {
+      url = server.url();
+      List<CompletableFuture<?>> lanes = new ArrayList<>();
+      start(() -> lanes.addAll(playStartAndSteadyCases(ledger)));
+      try (Stage running = stage()) {
+        lanes.forEach(CompletableFuture::join);
+        while (pending.stream().anyMatch(each -> each.moment() == Moment.OUTAGE)) {
+          playOutage();
+        }
+        playStop();
+      }
+    }
+    assertThat(played).isNotEmpty();
+    return played;
+  }
+
   private Stage stage() {
     return Objects.requireNonNull(stage);
   }
@@ -138,7 +179,11 @@ public abstract class CombinationContract {
   private void plan(@Nullable Long seed) {
     String only = System.getProperty("combinations.only");
     Combinations combinations = new Combinations(leftOut());
-    if (only != null) {
+    if ("calm".equals(only)) {
+      combinations.calm().stream()
+          .filter(each -> HAS_WAITS || each.end() != End.RETRIED)
+          .forEach(pending::add);
+    } else if (only != null) {
       Stream.of(only.split(",", -1)).map(Combinations::parse).forEach(pending::add);
     } else if (seed == null) {
       pending.addAll(combinations.pairs());
@@ -192,8 +237,8 @@ public abstract class CombinationContract {
     return Scenario.await(Duration.ofMinutes(1), () -> wave.stream().allMatch(condition));
   }
 
-  private List<CompletableFuture<?>> playStartAndSteadyCases() {
-    stage = new Stage(this);
+  private List<CompletableFuture<?>> playStartAndSteadyCases(Ledger ledger) {
+    stage = new Stage(this, ledger);
     Map<String, Scenario> first = oneForEachLane(Moment.START);
     List<CompletableFuture<?>> starts = new ArrayList<>();
     Map<String, CompletableFuture<?>> free = new HashMap<>();

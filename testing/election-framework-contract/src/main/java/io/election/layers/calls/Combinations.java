@@ -45,7 +45,23 @@ final class Combinations {
               "DIRECT_CALL BLOCKING NOTHING FIRING HANGS STEADY",
               "ANNOTATED_JOB MONO NOTHING FIRING HANGS STEADY",
               // One thread of a run was told to stop, and the answer to another one hid that.
-              "JOB_IN_CODE BLOCKING NOTHING NOTHING RETURNS OUTAGE")
+              "JOB_IN_CODE BLOCKING NOTHING NOTHING RETURNS OUTAGE",
+              // The stop did not interrupt a run's part on another thread.
+              "RUN_EXCLUSIVELY POOL RUN_OF_NAME NOTHING HANGS STOP",
+              // A void @Async call overwrote the write of its caller, or of an earlier such call.
+              "DIRECT_CALL VOID_ASYNC CALL_OF_NAME NOTHING RETURNS STEADY",
+              "DIRECT_CALL VOID_ASYNC FENCE SIBLING RETURNS STEADY",
+              // The row of a transaction's second call survived the rollback.
+              "DIRECT_CALL FUTURE ROLLBACK SIBLING RETURNS STEADY",
+              // A cancelled call kept the next one from running.
+              "DIRECT_CALL FLUX NOTHING CONTINUATION CANCELLED STEADY",
+              // A call read an old snapshot, and nothing warned.
+              "DIRECT_CALL BLOCKING READING_TRANSACTION NOTHING RETURNS STEADY",
+              // Another replica found the name busy after the caller had its result.
+              "DIRECT_CALL BLOCKING TRANSACTION NOTHING RETURNS STEADY",
+              "DIRECT_CALL FUTURE NOTHING NOTHING RETURNS STEADY",
+              "DIRECT_CALL MONO NOTHING NOTHING RETURNS STEADY",
+              "DIRECT_CALL UNI NOTHING NOTHING RETURNS STEADY")
           .map(Combinations::parse)
           .toList();
 
@@ -120,6 +136,14 @@ final class Combinations {
       }
     }
     return pairs;
+  }
+
+  /** Returns the cases in which no lease is lost, and the data does not depend on chance. */
+  List<Combination> calm() {
+    return valid.stream()
+        .filter(each -> each.moment() == Moment.STEADY)
+        .filter(each -> each.end() != End.HANGS && each.beside() != Beside.CROWD)
+        .toList();
   }
 
   /** Returns all valid cases in the order that a seed gives them. */

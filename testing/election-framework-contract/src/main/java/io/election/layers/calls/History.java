@@ -30,6 +30,23 @@ final class History {
   volatile long commitAt = NEVER;
   volatile long crowdLeftAt = NEVER;
 
+  /** This one is taken after the commit or rollback. */
+  volatile long transactionEndedAt = NEVER;
+
+  /** The counter at the end of the case, and the ids of the calls that have a row. */
+  volatile int amount;
+
+  volatile List<Integer> rows = List.of();
+
+  /** Whether the transaction's isolation is above read committed. */
+  volatile boolean hasSnapshots;
+
+  /** Whether the framework can see that isolation, and nothing has warned of it. */
+  volatile boolean lacksSnapshotWarning;
+
+  /** Whether a job of the name has written its record during the case, for which it is busy. */
+  volatile boolean hasJobUpdate;
+
   volatile @Nullable Throwable commitFailure;
   volatile boolean hasCallerReturned;
   volatile boolean wasReleased;
@@ -40,6 +57,10 @@ final class History {
   History(Combination combination, boolean servesDuringStop) {
     this.combination = combination;
     this.servesDuringStop = servesDuringStop;
+  }
+
+  boolean isUndisturbed() {
+    return outageAt == NEVER && freedAt == NEVER && stopAt == NEVER;
   }
 
   List<Call> calls(Call.Role role) {

@@ -1,5 +1,6 @@
 package io.election.layers.calls;
 
+import io.election.api.WaitAtMost;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -8,6 +9,16 @@ import java.util.concurrent.CompletionStage;
  */
 public abstract class Lane {
   public void blocking(Call call) {
+    call.block();
+  }
+
+  @WaitAtMost("0s")
+  public void impatient(Call call) {
+    call.block();
+  }
+
+  @WaitAtMost("2m")
+  public void patient(Call call) {
     call.block();
   }
 

@@ -56,8 +56,26 @@ public record LeftOut(String reason, Predicate<Combination> cases) {
               "only a Uni can have a sibling while it still asks for its name; other siblings are late",
               it -> it.beside() == Beside.LATE_SIBLING && it.shape() != Shape.UNI),
           new LeftOut(
-              "a stop ends all firings",
-              it -> it.moment() == Moment.STOP && it.beside() == Beside.FIRING),
+              "a void @Async method has no result to continue or cancel, and its job is ASYNC",
+              it ->
+                  it.shape() == Shape.VOID_ASYNC
+                      && (it.isJob()
+                          || it.beside() == Beside.CONTINUATION
+                          || it.end() == End.CANCELLED)),
+          new LeftOut(
+              "any outer call waits until a subject of another shape has begun",
+              it -> it.inside() == Inside.WAITING_CALL_OF_NAME && it.shape() != Shape.VOID_ASYNC),
+          new LeftOut(
+              "a future ends after the commit anyway, unless a second call waits for it",
+              it -> it.end() == End.AFTER_COMMIT && !it.blocksInSibling()),
+          new LeftOut(
+              "the annotated jobs have no retries",
+              it -> it.end() == End.RETRIED && it.entrance() != Entrance.JOB_IN_CODE),
+          new LeftOut(
+              "a stop ends all firings and retries",
+              it ->
+                  it.moment() == Moment.STOP
+                      && (it.beside() == Beside.FIRING || it.end() == End.RETRIED)),
           new LeftOut(
               "turns between replicas may take longer than the drain timeout of a stop",
               it -> it.moment() == Moment.STOP && it.beside() == Beside.CROWD));

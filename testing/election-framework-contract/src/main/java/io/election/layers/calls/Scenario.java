@@ -4,8 +4,10 @@ import static io.election.layers.calls.Call.NEVER;
 
 import io.election.api.Elections;
 import io.election.api.LeaderCall;
+import io.election.api.LeaderScheduler;
 import io.election.api.admin.AdminException;
 import io.election.api.lease.JobRecord;
+import io.election.layers.calls.Call.Effect;
 import io.election.layers.calls.Call.Role;
 import io.election.layers.calls.Combination.Beside;
 import io.election.layers.calls.Combination.End;
@@ -13,6 +15,8 @@ import io.election.layers.calls.Combination.Entrance;
 import io.election.layers.calls.Combination.Inside;
 import io.election.layers.calls.Combination.Moment;
 import io.election.layers.calls.Combination.Shape;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +39,10 @@ import org.jspecify.annotations.Nullable;
 final class Scenario {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration LOOK = Duration.ofMillis(10);
+
+  /** It exceeds the default wait of a call, and stays below the drain timeout and the ttl. */
+  private static final Duration WHILE = CombinationContract.TTL.dividedBy(3);
+
   private static final int CROWD_OF_REPLICA = 4;
 
   final History history;
@@ -52,6 +60,7 @@ final class Scenario {
   private final Stage stage;
   private final Combination combination;
   private final String name;
+  private final int counter;
   private final Lane lane;
   private final Function<Call, CompletableFuture<?>> ownShape;
   private final @Nullable Call outer;
@@ -62,6 +71,8 @@ final class Scenario {
 
   private final List<String> jobsInCode = new CopyOnWriteArrayList<>();
   private final List<CompletableFuture<?>> crowd = new ArrayList<>();
+  private final CompletableFuture<Void> callerReturned = new CompletableFuture<>();
+  private volatile @Nullable Thread transaction;
   private volatile @Nullable CompletableFuture<?> result;
   private volatile boolean hasMadeCalls;
 
@@ -70,12 +81,13 @@ final class Scenario {
     this.combination = combination;
     this.name = name;
     history = new History(combination, stage.framework.servesDuringStop());
+    counter = stage.ledger.newCounter();
     lane = Objects.requireNonNull(stage.lanes.get(name));
     ownShape = stage.framework.caller(lane, combination);
     String outerName = combination.hasOuterOfName() ? name : "around-" + name;
     outer = combination.hasOuter() ? brief(Role.OUTER, outerName, false, null) : null;
     Call holder = combination.hasOuterOfName() ? outer : null;
-    subject = new Call(Role.SUBJECT, name, false, holder);
+    subject = new Call(Role.SUBJECT, name, false, holder, stage.ledger, counter);
     boolean isSibling = combination.hasSibling();
     second = brief(isSibling ? Role.SIBLING : Role.CONTINUATION, name, false, holder);
     subject.isInTransaction = combination.joinsTransaction();
@@ -83,11 +95,21 @@ final class Scenario {
     if (outer != null) {
       outer.isInTransaction = combination.inside() == Inside.FENCE;
       outer.body = this::makeCalls;
+      outer.effect = effectOfOuter();
     }
   }
 
-  private static Call brief(Role role, String name, boolean isElsewhere, @Nullable Call holder) {
-    Call call = new Call(role, name, isElsewhere, holder);
+  /** A correct application does not change the counter while one of its own parts does. */
+  private Effect effectOfOuter() {
+    if (combination.followsOuter()) {
+      return Effect.AT_END;
+    }
+    boolean hidesWrite = combination.inside() == Inside.FENCE && !blocksCaller();
+    return combination.hasOuterOfName() && !hidesWrite ? Effect.AT_ONCE : Effect.NONE;
+  }
+
+  private Call brief(Role role, String name, boolean isElsewhere, @Nullable Call holder) {
+    Call call = new Call(role, name, isElsewhere, holder, stage.ledger, counter);
     call.gate.complete(null);
     return call;
   }
@@ -116,24 +138,36 @@ final class Scenario {
 
   void play() {
     long earlierWarnings = stage.warnings(name);
+    long earlierWrites = stage.backend.writes(name);
     stage.threads.execute(this::surround);
-    await(() -> subject.isDecided() || isReady || (outer != null && outer.answered.isDone()));
+    await(
+        () ->
+            subject.isDecided()
+                || isReady
+                || (outer != null && outer.answered.isDone() && !outer.hasBegun()));
     if (isReady) {
       await(PATIENCE.multipliedBy(3), () -> mayGoOn);
       await(subject::isDecided);
     }
     if (subject.hasBegun() && !blocksCaller()) {
-      await(() -> outerAwaitsContinuation() ? hasMadeCalls : hasCallerReturned());
+      await(this::hasCallerGoneOn);
     }
     meetMoment();
     if (subject.hasBegun()) {
       cancelIfPlanned();
       bringRivals();
+      CompletableFuture<?> next = callNextWhenAnswered();
       endSubject();
+      await(next::isDone);
     }
     awaitAnswers();
     isServed = true;
     lookAtRemains();
+    history.hasJobUpdate = stage.backend.writes(name) != earlierWrites;
+    history.lacksSnapshotWarning =
+        stage.framework.hasTransactionManager() && !stage.hasWarnedOfSnapshots();
+    history.amount = stage.ledger.read(counter);
+    history.rows = stage.ledger.rows(counter);
     history.warnings = stage.warnings(name) - earlierWarnings;
     if (!hasApplicationStopped) {
       jobsInCode.forEach(stage.scheduler::cancel);
@@ -148,7 +182,12 @@ final class Scenario {
     return combination.beside() == Beside.CONTINUATION && combination.hasOuterOfName();
   }
 
-  private boolean hasCallerReturned() {
+  private boolean hasCallerGoneOn() {
+    if (outerAwaitsContinuation()) {
+      return hasMadeCalls;
+    } else if (combination.blocksInSibling() && combination.end() != End.AFTER_COMMIT) {
+      return history.calls.contains(second);
+    }
     return history.hasCallerReturned && (outer == null || outer.ended.isDone());
   }
 
@@ -177,6 +216,13 @@ final class Scenario {
       CompletableFuture<?> done =
           CompletableFuture.runAsync(() -> cancelled.cancel(true), stage.threads);
       await(done::isDone);
+      // A cancellation that overtakes the subscription reaches the work a moment later.
+      await(WHILE, () -> !combination.isReactive() || subject.toldToStop.isDone());
+      if (combination.beside() == Beside.CONTINUATION) {
+        stage.threads.execute(this::continueInHoldOfOuter);
+        await(() -> history.calls.contains(second));
+        await(WHILE, second::isDecided);
+      }
     }
   }
 
@@ -184,6 +230,11 @@ final class Scenario {
     switch (combination.beside()) {
       case NOTHING, CONTINUATION -> {}
       case RIVAL_HERE, RIVAL_ELSEWHERE -> rival();
+      case PATIENT_RIVAL -> {
+        Call rival = brief(Role.RIVAL, name, false, null);
+        askOnOtherThread(rival, () -> lane.patient(rival));
+        await(WHILE, rival::isDecided);
+      }
       // The rival's refusal shows that the sibling or the firing has waited as long as a call does.
       case SIBLING, LATE_SIBLING -> rival();
       case FIRING -> {
@@ -201,15 +252,45 @@ final class Scenario {
   }
 
   private void rival() {
-    callFromOtherThread(Role.RIVAL, combination.beside() == Beside.RIVAL_ELSEWHERE);
+    Call rival = askOnOtherThread(Role.RIVAL, combination.beside() == Beside.RIVAL_ELSEWHERE);
+    // Here a rival outwaits a cancelled call. One that has begun may wait for a row's lock.
+    boolean outwaits = history.cancelledAt != NEVER && !rival.isElsewhere;
+    await(outwaits ? WHILE : PATIENCE, rival::isDecided);
   }
 
   private boolean callFromOtherThread(Role role, boolean isElsewhere) {
-    Call call = brief(role, name, isElsewhere, null);
-    Runnable asking = isElsewhere ? () -> exclusively(call) : () -> lane.blocking(call);
-    stage.threads.execute(() -> askBlocking(call, asking));
+    Call call = askOnOtherThread(role, isElsewhere);
     await(call.answered::isDone);
     return call.hasBegun();
+  }
+
+  private Call askOnOtherThread(Role role, boolean isElsewhere) {
+    Call call = brief(role, name, isElsewhere, null);
+    askOnOtherThread(call, isElsewhere ? () -> exclusively(call) : () -> lane.blocking(call));
+    return call;
+  }
+
+  private void askOnOtherThread(Call call, Runnable asking) {
+    stage.threads.execute(() -> askBlocking(call, asking));
+    await(() -> history.calls.contains(call));
+  }
+
+  /** It does not poll, since a pause would hide a late release. */
+  private CompletableFuture<?> callNextWhenAnswered() {
+    if (!combination.hasKnownEnd() || !CombinationContract.HAS_WAITS) {
+      return CompletableFuture.completedFuture(null);
+    }
+    boolean hasSecond = combination.hasSibling() || combination.beside() == Beside.CONTINUATION;
+    boolean beginsHere = hasSecond || combination.beside() == Beside.RIVAL_HERE;
+    return CompletableFuture.allOf(
+            callerReturned, subject.answered, (hasSecond ? second : subject).answered)
+        .thenRunAsync(
+            () -> List.of(!beginsHere, beginsHere).forEach(this::callNext), stage.threads);
+  }
+
+  private void callNext(boolean isElsewhere) {
+    Call call = brief(Role.NEXT, name, isElsewhere, null);
+    askBlocking(call, isElsewhere ? () -> exclusively(call) : () -> lane.impatient(call));
   }
 
   private void contend(boolean isElsewhere) {
@@ -230,7 +311,7 @@ final class Scenario {
     // A continuation runs on the thread that opens the gate.
     stage.threads.execute(
         () -> {
-          if (combination.end() == End.THROWS) {
+          if (combination.end() == End.THROWS || combination.end() == End.RETRIED) {
             subject.gate.completeExceptionally(new Call.Failure());
           } else {
             subject.gate.complete(null);
@@ -289,7 +370,9 @@ final class Scenario {
     await(() -> !stops || hasApplicationStopped);
     for (Call run : history.calls) {
       String job = run.job;
-      if (job != null && run.hasBegun()) {
+      // A retry replaces the result of the first attempt.
+      boolean isReplaced = run.equals(subject) && combination.end() == End.RETRIED;
+      if (job != null && run.hasBegun() && !isReplaced) {
         await(() -> stops || stage.backend.record(job).run() == null);
         history.records.put(run, stage.backend.record(job));
       }
@@ -304,14 +387,15 @@ final class Scenario {
   private void surround() {
     switch (combination.inside()) {
       case NOTHING, CHAIN_OF_NAME -> makeCalls();
-      case TRANSACTION -> inTransaction(this::makeCalls);
+      case TRANSACTION, ROLLBACK, READING_TRANSACTION -> inTransaction(this::makeCalls);
       case FENCE ->
           inTransaction(() -> askBlocking(outer(), () -> stage.framework.fenced(lane, outer())));
-      case CALL_OF_NAME -> askBlocking(outer(), () -> lane.blocking(outer()));
+      case CALL_OF_NAME, WAITING_CALL_OF_NAME -> askBlocking(outer(), () -> lane.blocking(outer()));
       case CALL_OF_OTHER_NAME -> askBlocking(outer(), () -> exclusively(outer()));
       case RUN_OF_NAME, RUN_OF_OTHER_NAME -> schedule(outer());
     }
     history.hasCallerReturned = true;
+    callerReturned.complete(null);
   }
 
   private Call outer() {
@@ -319,20 +403,52 @@ final class Scenario {
   }
 
   private void inTransaction(Runnable work) {
-    boolean hasRival =
-        combination.beside() == Beside.RIVAL_HERE || combination.beside() == Beside.RIVAL_ELSEWHERE;
     try {
       stage.framework.inTransaction(
-          () -> {
-            work.run();
-            if (hasRival && blocksCaller()) {
-              rival();
-            }
-            history.commitAt = System.nanoTime();
+          connection -> {
+            history.hasSnapshots = hasSnapshots(connection);
+            stage.ledger.join(connection, () -> transact(work));
           });
+    } catch (Call.Failure rollback) {
+      // The case has asked for it.
     } catch (RuntimeException failure) {
       history.commitFailure = failure;
     }
+    history.transactionEndedAt = System.nanoTime();
+  }
+
+  private static boolean hasSnapshots(Connection connection) {
+    try {
+      return connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
+    } catch (SQLException failure) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  private void transact(Runnable work) {
+    if (combination.inside() == Inside.READING_TRANSACTION) {
+      stage.ledger.read(counter);
+      await(() -> callFromOtherThread(Role.EARLIER, true));
+    }
+    transaction = Thread.currentThread();
+    work.run();
+    transaction = null;
+    boolean hasRival =
+        combination.beside() == Beside.RIVAL_HERE || combination.beside() == Beside.RIVAL_ELSEWHERE;
+    if (hasRival && blocksCaller()) {
+      rival();
+    } else if (combination.followsOuter()) {
+      linger();
+    }
+    history.commitAt = System.nanoTime();
+    if (combination.inside() == Inside.ROLLBACK) {
+      throw new Call.Failure();
+    }
+  }
+
+  /** Gives a subject that ought to wait the time to begin too early. */
+  private void linger() {
+    await(WHILE.dividedBy(5), subject::isDecided);
   }
 
   private void makeCalls() {
@@ -351,7 +467,7 @@ final class Scenario {
     made.whenComplete(
         (value, failure) -> {
           subject.answer(failure);
-          if (combination.beside() == Beside.CONTINUATION) {
+          if (combination.beside() == Beside.CONTINUATION && history.cancelledAt == NEVER) {
             continueInHoldOfOuter();
           }
         });
@@ -361,7 +477,9 @@ final class Scenario {
       ask(second, () -> invoke(second)).whenComplete((value, failure) -> second.answer(failure));
     }
     hasMadeCalls = true;
-    if (outer != null) {
+    if (combination.followsOuter()) {
+      linger();
+    } else if (outer != null) {
       // A call on another thread can only join a hold that still lasts.
       await(() -> subject.isDecided() && (!hasSibling || !second.isInner() || second.isDecided()));
     }
@@ -391,7 +509,7 @@ final class Scenario {
     return switch (combination.shape()) {
       case BLOCKING -> CompletableFuture.runAsync(() -> enterBlocking(call), Runnable::run);
       case FUTURE -> lane.future(call).toCompletableFuture();
-      case MONO, FLUX, UNI, ASYNC -> ownShape.apply(call);
+      case MONO, FLUX, UNI, ASYNC, VOID_ASYNC -> ownShape.apply(call);
       case POOL -> {
         LeaderCall passed = LeaderCall.current();
         yield CompletableFuture.runAsync(
@@ -410,17 +528,34 @@ final class Scenario {
 
   private void exclusively(Call call) {
     Elections replica = call.isElsewhere ? stage.elsewhere : stage.here;
-    if (!replica.runExclusively(call.name, call::block)) {
+    boolean hasRun =
+        call.role == Role.NEXT
+            ? replica.runExclusively(call.name, Duration.ZERO, call::block)
+            : replica.runExclusively(call.name, call::block);
+    if (!hasRun) {
       throw new Call.Busy();
     }
   }
 
   private CompletableFuture<?> ask(Call call, Supplier<CompletableFuture<?>> asking) {
+    call.askedAt = System.nanoTime();
+    call.isAskedInTransaction =
+        Thread.currentThread().equals(transaction)
+            && combination.hasTransaction()
+            && (combination.joinsTransaction() || combination.isReactive());
+    if (call.isAskedInTransaction && !blocksCaller()) {
+      // Only the body can write in the transaction, since the rest of the work has no thread.
+      call.effect = Effect.AT_ONCE;
+    }
     history.calls.add(call);
+    Call around = Call.ASKED.get();
+    Call.ASKED.set(call);
     try {
       return asking.get();
     } catch (RuntimeException failure) {
       return CompletableFuture.failedFuture(failure);
+    } finally {
+      Call.ASKED.set(around);
     }
   }
 
@@ -434,7 +569,18 @@ final class Scenario {
     run.job = run.name + "/" + id;
     history.calls.add(run);
     jobsInCode.add(id);
-    stage.scheduler.job(id).election(run.name).fixedDelay(Duration.ofDays(1)).schedule(run::block);
+    LeaderScheduler.Builder job =
+        stage.scheduler.job(id).election(run.name).fixedDelay(Duration.ofDays(1));
+    if (run.equals(subject) && combination.end() == End.RETRIED) {
+      Call retry = brief(Role.RETRY, name, false, null);
+      retry.job = run.job;
+      history.calls.add(retry);
+      job.retries(1)
+          .retryDelay(LOOK)
+          .schedule(() -> (LeaderCall.current().attempt() == 1 ? run : retry).block());
+    } else {
+      job.schedule(run::block);
+    }
   }
 
   private void request(Call run) {

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 /** The running application, a second replica, and the threads that all scenarios share. */
 final class Stage implements AutoCloseable {
   final CombinationContract framework;
+  final Ledger ledger;
   final JobBackend backend;
   final Elections here;
   final LeasedElections elsewhere;
@@ -29,7 +30,8 @@ final class Stage implements AutoCloseable {
   /** It has a lasting leader, so it shows when a stop has begun. */
   final Election lasting;
 
-  Stage(CombinationContract framework) {
+  Stage(CombinationContract framework, Ledger ledger) {
+    this.ledger = ledger;
     this.framework = framework;
     backend = framework.bean(JobBackend.class);
     here = framework.bean(Elections.class);
@@ -49,6 +51,12 @@ final class Stage implements AutoCloseable {
         .filter(line -> line.startsWith("WARN") && line.contains("does not run"))
         .filter(line -> line.contains(name))
         .count();
+  }
+
+  /** Returns whether a warning so far says that the transaction belongs inside the lock. */
+  boolean hasWarnedOfSnapshots() {
+    return log.told().stream()
+        .anyMatch(line -> line.contains("take the lock before the transaction begins"));
   }
 
   @Override

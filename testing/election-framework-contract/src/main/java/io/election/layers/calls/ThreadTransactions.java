@@ -3,10 +3,13 @@ package io.election.layers.calls;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the JTA transaction manager, which the tests on Weld SE and Quarkus lack. */
@@ -18,15 +21,24 @@ public class ThreadTransactions implements TransactionSynchronizationRegistry {
     final List<Synchronization> listeners = new ArrayList<>();
   }
 
-  /** Runs work in a transaction of the calling thread, and commits it. */
-  public static void run(Runnable work) {
+  /** Runs work in a transaction of the calling thread, and commits it unless the work throws. */
+  public static void run(String url, Consumer<Connection> work) {
     Open open = new Open();
     int status = Status.STATUS_ROLLEDBACK;
     OPEN.set(open);
-    try {
-      work.run();
-      open.listeners.forEach(Synchronization::beforeCompletion);
+    try (Connection connection = Ledger.connect(url)) {
+      connection.setAutoCommit(false);
+      try {
+        work.accept(connection);
+        open.listeners.forEach(Synchronization::beforeCompletion);
+      } catch (RuntimeException failure) {
+        connection.rollback();
+        throw failure;
+      }
+      connection.commit();
       status = Status.STATUS_COMMITTED;
+    } catch (SQLException failure) {
+      throw new IllegalStateException(failure);
     } finally {
       OPEN.remove();
       for (Synchronization listener : open.listeners) {

@@ -48,7 +48,11 @@ class MutantsAreCaughtTest {
   private static final String LEASES = "LeaseTrial";
 
   static List<Mutant> ofThisBuild() throws InterruptedException {
-    return TestedCommit.read().share(Mutant.all(), ONE_IN);
+    List<Mutant> simulated =
+        Mutant.all().stream()
+            .filter(each -> !each.seenBy().startsWith(CallMutantsTest.JUDGE))
+            .toList();
+    return TestedCommit.read().share(simulated, ONE_IN);
   }
 
   @ParameterizedTest

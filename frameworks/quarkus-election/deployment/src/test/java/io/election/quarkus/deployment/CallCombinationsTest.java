@@ -2,6 +2,7 @@ package io.election.quarkus.deployment;
 
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
+import io.election.fixtures.servers.SqlServer;
 import io.election.layers.JobBackend;
 import io.election.layers.calls.Call;
 import io.election.layers.calls.Combination;
@@ -182,13 +183,19 @@ class CallCombinationsTest extends CombinationContract {
   static class LaneT extends QuarkusLane {}
 
   @Override
+  protected SqlServer.Kind database() {
+    return SqlServer.Kind.POSTGRESQL;
+  }
+
+  @Override
   protected List<LeftOut> leftOut() {
     return List.of(
         new LeftOut(
             "Mono, Flux and @Async belong to Spring",
-            it -> Set.of(Shape.MONO, Shape.FLUX, Shape.ASYNC).contains(it.shape())),
+            it ->
+                Set.of(Shape.MONO, Shape.FLUX, Shape.ASYNC, Shape.VOID_ASYNC).contains(it.shape())),
         new LeftOut(
-            "these tests have no database; FenceFreezeIT has the fence of Quarkus",
+            "these tests have no data source; FenceFreezeIT has the fence of Quarkus",
             it -> it.inside() == Inside.FENCE));
   }
 
@@ -220,11 +227,6 @@ class CallCombinationsTest extends CombinationContract {
   @Override
   protected boolean hasJob(String lane, Shape shape) {
     return JOBS.get(shape).contains(lane);
-  }
-
-  @Override
-  protected void inTransaction(Runnable work) {
-    ThreadTransactions.run(work);
   }
 
   /** The calls of a case share a context, as merged or chained ones do. */

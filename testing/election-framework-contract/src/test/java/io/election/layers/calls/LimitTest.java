@@ -1,0 +1,20 @@
+package io.election.layers.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** A case may break an invariant of the data only if users are told so. */
+class LimitTest {
+  @Test
+  void guaranteeListsEachLimit() throws IOException {
+    String page = Files.readString(Path.of("../../docs/guarantees.md"));
+    int start = page.indexOf("## A name on demand is a lock");
+    String section = page.substring(start, page.indexOf("\n## ", start));
+
+    assertThat(Limit.values()).allSatisfy(limit -> assertThat(section).contains(limit.listedAs));
+  }
+}
