@@ -22,25 +22,43 @@ public class ThreadTransactions implements TransactionSynchronizationRegistry {
   }
 
   /** Runs work in a transaction of the calling thread, and commits it unless the work throws. */
-  public static void run(String url, Consumer<Connection> work) {
+  public static void run(Runnable work) {
+    run(work, commits -> {});
+  }
+
+  /** The same with a connection to a database. */
+  static void run(String url, Consumer<Connection> work) {
+    try (Connection connection = Ledger.connect(url)) {
+      connection.setAutoCommit(false);
+      run(() -> work.accept(connection), commits -> end(connection, commits));
+    } catch (SQLException failure) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  private static void end(Connection connection, boolean commits) {
+    try {
+      if (commits) {
+        connection.commit();
+      } else {
+        connection.rollback();
+      }
+    } catch (SQLException failure) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  private static void run(Runnable work, Consumer<Boolean> end) {
     Open open = new Open();
     int status = Status.STATUS_ROLLEDBACK;
     OPEN.set(open);
-    try (Connection connection = Ledger.connect(url)) {
-      connection.setAutoCommit(false);
-      try {
-        work.accept(connection);
-        open.listeners.forEach(Synchronization::beforeCompletion);
-      } catch (RuntimeException failure) {
-        connection.rollback();
-        throw failure;
-      }
-      connection.commit();
+    try {
+      work.run();
+      open.listeners.forEach(Synchronization::beforeCompletion);
       status = Status.STATUS_COMMITTED;
-    } catch (SQLException failure) {
-      throw new IllegalStateException(failure);
     } finally {
       OPEN.remove();
+      end.accept(status == Status.STATUS_COMMITTED);
       for (Synchronization listener : open.listeners) {
         listener.afterCompletion(status);
       }
