@@ -160,6 +160,10 @@ final class BootBuild {
         List.of(
             "package-info.java",
             "CallFaultsTest.java",
+            "CallOrderTest.java",
+            "LockedRowsTest.java",
+            "OuterTransactionTest.java",
+            "RefusalReasonTest.java",
             "SpringCombinationsTest.java",
             "SpringContractTest.java",
             "SpringJobContractTest.java",
