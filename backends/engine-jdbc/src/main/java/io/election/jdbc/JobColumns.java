@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between a job record and its row. */
 record JobColumns(Dialect dialect) {
+
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
   private static final String TEXT = "VARCHAR(255)";
   private static final String NUMBER = "BIGINT";
@@ -122,6 +125,6 @@ record JobColumns(Dialect dialect) {
 
   /** Some modes of H2 and MariaDB store an empty text as null. */
   private static String text(ResultSet row, String column) throws SQLException {
-    return Objects.requireNonNullElse(row.getString(column), "").replaceAll("\\p{Cc}", " ");
+    return CONTROL.matcher(Objects.requireNonNullElse(row.getString(column), "")).replaceAll(" ");
   }
 }

@@ -286,6 +286,7 @@ final class JobCalls {
     boolean isRefused = failure instanceof LeaseException refusal && refusal.isPermanent();
     if (isRefused && !hasSeenRecord && machine.foundNoStore(call, cause, size == 1)) {
       wasRefused = true;
+      job.lookIn(0);
       reads.answered(job);
     } else if (isRefused && size > 1) {
       // The refusal may concern another job's record.

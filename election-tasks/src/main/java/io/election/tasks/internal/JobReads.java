@@ -114,15 +114,15 @@ final class JobReads {
                 .map(since -> platform.nanos() - since.toNanos()));
       }
       FormerRecords former = FormerRecords.NONE;
-      if (call.getValue().leads() && FormerRecords.areNeeded(spec, entry)) {
-        if (!call.getKey().timer.hasFixedId()) {
-          ids = ids == null ? unlessRefused(store::ids, Set.of()) : ids;
-          former =
-              former(
-                  call.getKey(),
-                  entry != null,
-                  FormerRecords.candidates(spec, call.getKey().bean, ids));
-        }
+      if (call.getValue().leads()
+          && !call.getKey().timer.hasFixedId()
+          && FormerRecords.areNeeded(spec, entry)) {
+        ids = ids == null ? unlessRefused(store::ids, Set.of()) : ids;
+        former =
+            former(
+                call.getKey(),
+                entry != null,
+                FormerRecords.candidates(spec, call.getKey().bean, ids));
       }
       Optional<Long> until = unmarked.getOrDefault(spec.election(), Optional.empty());
       Optional<Long> ofTimer = unmarkedUntil(call.getKey(), ofTimers);

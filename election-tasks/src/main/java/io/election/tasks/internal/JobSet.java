@@ -28,14 +28,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The scheduled jobs of one application. Each looks at its election when leadership changes, when
- * its hold on drains ends, and once a second. Beyond 1,000 jobs, those that a driver wakes take
- * turns at the last. That takes one thread, which exists only while there is a job: the
+ * its hold on drains ends, and once a second. Among more than 1,000 jobs, one that follows its
+ * record looks less often. That takes one thread, which exists only while there is a job: the
  * application's scheduler may be busy. Safe for use by any thread.
  */
 public final class JobSet {
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final int JOBS_PER_LOOK = 1_000;
+  private static final int MANY_JOBS = 1_000;
+
+  /** The regular looks of many jobs in one second. They only make up for a late event. */
+  private static final int LOOKS_OF_MANY = 200;
 
   /** Holds that end within this time share one turn of the loop. */
   private static final long PRECISION_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -183,7 +186,7 @@ public final class JobSet {
   }
 
   private synchronized int turns() {
-    return Math.max(1, byMethod.size() / JOBS_PER_LOOK);
+    return byMethod.size() <= MANY_JOBS ? 1 : byMethod.size() / LOOKS_OF_MANY;
   }
 
   private synchronized void remove(ScheduledJob job) {

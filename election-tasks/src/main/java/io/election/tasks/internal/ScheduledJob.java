@@ -277,7 +277,7 @@ public final class ScheduledJob implements AutoCloseable {
     return ask(job -> holdNanos() > 0);
   }
 
-  private void lookIn(long nanos) {
+  void lookIn(long nanos) {
     if (source != null) {
       set.lookIn(this, nanos);
     }

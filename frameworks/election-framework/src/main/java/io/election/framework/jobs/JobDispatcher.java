@@ -90,7 +90,10 @@ final class JobDispatcher {
     if (planned.putIfAbsent(step, next) == null) {
       queue.add(next);
       patient.plan(step, next.nanos() + next.periodNanos());
-      wake.run();
+      if (next.nanos() - now() < PATIENCE_NANOS || queue.size() == 1) {
+        // Otherwise the loop has a turn before then.
+        wake.run();
+      }
     }
   }
 
@@ -109,7 +112,9 @@ final class JobDispatcher {
       queue.remove(found);
       patient.cancel(step);
       overtaking.remove(found);
-      wake.run();
+      if (queue.isEmpty()) {
+        wake.run();
+      }
     }
   }
 

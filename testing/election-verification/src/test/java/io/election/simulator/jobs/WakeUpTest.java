@@ -104,7 +104,7 @@ class WakeUpTest extends JobStage {
     JobReplica only = replica().onDemand();
     only.declare(JobPlan.cron("job", HOUR, 34_900).with(Duration.ZERO, 0, false));
     only.declare(
-        IntStream.range(0, 7_000)
+        IntStream.range(0, 1_400)
             .mapToObj(number -> JobPlan.cron("idle-" + number, HOUR))
             .toArray(JobPlan[]::new));
     store.leastLatency = 0;
