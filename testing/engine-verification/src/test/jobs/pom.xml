@@ -21,6 +21,7 @@
     <module>released</module>
     <module>requests</module>
     <module>burst</module>
+    <module>metered</module>
     <module>shedlock</module>
     <module>db-scheduler</module>
     <module>quartz</module>

@@ -4,14 +4,22 @@ import io.election.engines.JobApplications;
 import io.election.fixtures.servers.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Measures empty jobs that are due together, on each scheduler in turn. */
 final class ManyJobsBenchmark {
 
   private static final String ELECTION = "election";
   private static final String ALL = "election,db-scheduler,quartz";
+  private static final String METERED = "metered";
   private static final int MINUTE = 60;
+
+  /** It leaves time for the round, and for an idle stretch after it. */
+  private static final int LONG_PERIOD = 2 * MINUTE;
 
   private final List<String> contenders;
   private final int jobs;
@@ -34,15 +42,34 @@ final class ManyJobsBenchmark {
   void run() throws Exception {
     Path directory = Files.createTempDirectory("election-jobs-");
     try {
-      JobApplications applications = new JobApplications(directory, contenders);
+      boolean weighs = contenders.contains(ELECTION) && moreJobs > 0;
+      List<String> modules = new ArrayList<>(contenders);
+      modules.addAll(weighs ? List.of(METERED) : List.of());
+      JobApplications applications = new JobApplications(directory, modules);
+      Map<String, Cost> few = new HashMap<>();
       Markdown.table("scheduler | " + jobs + " jobs have run after | statements for one run");
-      Cost few = null;
       for (String name : contenders) {
-        Cost cost = compare(name, applications.jar(name));
-        few = name.equals(ELECTION) ? cost : few;
+        few.put(name, compare(name, applications.jar(name)));
       }
-      if (few != null && moreJobs > 0) {
-        scale(applications.jar(ELECTION), few);
+      Map<String, Cost> many = new HashMap<>();
+      if (moreJobs > 0) {
+        Markdown.table(
+            "scheduler | "
+                + moreJobs
+                + " jobs have run after | as a multiple of "
+                + jobs
+                + " | share of a core while idle");
+        // Quartz would take minutes.
+        for (String name : contenders.stream().filter(each -> !each.equals("quartz")).toList()) {
+          many.put(
+              name, scale(name, applications.jar(name), Objects.requireNonNull(few.get(name))));
+        }
+      }
+      if (weighs) {
+        weigh(
+            applications,
+            Objects.requireNonNull(few.get(ELECTION)),
+            Objects.requireNonNull(many.get(ELECTION)));
       }
     } finally {
       LocalHost.delete(directory);
@@ -53,27 +80,36 @@ final class ManyJobsBenchmark {
     try (TenantRounds rounds = new TenantRounds(name, jar, jobs, periodSeconds)) {
       rounds.start();
       Cost cost = new Cost(rounds.timeRound(), rounds.heap());
-      Markdown.row("%s | %.1f s | %.1f", name, cost.seconds(), rounds.countRound());
+      Markdown.row("%s | %.2f s | %.1f", name, cost.seconds(), rounds.countRound());
       return cost;
     }
   }
 
-  private void scale(Path jar, Cost few) throws Exception {
-    double empty;
-    try (TenantRounds rounds = new TenantRounds(ELECTION, jar, 0, MINUTE)) {
+  private Cost scale(String name, Path jar, Cost few) throws Exception {
+    try (TenantRounds rounds = new TenantRounds(name, jar, moreJobs, LONG_PERIOD)) {
       rounds.start();
-      empty = rounds.heap();
-    }
-    try (TenantRounds rounds = new TenantRounds(ELECTION, jar, moreJobs, MINUTE)) {
-      rounds.start();
-      Cost many = new Cost(rounds.timeRound(), rounds.heap());
-      Markdown.table("Election | " + jobs + " jobs | " + moreJobs + " jobs | multiple");
-      row("all have run after, s", few.seconds(), many.seconds());
-      row("heap above that without jobs, MiB", few.heap() - empty, many.heap() - empty);
+      double seconds = rounds.timeRound();
+      Markdown.row(
+          "%s | %.1f s | %.1f | %.1f %%",
+          name, seconds, seconds / few.seconds(), rounds.idleShare());
+      return new Cost(seconds, rounds.heap());
     }
   }
 
-  private static void row(String measure, double few, double many) {
-    Markdown.row("%s | %.1f | %.1f | %.1f", measure, few, many, many / few);
+  private void weigh(JobApplications applications, Cost few, Cost many) throws Exception {
+    double empty = heap(ELECTION, applications, 0);
+    Markdown.table("Election | heap above that without jobs");
+    Markdown.row("%d jobs | %.1f MiB", jobs, few.heap() - empty);
+    Markdown.row("%d jobs | %.1f MiB", moreJobs, many.heap() - empty);
+    Markdown.row(
+        "%d idle jobs with Micrometer and summed meters | %.1f MiB",
+        moreJobs, heap(METERED, applications, moreJobs) - heap(METERED, applications, 0));
+  }
+
+  private static double heap(String name, JobApplications applications, int jobs) throws Exception {
+    try (TenantRounds rounds = new TenantRounds(name, applications.jar(name), jobs, LONG_PERIOD)) {
+      rounds.start("election.schedule.meters=summed");
+      return rounds.heap();
+    }
   }
 }

@@ -9,7 +9,9 @@ import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -27,6 +29,14 @@ final class TenantRounds implements AutoCloseable {
   /** The cron expressions count whole seconds, and Quartz fires a moment early. */
   private static final long MARGIN_MILLIS = 500;
 
+  private static final int MINUTE = 60;
+  private static final long LONGEST_LEAD_SECONDS = 45;
+
+  /** A run holds its lease for the clock skew of 5 s. */
+  private static final long SETTLING_SECONDS = 6;
+
+  private static final long IDLE_SECONDS = 20;
+
   private final String name;
   private final Path jar;
   private final int jobs;
@@ -34,7 +44,7 @@ final class TenantRounds implements AutoCloseable {
   private final long firstSecond;
   private final JobReplicas replicas;
 
-  /** Starts the database. The period has to divide a minute. */
+  /** Starts the database. The period has to divide a minute, or be minutes that divide an hour. */
   TenantRounds(String name, Path jar, int jobs, int periodSeconds) throws IOException {
     this.name = name;
     this.jar = jar;
@@ -42,24 +52,32 @@ final class TenantRounds implements AutoCloseable {
     this.periodSeconds = periodSeconds;
     this.replicas = new JobReplicas(Path.of("target", "jobs", name + "-" + jobs));
     // The replicas are likely to be ready by then; otherwise a later round counts.
-    this.firstSecond = (System.currentTimeMillis() / 1000 + periodSeconds * 2L / 3) % periodSeconds;
+    this.firstSecond =
+        (System.currentTimeMillis() / 1000 + Math.min(periodSeconds * 2L / 3, LONGEST_LEAD_SECONDS))
+            % periodSeconds;
   }
 
   /** Returns when both replicas run, and all jobs are stored. */
-  void start() throws InterruptedException {
+  void start(String... keys) throws InterruptedException {
+    String cron =
+        periodSeconds <= MINUTE
+            ? firstSecond + "/" + periodSeconds + " *"
+            : firstSecond % MINUTE + " " + firstSecond / MINUTE + "/" + periodSeconds / MINUTE;
+    List<String> all = new ArrayList<>(List.of(keys));
+    all.addAll(
+        List.of(
+            "spring.profiles.active=tenants",
+            "jobs=0",
+            "tenants=" + jobs,
+            "tenants.cron=" + cron + " * * * ?"));
     for (int replica = 0; replica < 2; replica++) {
-      replicas.start(
-          jar,
-          "spring.profiles.active=tenants",
-          "jobs=0",
-          "tenants=" + jobs,
-          "tenants.cron=" + firstSecond + "/" + periodSeconds + " * * * * ?");
+      replicas.start(jar, all.toArray(String[]::new));
     }
     // The others store their jobs before they are ready.
     String stored = "SELECT count(*) FROM election_job WHERE name LIKE '%/tenant-%'";
     long began = System.nanoTime();
     while (jobs > 0
-        && name.equals("election")
+        && List.of("election", "metered").contains(name)
         && Integer.parseInt(replicas.database().primary().ask(stored)) < jobs) {
       pause(began, "not all jobs are stored");
     }
@@ -84,6 +102,23 @@ final class TenantRounds implements AutoCloseable {
     return (after - before) / (double) jobs;
   }
 
+  /** Returns the busier replica's percentage of a core, after a round and before the next. */
+  double idleShare() throws IOException, InterruptedException {
+    SECONDS.sleep(SETTLING_SECONDS);
+    long nextDue = nextDue();
+    Map<Long, Long> before = new HashMap<>();
+    for (JobReplica replica : replicas.alive()) {
+      before.put(replica.pid(), Readings.ticks(replica.pid()));
+    }
+    SECONDS.sleep(IDLE_SECONDS);
+    long most = 0;
+    for (Map.Entry<Long, Long> each : before.entrySet()) {
+      most = Math.max(most, Readings.ticks(each.getKey()) - each.getValue());
+    }
+    // A tick is a hundredth of a second.
+    return System.currentTimeMillis() < nextDue ? most / (double) IDLE_SECONDS : Double.NaN;
+  }
+
   /** Returns the live objects of the replica that has more, in MiB. */
   double heap() {
     long most = 0;
@@ -95,10 +130,14 @@ final class TenantRounds implements AutoCloseable {
     return most / (1024.0 * 1024);
   }
 
+  private long nextDue() {
+    long second = System.currentTimeMillis() / 1000 + 2;
+    return (second + Math.floorMod(firstSecond - second, periodSeconds)) * 1000;
+  }
+
   /** Sleeps until just before a due time, and returns that. */
   private long awaitRound() throws InterruptedException {
-    long second = System.currentTimeMillis() / 1000 + 2;
-    long due = (second + Math.floorMod(firstSecond - second, periodSeconds)) * 1000;
+    long due = nextDue();
     MILLISECONDS.sleep(due - MARGIN_MILLIS - System.currentTimeMillis());
     return due;
   }
