@@ -3,6 +3,7 @@ package io.election.tasks.schedule;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -69,8 +70,11 @@ public final class RunLock {
   /** Returns whether all records were read in a leadership. Until then a run may be unknown. */
   public synchronized boolean isReadUnder(long token) {
     if (token != latestToken) {
-      unread = (int) members.stream().filter(member -> !member.hasRead(token)).count();
+      List<Entrant> behind = members.stream().filter(member -> !member.hasRead(token)).toList();
+      unread = behind.size();
       latestToken = token;
+      // They may rest, and a listener that makes the call holds up the election's event.
+      behind.forEach(member -> member.wake.run());
     }
     return unread == 0;
   }

@@ -31,6 +31,9 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   /** Lets a hand-over begin inside the product's code, just before that takes a hold. */
   boolean drainsBeforeNextHold;
 
+  /** A listener of the application blocks, so no other one hears an event. */
+  boolean holdsUpEvents;
+
   /** The latest token that was given up after a complete drain. */
   long drainedToken;
 
@@ -148,7 +151,7 @@ final class SimulatedElection implements Election, LeaderCalls.Awaited, LeaderMa
   }
 
   void changed() {
-    tell(listeners);
+    tell(holdsUpEvents ? List.of() : listeners);
   }
 
   private void tell(List<Consumer<? super ElectionEvent>> hearers) {

@@ -98,6 +98,16 @@ class WakeUpTest extends JobStage {
     assertThat(follower.timers.get(0).job.problem()).isPresent();
   }
 
+  @Test
+  void callHasTheRecordsOfItsNameReadWithoutAnEvent() {
+    JobReplica only = replica().onDemand().declare(HOURLY);
+    pass(MINUTE);
+    only.election.holdsUpEvents = true;
+    SimulatedCall call = world.calls.call(only, 1);
+    await(() -> call.call != null);
+    assertThat(call.answeredAt - call.askedAt).isLessThan(250);
+  }
+
   /** With so many jobs, nothing looks at one for longer than a ttl. */
   @Test
   void restOnDemandIsNoFreeze() {
