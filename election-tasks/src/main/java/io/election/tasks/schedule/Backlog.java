@@ -22,6 +22,7 @@ public final class Backlog {
   private final NavigableMap<Instant, Long> explainsUntilNanos = new TreeMap<>();
 
   private @Nullable Long reportedNanos;
+  private @Nullable Long createdNanos;
 
   /**
    * Notes a new claim.
@@ -48,6 +49,16 @@ public final class Backlog {
   synchronized boolean movesTowards(Instant due, JobTime now) {
     Map.Entry<Instant, Long> ahead = explainsUntilNanos.floorEntry(due.plus(FiringPlan.ON_TIME));
     return ahead != null && ahead.getValue() - now.nanos() > 0;
+  }
+
+  /** Notes a record that was missing before. */
+  synchronized void created(JobTime now) {
+    createdNanos = now.nanos();
+  }
+
+  /** Returns whether a leader has created a record within this time, and may have more to do. */
+  synchronized boolean isCreating(Duration patience, JobTime now) {
+    return createdNanos != null && !now.hasPassed(patience, createdNanos);
   }
 
   /** Returns true for the one job that is to report the queue. */

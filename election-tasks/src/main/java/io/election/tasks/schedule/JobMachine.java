@@ -546,7 +546,7 @@ public final class JobMachine {
     if (refusal != null || isClosed || isStopping) {
       return;
     }
-    if (!hasLackedLeader && !leads() && recorded().lacksLeader()) {
+    if (!hasLackedLeader && !leads() && recorded().reportsLackOfLeader()) {
       hasLackedLeader = true;
       events.accept(new JobEvent.LacksLeader());
     }

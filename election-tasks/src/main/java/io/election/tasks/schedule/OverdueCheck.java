@@ -29,6 +29,7 @@ final class OverdueCheck {
   private final @Nullable Instant firstDue;
 
   private @Nullable JobRecord seen;
+  private boolean wasMissing;
   private @Nullable Instant awaited;
   private long awaitedSinceNanos;
   private long runSeenNanos;
@@ -58,6 +59,10 @@ final class OverdueCheck {
           failOver.plus(usualLength(record)),
           now);
     }
+    if (record != null && wasMissing) {
+      backlog.created(now);
+    }
+    wasMissing = record == null;
     seen = record;
   }
 
@@ -170,6 +175,11 @@ final class OverdueCheck {
         && now.hasPassed(failOver, startNanos)
         && view.isConfirmedSince(view.seenNanos() + failOver.toNanos())
         && plan.unmarkedUntil(now).isBefore(now.wall().minus(failOver));
+  }
+
+  /** The records of thousands of jobs take a while. */
+  boolean awaitsCreation(JobTime now) {
+    return backlog.isCreating(failOver, now);
   }
 
   private boolean isClaimedAhead(JobRecord record, JobTime now) {

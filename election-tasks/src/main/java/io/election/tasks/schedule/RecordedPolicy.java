@@ -228,7 +228,12 @@ final class RecordedPolicy {
     overdue = new OverdueCheck(drafts, backlog, now);
   }
 
-  boolean lacksLeader() {
+  /** Returns whether to report that no leader has the job. */
+  boolean reportsLackOfLeader() {
+    return lacksLeader() && !overdue.awaitsCreation(now);
+  }
+
+  private boolean lacksLeader() {
     return !method.isOnDemand() && overdue.lacksLeader(now);
   }
 

@@ -37,6 +37,18 @@ class ManyJobsTest extends JobStage {
   }
 
   @Test
+  void followerDoesNotMissALeaderThatIsStillCreatingRecords() {
+    store.concurrency = 2;
+    store.leastLatency = 100;
+    store.mostLatency = 101;
+    replica(tenants(200, HOUR / 2));
+    pass(1_000);
+    replica(tenants(201, HOUR / 2));
+    pass(2 * MINUTE);
+    assertThat(world.log).singleElement().asString().contains("tenant-200 does not run until");
+  }
+
+  @Test
   void resultsAndClaimsOvertakeTheWritesOfIdleJobs() {
     store.concurrency = 3;
     JobReplica only = replica(HOURLY);
