@@ -43,11 +43,9 @@ public final class DirectCall {
       Election election, String description, @Nullable Duration wait, Runnable task) {
     NameLock lock = Objects.requireNonNull(NameLock.of(election));
     GuardedCall call = request(lock, election, description, wait, null).await();
-    if (!call.leads()) {
-      return call.endAfter(() -> CallDenial.answerToTask(call), false);
-    }
-    call.execute(GuardedCall.Work.of(task));
-    return true;
+    return call.leads()
+        ? call.execute(GuardedCall.Work.of(task))
+        : call.endAfter(() -> CallDenial.answerToTask(call), false);
   }
 
   /**

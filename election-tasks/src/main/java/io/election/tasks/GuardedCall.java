@@ -30,11 +30,11 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     /** Does the work, or begins it and returns a {@link CompletionStage}. */
     T call() throws X;
 
-    /** Returns the work of a task without a result. */
-    static Work<@Nullable Void, RuntimeException> of(Runnable task) {
+    /** Returns the work of a task. Its result is always true. */
+    static Work<Boolean, RuntimeException> of(Runnable task) {
       return () -> {
         task.run();
-        return null;
+        return true;
       };
     }
   }

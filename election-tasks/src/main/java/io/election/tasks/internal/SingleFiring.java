@@ -70,8 +70,7 @@ public final class SingleFiring implements JobTimer {
     try (job) {
       GuardedCall call = job.fire(due, null).flatMap(firing -> firing.awaitClaim(id)).orElse(null);
       if (call != null) {
-        call.execute(GuardedCall.Work.of(task));
-        return true;
+        return call.execute(GuardedCall.Work.of(task));
       }
       Optional<String> refusal = job.ask(JobMachine::refusal);
       if (refusal.isPresent()) {
