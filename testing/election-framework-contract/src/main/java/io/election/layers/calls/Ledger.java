@@ -1,14 +1,12 @@
 package io.election.layers.calls;
 
 import java.sql.Connection;
-import java.sql.Driver;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,13 +28,15 @@ final class Ledger implements AutoCloseable {
     execute("CREATE TABLE entry (id INT PRIMARY KEY, counter INT NOT NULL)");
   }
 
-  /** {@code DriverManager} does not find the drivers in the class loader of a Quarkus test. */
+  /** {@code DriverManager} does not load the drivers in the class loader of a Quarkus test. */
   static Connection connect(String url) throws SQLException {
-    Driver driver =
-        url.startsWith("jdbc:mariadb")
-            ? new org.mariadb.jdbc.Driver()
-            : new org.postgresql.Driver();
-    return Objects.requireNonNull(driver.connect(url, new Properties()), url);
+    try {
+      Class.forName(
+          url.startsWith("jdbc:mariadb") ? "org.mariadb.jdbc.Driver" : "org.postgresql.Driver");
+    } catch (ClassNotFoundException missing) {
+      throw new SQLException(missing);
+    }
+    return DriverManager.getConnection(url);
   }
 
   /** Runs work whose statements on the calling thread use the connection of a transaction. */
