@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,8 @@ final class CallRequest {
   private final @Nullable GuardedCall outer = CallNesting.innermost();
   private final boolean hasCaller = CallNesting.hasCaller();
   private final boolean hasOwnWait;
+  private final AtomicLong behindCancelledNanos = new AtomicLong();
   private volatile long boundNanos;
-  private volatile long behindCancelledNanos;
   private long lookedNanos;
   private long behindOwnWorkNanos;
   private @Nullable SeenHolder firstSeen;
@@ -85,7 +86,7 @@ final class CallRequest {
     return own != null
         && own.isAsking()
         && lock.campaign.nanos() - sinceNanos
-            >= boundNanos + behindCancelledNanos + lock.patienceNanos();
+            >= boundNanos + behindCancelledNanos.get() + lock.patienceNanos();
   }
 
   /** Returns when the lock looks the holder up. The request's answer may show it before. */
@@ -100,7 +101,7 @@ final class CallRequest {
     boolean leads = election.isLeader();
     if (lock.cancelled.keepName()) {
       // O12: that time counts against neither the usual wait nor the bound.
-      behindCancelledNanos = behindCancelledNanos + now - lookedNanos;
+      behindCancelledNanos.addAndGet(now - lookedNanos);
       lock.cancelled.reportDelay();
     } else if (lock.isHeldHere()) {
       // The turns of other replicas do not count as a wait for this one's work.
@@ -126,7 +127,7 @@ final class CallRequest {
     if (awaitsRun && !hasOwnWait) {
       boundNanos = lock.patienceNanos() + (hasRunRenewed() ? 0 : JobRunner.LONGEST_TTL.toNanos());
     }
-    if (waited < boundNanos + behindCancelledNanos) {
+    if (waited < boundNanos + behindCancelledNanos.get()) {
       return Optional.empty();
     }
     String time = "it has waited " + Math.round(waited / 1e9) + " s for " + lock.name;

@@ -89,6 +89,7 @@ public final class LeaseTable implements LeaseRecords {
   }
 
   /** Tells the data source's isolation once it is known, if the resources listen for that. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The listener only notes the level.
   LeaseTable tellIsolation(ApplicationResources resources) {
     if (resources instanceof IsolationListener listener) {
       setup.isolation.thenAccept(listener::sawIsolation);
