@@ -1,35 +1,34 @@
 package io.election.tasks;
 
-import io.election.api.NotLeaderException.Reason;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.Callable;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the asynchronous calls without a result that the calls of one {@link NameHold} have made.
+ * Orders the asynchronous calls without a result that the calls of one {@link NameHold} have made.
  * Each waits for the hold's other calls, for its transaction, and for earlier such calls (rule
  * O11). The monitor of the {@link NameLock} guards it.
  */
-public final class AsyncQueue {
-
-  /** The place of one call in the queue. */
-  private static final class Turn {
-    final CompletableFuture<Void> due = new CompletableFuture<>();
-
-    /** Keeps the name and the drains waiting. Null if the hold had ended before the call came. */
-    @Nullable GuardedCall keeper;
-  }
-
+final class AsyncQueue {
   private final NameHold hold;
   private final NameLock lock;
-  private final Queue<Turn> waiting = new ArrayDeque<>();
-  private int running;
+
+  /** In the order of their submission. Not all of them have a thread yet. */
+  private final Set<AsyncCall> waiting = new LinkedHashSet<>();
+
+  private final Set<AsyncCall> running = new HashSet<>();
+  private final List<CompletableFuture<Void>> endedDrainHolds = new ArrayList<>();
   private boolean isParallel;
+  private boolean hasTakenThread;
+  private @Nullable Long awaitsThreadUntilNanos;
   private volatile long progressNanos;
 
   AsyncQueue(NameHold hold) {
@@ -37,95 +36,116 @@ public final class AsyncQueue {
     this.lock = hold.lock;
   }
 
-  /**
-   * Blocks the executor's thread until it is the call's turn, and then runs it.
-   *
-   * @param caller the call that has made it, which holds a name or has held one
-   */
-  public static <T extends @Nullable Object> T inTurn(
-      GuardedCall caller, String description, Callable<T> call) throws Exception {
-    AsyncQueue queue = Objects.requireNonNull(caller.hold()).asyncCalls;
-    Turn turn = new Turn();
-    try {
-      queue.add(turn, caller, description);
-      queue.await(turn, description);
-    } catch (InterruptedException interrupted) {
-      if (turn.keeper != null && caller.lease instanceof ClaimedRun run) {
-        run.losePart();
-      }
-      queue.remove(turn);
-      Thread.currentThread().interrupt();
-      throw CallDenial.of(description, "its thread was interrupted", Reason.STOPPING).failure();
-    } catch (RuntimeException | Error failure) {
-      queue.remove(turn);
-      throw failure;
+  void add(AsyncCall call) {
+    synchronized (lock.runs()) {
+      enqueue(call);
     }
-    try {
-      return caller.includePart(call);
-    } finally {
-      queue.remove(turn);
+    hold.settle();
+  }
+
+  private void enqueue(AsyncCall call) {
+    boolean keepsName = hold.goesOn();
+    if (waiting.add(call) && keepsName) {
+      call.drainHold = Objects.requireNonNull(call.caller.awaitedBy).begin(call.description);
     }
   }
 
-  private void add(Turn turn, GuardedCall caller, String description) {
+  /** Blocks the executor's thread until it is the call's turn. */
+  void await(AsyncCall call) throws InterruptedException {
+    GuardedCall caller = call.caller;
     synchronized (lock.runs()) {
-      if (hold.goesOn()) {
-        turn.keeper = caller.inner(Objects.requireNonNull(caller.election), description);
+      // It may have lost its place for want of a thread.
+      enqueue(call);
+      if (call.drainHold != null) {
+        call.part = caller.inner(Objects.requireNonNull(caller.election), call.description);
       }
-      if (waiting.isEmpty()) {
+      if (waiting.stream().noneMatch(other -> other.hasThread)) {
         noteProgress();
       }
-      waiting.add(turn);
+      call.hasThread = true;
+      hasTakenThread = true;
     }
     if (!caller.outermost.hasEnded()) {
       caller.outermost.onEnd(this::noteProgress);
     }
     hold.settle();
+    while (!DirectCall.endsWithin(call.due, patienceNanos())) {
+      if (patienceNanos() <= 0) {
+        // The work ahead may wait for one of these calls, as on a latch.
+        giveUpOrder(call, "has waited a ttl for its caller or an earlier @Async call");
+      }
+    }
   }
 
   private void noteProgress() {
     progressNanos = lock.campaign.nanos();
   }
 
-  private void await(Turn turn, String description) throws InterruptedException {
-    while (!DirectCall.endsWithin(turn.due, patienceNanos())) {
-      if (patienceNanos() <= 0) {
-        giveUpOrder(description);
-      }
-    }
-  }
-
   private long patienceNanos() {
     return progressNanos + lock.campaign.leaseNanos() - lock.campaign.nanos();
   }
 
-  /** The work ahead may wait for one of these calls, as on a latch. */
-  private void giveUpOrder(String description) {
+  /** Lets the calls that fill an executor run, and returns whether there were any. */
+  boolean makeRoom(AsyncCall rejected) {
+    List<AsyncCall> others;
+    synchronized (lock.runs()) {
+      others = waiting.stream().filter(call -> !call.equals(rejected)).toList();
+      if (isParallel || others.isEmpty()) {
+        return false;
+      }
+    }
+    giveUpOrder(rejected, "finds its executor full of @Async calls that wait for their caller");
+    try {
+      DirectCall.endsWithin(
+          CompletableFuture.allOf(
+              others.stream().map(call -> call.ended).toArray(CompletableFuture[]::new)),
+          lock.campaign.leaseNanos());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return true;
+  }
+
+  private void giveUpOrder(AsyncCall call, String cause) {
     synchronized (lock.runs()) {
       if (!isParallel) {
         QueuedLogger.create()
             .log(
                 Level.WARNING,
-                description
-                    + " has waited a ttl for its caller or an earlier @Async call, and now runs beside them, although they share the lock "
+                call.description
+                    + " "
+                    + cause
+                    + ", so they all run at once, although they share the lock "
                     + lock.name
-                    + "; call it last, or set election.parallel-async-calls=true if they may overlap");
+                    + "; do that work in one call, or set election.parallel-async-calls=true if it may overlap");
       }
       isParallel = true;
     }
     hold.settle();
   }
 
+  /** Takes the end of a call, whether it has run or not. It may be repeated. */
   @SuppressWarnings("FutureReturnValueIgnored") // An executor's thread waits in finish.
-  private void remove(Turn turn) {
+  void remove(AsyncCall call) {
+    GuardedCall part;
     synchronized (lock.runs()) {
-      waiting.remove(turn);
-      running -= turn.due.isDone() ? 1 : 0;
+      running.remove(call);
+      dequeue(call);
+      part = call.part;
     }
-    if (turn.keeper != null) {
-      turn.keeper.finish(null);
+    if (part != null) {
+      part.finish(null);
     }
     hold.settle();
+    call.ended.complete(null);
+  }
+
+  private void dequeue(AsyncCall call) {
+    waiting.remove(call);
+    if (call.drainHold != null) {
+      endedDrainHolds.add(call.drainHold);
+      call.drainHold = null;
+    }
   }
 
   /**
@@ -135,19 +155,62 @@ public final class AsyncQueue {
    * @param isFreed whether it excludes nothing any more
    */
   void advance(boolean isIdle, boolean isFreed) {
-    while (!waiting.isEmpty() && (isParallel || isFreed || (isIdle && running == 0))) {
-      Turn next = waiting.remove();
-      if (next.keeper != null) {
-        hold.attach(next.keeper);
-      }
-      running++;
-      noteProgress();
-      next.due.complete(null);
+    if (waiting.isEmpty()) {
+      return;
     }
+    boolean isNextDue = isIdle && running.isEmpty();
+    if (isFreed || (isNextDue && !first().hasThread && !awaitsThread())) {
+      waiting.stream().filter(call -> !call.hasThread).toList().forEach(this::dequeue);
+    }
+    if (isParallel || isFreed) {
+      waiting.stream().filter(call -> call.hasThread).toList().forEach(this::begin);
+    } else if (isNextDue && !waiting.isEmpty() && first().hasThread) {
+      begin(first());
+    }
+  }
+
+  private AsyncCall first() {
+    return waiting.iterator().next();
+  }
+
+  /**
+   * The next call may lack a thread only because an earlier one has waited on it. So it keeps the
+   * name for a moment, which is shorter than the usual wait of other calls.
+   */
+  private boolean awaitsThread() {
+    long now = lock.campaign.nanos();
+    if (hasTakenThread && awaitsThreadUntilNanos == null) {
+      long nanos = lock.renewalNanos() / 2;
+      awaitsThreadUntilNanos = now + nanos;
+      CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
+          .execute(hold::settle);
+    }
+    return awaitsThreadUntilNanos != null && awaitsThreadUntilNanos - now > 0;
+  }
+
+  private void begin(AsyncCall call) {
+    waiting.remove(call);
+    running.add(call);
+    if (call.part != null) {
+      hold.attach(call.part);
+    }
+    awaitsThreadUntilNanos = null;
+    noteProgress();
+    call.due.complete(null);
+  }
+
+  /** Not under the monitor, since a drain goes on in it. */
+  void deliver() {
+    List<CompletableFuture<Void>> ended;
+    synchronized (lock.runs()) {
+      ended = List.copyOf(endedDrainHolds);
+      endedDrainHolds.clear();
+    }
+    ended.forEach(drainHold -> drainHold.complete(null));
   }
 
   /** Returns whether a call waits that will run under the hold. */
   boolean keepsName() {
-    return waiting.stream().anyMatch(turn -> turn.keeper != null);
+    return waiting.stream().anyMatch(call -> call.drainHold != null);
   }
 }

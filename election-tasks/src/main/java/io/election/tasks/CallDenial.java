@@ -44,8 +44,9 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
    * Returns the denial of a method whose replica does not lead.
    *
    * @param name that of the election; empty for the default election
+   * @param absence why the application does not campaign; null if it does
    */
-  public static CallDenial ofFollower(GuardedCall call, String name, boolean isStopping) {
+  public static CallDenial ofFollower(GuardedCall call, String name, @Nullable Reason absence) {
     Election election = Objects.requireNonNull(call.election);
     Leader leader = election.leader().orElse(null);
     String message =
@@ -55,16 +56,20 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
             call.description,
             name.isEmpty() ? "" : " of " + name,
             name.isEmpty() ? "node" : "application",
-            leader == null ? "and knows nobody who does" : inWords(leader, name));
-    return new CallDenial(message, leader, reasonOfFollower(call, leader, isStopping), false);
+            leader != null
+                ? inWords(leader, name)
+                : absence == Reason.STOPPING
+                    ? "since it is stopping"
+                    : "and knows nobody who does");
+    return new CallDenial(message, leader, reasonOfFollower(call, leader, absence), false);
   }
 
   private static Reason reasonOfFollower(
-      GuardedCall call, @Nullable Leader leader, boolean isStopping) {
+      GuardedCall call, @Nullable Leader leader, @Nullable Reason absence) {
     if (call.isInner() || call.lease instanceof ClaimedRun) {
       return Reason.LEASE_LOST;
-    } else if (isStopping) {
-      return Reason.STOPPING;
+    } else if (absence != null) {
+      return absence;
     }
     // An election that has not started, or a fake one, has no server that could fail.
     return leader == null && call.awaitedBy != null ? Reason.OUTAGE : Reason.FOLLOWER;

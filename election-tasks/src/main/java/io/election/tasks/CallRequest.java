@@ -131,12 +131,7 @@ final class CallRequest {
       return Optional.empty();
     }
     String time = "it has waited " + Math.round(waited / 1e9) + " s for " + lock.name;
-    boolean isBusy = leads ? awaitsRun : seen != null && lock.campaign.trouble().isEmpty();
-    return Optional.of(
-        CallDenial.of(
-            description,
-            time + ", but " + obstacle(leads, awaitsRun, seen),
-            isBusy ? Reason.BUSY : Reason.OUTAGE));
+    return Optional.of(undecided(time + ", but ", leads, awaitsRun, seen));
   }
 
   /** A holder with this client's name may be the client itself, with its grant on the way. */
@@ -161,15 +156,24 @@ final class CallRequest {
     return renewalsOfRun != lock.renewalsElsewhere();
   }
 
-  private String obstacle(boolean leads, boolean awaitsRun, @Nullable SeenHolder seen) {
-    if (leads) {
-      return awaitsRun
-          ? "the run of one of its jobs on another replica has neither ended nor expired"
-          : "the records of its jobs cannot be read";
+  private CallDenial undecided(
+      String time, boolean leads, boolean awaitsRun, @Nullable SeenHolder seen) {
+    Optional<String> trouble = lock.campaign.trouble();
+    Optional<String> obstacle = lock.campaign.obstacle();
+    if (awaitsRun && leads) {
+      String cause = "the run of one of its jobs on another replica has neither ended nor expired";
+      return CallDenial.of(description, time + cause, Reason.BUSY);
+    } else if (leads) {
+      return CallDenial.of(
+          description, time + "the records of its jobs cannot be read", Reason.OUTAGE);
+    } else if (trouble.isPresent()) {
+      return CallDenial.of(description, time + "the server fails: " + trouble.get(), Reason.OUTAGE);
+    } else if (obstacle.isPresent()) {
+      String cause = "this replica leaves it to others because " + obstacle.get();
+      return CallDenial.of(description, time + cause, Reason.FOLLOWER);
     }
-    return lock.campaign
-        .trouble()
-        .map(cause -> "the server fails: " + cause)
-        .orElse(seen == null ? "it was not granted" : "other replicas kept taking it");
+    return seen == null
+        ? CallDenial.of(description, time + "it was not granted", Reason.OUTAGE)
+        : CallDenial.of(description, time + "other replicas kept taking it", Reason.BUSY);
   }
 }

@@ -88,6 +88,7 @@ public final class CallStop {
   }
 
   /** O12: ends a call that its subscriber has cancelled after a delay, since its work may go on. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The subscriber awaits no result.
   public void bySubscriber(Duration delay) {
     if (call.hasEnded()) {
       return;
@@ -95,7 +96,7 @@ public final class CallStop {
       run.losePart();
     }
     if (delay.isZero()) {
-      call.end();
+      call.finish(null);
       return;
     }
     isCancelled = true;

@@ -42,6 +42,11 @@ public interface NameCampaign {
   /** Returns why the client's requests fail at present. */
   Optional<String> trouble();
 
+  /** Returns why this replica leaves the name to others (rule K16). */
+  default Optional<String> obstacle() {
+    return Optional.empty();
+  }
+
   /** Returns the length of a lease that was just renewed. */
   long leaseNanos();
 

@@ -239,7 +239,7 @@ final class NameHold {
     }
     boolean awaitsCommit = transaction != null && state != State.ASKING;
     asyncCalls.advance(isIdle(awaitsCommit), state == State.FREED);
-    if (state == State.FREED || isIdle(awaitsCommit)) {
+    if (state == State.FREED || (isIdle(awaitsCommit) && !asyncCalls.keepsName())) {
       state = calls.isEmpty() ? State.ENDED : State.FREED;
       if (member != null) {
         member.leave();
@@ -290,6 +290,7 @@ final class NameHold {
               "this replica has given " + lock.name + " up, so it stops " + call.description);
       call.stop.byOperator();
     }
+    asyncCalls.deliver();
     if (awaited != null && (state == State.ENDED || state == State.FREED)) {
       awaited.complete(null);
     }

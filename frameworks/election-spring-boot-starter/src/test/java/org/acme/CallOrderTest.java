@@ -11,9 +11,13 @@ import io.election.layers.JobBackend;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -63,10 +69,14 @@ class CallOrderTest {
       return task -> executor.execute(task);
     }
 
-    void start(Runnable task) {
+    Thread make(Runnable task) {
       Thread thread = new Thread(task);
       made.add(thread);
-      thread.start();
+      return thread;
+    }
+
+    void start(Runnable task) {
+      make(task).start();
     }
 
     /** Waits until each task has ended, or waits for its turn. */
@@ -229,6 +239,74 @@ class CallOrderTest {
     assertThat(stock()).isEqualTo(120);
   }
 
+  private ThreadPoolExecutor usePool(int size, int queue) {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            size, size, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(queue), threads::make);
+    threads.executor = pool;
+    return pool;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void asyncCallsKeepTheirOrderAndTheNameWhileTheyLackAThread(int size) {
+    start(LONG_TTL);
+    ThreadPoolExecutor pool = usePool(size, 10);
+    List<Integer> order = new CopyOnWriteArrayList<>();
+    Set<Long> tokens = ConcurrentHashMap.newKeySet();
+
+    shop.call(
+        () -> {
+          tokens.add(LeaderCall.current().token());
+          for (int number : List.of(1, 2, 3, 4, 5, 6)) {
+            shop.callAsync(
+                () -> {
+                  order.add(number);
+                  tokens.add(LeaderCall.current().token());
+                });
+          }
+          threads.awaitRest();
+        });
+
+    pool.shutdown();
+    threads.awaitEnd();
+    assertThat(order).containsExactly(1, 2, 3, 4, 5, 6);
+    assertThat(tokens).as("no rival could enter").hasSize(1);
+  }
+
+  @Test
+  void executorThatIsFullOfWaitingCallsRejectsNoFurtherOne(CapturedOutput output) {
+    start(LONG_TTL);
+    ThreadPoolExecutor pool = usePool(1, 2);
+    AtomicInteger runs = new AtomicInteger();
+
+    shop.call(
+        () -> {
+          for (int call = 0; call < 4; call++) {
+            shop.callAsync(runs::incrementAndGet);
+          }
+          await("all run", () -> runs.get() == 4);
+        });
+
+    pool.shutdown();
+    assertThat(logged(output, "election.parallel-async-calls=true")).hasSize(1);
+  }
+
+  @Test
+  void asyncCallThatItsExecutorDiscardsFreesTheName() {
+    start(SHORT_TTL, "election.call-wait=1m");
+
+    shop.call(
+        () -> {
+          restock();
+          threads.executor = task -> {};
+          shop.callAsync(() -> {});
+        });
+
+    shop.call(() -> add(-1, () -> {}));
+    assertThat(stock()).isEqualTo(109);
+  }
+
   private void awaitAsyncCallInsideItsCaller() {
     CompletableFuture<Void> latch = new CompletableFuture<>();
     shop.call(
@@ -324,6 +402,20 @@ class CallOrderTest {
     shop.call(() -> add(-1, () -> {}));
 
     assertThat(stock()).isEqualTo(99);
+  }
+
+  @Test
+  void subscriberThatLeavesDuringItsWaitLogsNoError(CapturedOutput output) {
+    start(LONG_TTL);
+
+    shop.call(
+        () ->
+            CompletableFuture.runAsync(() -> shop.orders().subscribe().dispose(), threads::start)
+                .join());
+
+    shop.call(() -> add(-1, () -> {}));
+    assertThat(stock()).isEqualTo(99);
+    assertThat(logged(output, "onErrorDropped")).isEmpty();
   }
 
   @Test

@@ -86,9 +86,10 @@ class RefusalReasonTest {
   }
 
   @Test
-  void replicaIsAFollowerWhileAnotherOneLeads() {
+  void replicaThatNeverCampaignsIsAFollower() {
     start("never", "1m");
     Election watched = replica.getBean(Elections.class).election(NAME);
+    assertThat(reason()).as("nobody leads").isEqualTo(Reason.FOLLOWER);
 
     try (LeasedElections other = LeasedElections.using(server::open).name("other").open()) {
       other.election(NAME);

@@ -3,6 +3,7 @@ package io.election.framework;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly.OnFollower;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.internal.ReenterableElections;
 import io.election.api.internal.TestKit;
@@ -175,9 +176,17 @@ public final class ApplicationElections {
         new LeaderOnlyMethod.OnDemand(
             wait != null ? wait : ours.flatMap(ElectionRuntime::callWait).orElse(null),
             () -> ours.filter(made -> made.awaitsLock(name)).isPresent(),
-            () -> isStopping,
+            this::absence,
             () -> testEngine.isFakeLock(name),
             () -> existing().orElseGet(testEngine::runtime).hasParallelAsyncCalls()));
+  }
+
+  private Optional<Reason> absence() {
+    return isStopping
+        ? Optional.of(Reason.STOPPING)
+        : existing()
+            .filter(made -> made.campaign() == CampaignChoice.NEVER)
+            .map(made -> Reason.FOLLOWER);
   }
 
   /** O1: makes the calls of a name respect the runs of a job that is not declared yet. */

@@ -5,6 +5,7 @@ import io.election.api.thread.CallScope;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.jobs.UnrecordedCalls;
 import io.election.spring.GuardedMethods.Use;
+import io.election.tasks.AsyncCall;
 import io.election.tasks.CallNesting;
 import io.election.tasks.GuardedCall;
 import java.util.Arrays;
@@ -56,12 +57,9 @@ final class FiringAdvice implements MethodInterceptor {
     }
   }
 
-  /** Stands in the {@link CallScope} of a holder while it hands an {@code @Async} call over. */
-  private record Submission(GuardedCall holder) {}
-
   private static final String RUN = GuardedCall.class.getName();
   private static final String ATTRIBUTE = Claimer.class.getName();
-  private static final String HOLDER = FiringAdvice.class.getName();
+  private static final String PART = AsyncCall.class.getName();
 
   private final LeaderOnlyAdvisor advisor;
   private final String bean;
@@ -156,30 +154,25 @@ final class FiringAdvice implements MethodInterceptor {
       ((ProxyMethodInvocation) call).setUserAttribute(ATTRIBUTE, claimer);
       return LeaderOnlyAdvisor.proceed(call);
     }
-    GuardedCall holder =
+    AsyncCall part =
         async != null && LeaderCall.find().isPresent() && describe(use).isAsync()
-            ? advisor.guard(use).holder().orElse(null)
+            ? advisor.guard(use).asyncCall().orElse(null)
             : null;
-    if (holder == null) {
+    if (part == null) {
       return run(call, claimer);
     }
-    Submission submission = new Submission(holder);
-    ((ProxyMethodInvocation) call).setUserAttribute(HOLDER, submission);
-    try (CallScope submitting = CallScope.enter(submission)) {
-      return LeaderOnlyAdvisor.proceed(call);
-    }
+    ProxyMethodInvocation passed = (ProxyMethodInvocation) call;
+    passed.setUserAttribute(PART, part);
+    // Each attempt passes the rest of the chain anew.
+    return part.<@Nullable Object>submit(() -> LeaderOnlyAdvisor.proceed(passed.invocableClone()));
   }
 
   /** O7: on demand, an {@code @Async} call is a part of the call that has made it. */
   private @Nullable Object runOnExecutor(MethodInvocation call) throws Exception {
     ProxyMethodInvocation passed = (ProxyMethodInvocation) call;
-    if (!(passed.getUserAttribute(HOLDER) instanceof Submission submission)) {
-      return run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
-    }
-    boolean blocksHolder = CallScope.all(Submission.class).contains(submission);
-    return advisor
-        .guard(advisor.use(call))
-        .callFor(submission.holder(), blocksHolder, () -> LeaderOnlyAdvisor.proceed(call));
+    return passed.getUserAttribute(PART) instanceof AsyncCall part
+        ? part.<@Nullable Object>run(() -> LeaderOnlyAdvisor.proceed(call))
+        : run(call, (Claimer) passed.getUserAttribute(ATTRIBUTE));
   }
 
   private @Nullable Object run(MethodInvocation call, @Nullable Claimer claimer) throws Exception {

@@ -57,7 +57,9 @@ final class ReactorCalls {
                           ? Flux.empty()
                           : follow(
                               begun(guard, call, body), isMono, guard, call, cancelledCallTime))
-              .doOnCancel(pending::cancel);
+              // After the cancellation has reached the source, which would otherwise report an
+              // error.
+              .doFinally(signal -> pending.cancel());
         });
   }
 

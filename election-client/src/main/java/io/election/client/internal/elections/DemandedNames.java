@@ -6,6 +6,7 @@ import io.election.client.participation.Leases;
 import io.election.engine.loop.Container;
 import io.election.tasks.NameCampaign;
 import io.election.tasks.NameLock;
+import io.election.tasks.internal.GivesWay;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -160,6 +161,11 @@ final class DemandedNames {
     @Override
     public Optional<String> trouble() {
       return keeper.trouble();
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+      return election.obstacle().map(GivesWay.Obstacle::cause);
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.election.api.NotLeaderException.Reason;
 import io.election.api.WaitAtMost;
 import io.election.api.log.QueuedLogger;
 import io.election.member.keys.StartRefusedException;
-import io.election.tasks.AsyncQueue;
+import io.election.tasks.AsyncCall;
 import io.election.tasks.CallDenial;
 import io.election.tasks.CallNesting;
 import io.election.tasks.DirectCall;
@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,14 +56,14 @@ public final class LeaderOnlyMethod {
    *
    * @param waitAtMost null for the usual wait
    * @param awaitsStart whether the name will be a lock when the application has started
-   * @param isStopping whether the application has begun to stop
+   * @param absence why the application does not campaign; empty if it does
    * @param isFakeLock whether a test decides who holds the name as a lock
    * @param hasParallelAsyncCalls the key {@code election.parallel-async-calls}
    */
   public record OnDemand(
       @Nullable Duration waitAtMost,
       BooleanSupplier awaitsStart,
-      BooleanSupplier isStopping,
+      Supplier<Optional<Reason>> absence,
       BooleanSupplier isFakeLock,
       BooleanSupplier hasParallelAsyncCalls) {}
 
@@ -257,22 +258,20 @@ public final class LeaderOnlyMethod {
     return call;
   }
 
-  /** Returns the call of this method's name on demand that the calling thread is in. */
-  public Optional<GuardedCall> holder() {
-    return CallNesting.holder(election);
-  }
-
   /**
-   * Makes a call that a {@linkplain #holder holder} has handed to an executor. One without a result
-   * waits for its turn (rule O11), and any other is a parallel part of the holder.
+   * Describes a call that the calling thread is about to hand to an executor. One without a result
+   * waits for its turn (rule O11).
    *
-   * @param blocksHolder whether the executor runs it on the thread that hands it over
+   * @return empty unless that thread is in a call of this method's name on demand
    */
-  public @Nullable Object callFor(
-      GuardedCall holder, boolean blocksHolder, Callable<@Nullable Object> call) throws Exception {
-    return returned != void.class || blocksHolder || onDemand.hasParallelAsyncCalls().getAsBoolean()
-        ? holder.<@Nullable Object>includePart(call)
-        : AsyncQueue.<@Nullable Object>inTurn(holder, description, call);
+  public Optional<AsyncCall> asyncCall() {
+    return CallNesting.holder(election)
+        .map(
+            holder ->
+                new AsyncCall(
+                    holder,
+                    description,
+                    returned == void.class && !onDemand.hasParallelAsyncCalls().getAsBoolean()));
   }
 
   /** Returns the failure of a call that does not lead; empty if it is skipped. Ask only once. */
@@ -298,7 +297,7 @@ public final class LeaderOnlyMethod {
     if (onDemand.awaitsStart().getAsBoolean()) {
       return new CallDenial(description + NOT_STARTED, null, Reason.FOLLOWER, false);
     }
-    CallDenial denial = CallDenial.ofFollower(call, name, onDemand.isStopping().getAsBoolean());
+    CallDenial denial = CallDenial.ofFollower(call, name, onDemand.absence().get().orElse(null));
     return denial.reason() == Reason.FOLLOWER && onDemand.isFakeLock().getAsBoolean()
         ? new CallDenial(denial.message(), denial.holder(), Reason.BUSY, true)
         : denial;
