@@ -149,7 +149,9 @@ final class FiringPlan {
     } else if (!isScheduleOf(record)) {
       events.accept(new JobEvent.Rescheduled(record.schedule(), text));
       next = first(record, next != null && next.isBefore(now.wall()) ? next : now.wall(), now);
-      reportReplaced(record, next, now, events);
+      if (!reportReplaced(record, next, now, events)) {
+        reportUnstored(record, next, now, events);
+      }
     } else if (next == null || isTooLate(record, next, now)) {
       next = first(record, now.wall(), now);
     }
@@ -168,16 +170,16 @@ final class FiringPlan {
 
   /**
    * A new schedule loses a firing of the old one if that was owed, or if it has moved into the
-   * past: the nearest new due time is an earlier one that never ran.
+   * past: the nearest new due time is an earlier one that never ran. Returns whether it did.
    */
-  private void reportReplaced(
+  private boolean reportReplaced(
       JobRecord record, @Nullable Instant next, JobTime now, Consumer<JobEvent> events) {
     Instant replaced = record.nextDue();
     if (!schedule.isShared()
         || replaced == null
         || next == null
         || !next.isAfter(later(replaced, now.wall()))) {
-      return;
+      return false;
     }
     Instant moved =
         schedule.after(later(lastDue(record), replaced.minus(Duration.between(replaced, next))));
@@ -185,6 +187,24 @@ final class FiringPlan {
       events.accept(
           new JobEvent.Missed(
               replaced, replaced, 1, "its new schedule does not fire before " + next));
+      return true;
+    }
+    return false;
+  }
+
+  /** A job in code may have been due by its new schedule while no leader could store that. */
+  private void reportUnstored(
+      JobRecord record, @Nullable Instant next, JobTime now, Consumer<JobEvent> events) {
+    if (!(schedule instanceof Cron cron) || !cron.owedFrom().isBefore(now.wall())) {
+      return;
+    }
+    Instant limit = next != null && !next.isAfter(now.wall()) ? next.minusMillis(1) : now.wall();
+    Instant first = first(record, cron.owedFrom(), now);
+    if (first != null && !first.isAfter(limit)) {
+      Instant last = schedule.latest(first, limit);
+      events.accept(
+          new JobEvent.Missed(
+              first, last, count(first, last), "no leader had stored its new schedule yet"));
     }
   }
 

@@ -162,6 +162,21 @@ class RecordedJobTest {
   }
 
   @Test
+  void firingBeforeANewScheduleInCodeIsStoredIsReported() {
+    JobSchedule.Cron hourly = (JobSchedule.Cron) each(ChronoUnit.HOURS);
+    Instant due = MIDNIGHT.minus(ofHours(3));
+    leader(NIGHTLY, due.minusSeconds(60));
+    JobSchedule declared = new JobSchedule.Cron(hourly.text(), hourly.next(), due.minusSeconds(2));
+
+    SteppedJob successor = leader(declared, due.plusSeconds(2));
+
+    assertThat(successor.run()).isEmpty();
+    assertThat(successor.events(JobEvent.Missed.class))
+        .containsExactly(
+            new JobEvent.Missed(due, due, 1, "no leader had stored its new schedule yet"));
+  }
+
+  @Test
   void fixedDelayCountsFromTheEndOnAnyReplica() {
     JobSchedule hourly = new JobSchedule.Interval(ofHours(1), true, Duration.ZERO);
     SteppedJob leader = leader(hourly, EVENING);
