@@ -32,8 +32,12 @@ import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
 
 /** Spring Kafka's real containers, on Kafka's {@code MockConsumer} instead of a broker. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -55,7 +59,14 @@ class KafkaListenersTest {
     ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(
         @Value("${factory:client.id=shop}") String setting) {
       String[] parts = setting.split("=", 2);
-      var factory = new ConcurrentKafkaListenerContainerFactory<String, String>();
+      var factory =
+          new ConcurrentKafkaListenerContainerFactory<String, String>() {
+            @Override
+            protected ConcurrentMessageListenerContainer<String, String> createContainerInstance(
+                KafkaListenerEndpoint endpoint) {
+              return new SlowToStop(getConsumerFactory());
+            }
+          };
       factory.setConsumerFactory(
           new DefaultKafkaConsumerFactory<String, String>(Map.of(parts[0], parts[1])) {
             @Override
@@ -100,6 +111,22 @@ class KafkaListenersTest {
     void handle(String text) {
       handled.add(text);
       afterRecord.run();
+    }
+  }
+
+  /**
+   * Any such container reports its stop before it tells its consumers, and this one long before.
+   */
+  private static final class SlowToStop extends ConcurrentMessageListenerContainer<String, String> {
+    SlowToStop(ConsumerFactory<? super String, ? super String> consumers) {
+      super(consumers, new ContainerProperties("orders"));
+    }
+
+    @Override
+    protected void setRunning(boolean isRunning) {
+      super.setRunning(isRunning);
+      long since = System.nanoTime();
+      await("a moment has passed", () -> isRunning || System.nanoTime() - since > 100_000_000);
     }
   }
 

@@ -60,6 +60,9 @@ final class LeaderConsumer implements LeaderTask {
   private volatile boolean givesWay;
   private volatile boolean isWithdrawn;
 
+  /** Kafka's container reports its stop before it has told its consumers. */
+  private volatile boolean isTellingConsumers;
+
   /** Whether the container would run without Election. */
   private volatile boolean isWanted;
 
@@ -170,9 +173,12 @@ final class LeaderConsumer implements LeaderTask {
       await(TIME_TO_END_START, () -> !container.lacksDirectConsumers());
       isStopping = true;
       try {
+        isTellingConsumers = container.isKafka();
         lifecycle.stop(() -> stopped.set(true));
+        isTellingConsumers = false;
         await(drainTimeout, hasStopped);
       } finally {
+        isTellingConsumers = false;
         isStopping = false;
         container.closeAfterMessage(false);
       }
@@ -219,7 +225,7 @@ final class LeaderConsumer implements LeaderTask {
       throw refused;
     } finally {
       // Otherwise this thread could take many more messages before the task has noticed the loss.
-      await(TIME_TO_BEGIN_STOP, () -> !runsOnFollower());
+      await(TIME_TO_BEGIN_STOP, () -> !runsOnFollower() && !isTellingConsumers);
       if (isStopping && !lifecycle.isRunning()) {
         container.closeAfterMessage(true);
       }
