@@ -53,7 +53,7 @@ public final class JobSet {
   private final Queue<ScheduledJob> jobs = new ConcurrentLinkedQueue<>();
 
   /** In nanoseconds since the set was made. */
-  private final Agenda<ScheduledJob> looks = new Agenda<>();
+  private final TimeQueue<ScheduledJob> looks = new TimeQueue<>();
 
   /** By the declared election, the open jobs whose record no driver reads yet. */
   private final Map<String, Set<ScheduledJob>> expected = new ConcurrentHashMap<>();

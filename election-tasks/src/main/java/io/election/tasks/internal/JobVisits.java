@@ -36,7 +36,7 @@ final class JobVisits {
   private final JobSweep<ScheduledJob> sweep;
 
   /** In milliseconds of the wall clock. */
-  private final Agenda<ScheduledJob> nextTimes = new Agenda<>();
+  private final TimeQueue<ScheduledJob> nextTimes = new TimeQueue<>();
 
   private JobTime latest;
   private long nextTickNanos;

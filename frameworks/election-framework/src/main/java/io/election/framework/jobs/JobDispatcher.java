@@ -1,7 +1,7 @@
 package io.election.framework.jobs;
 
-import io.election.tasks.internal.Agenda;
 import io.election.tasks.internal.JobPlatform;
+import io.election.tasks.internal.TimeQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,7 +57,7 @@ final class JobDispatcher {
   private final TreeSet<Planned> queue = new TreeSet<>(BY_TIME);
 
   /** Each planned step is in one of these two as well. */
-  private final Agenda<Step> patient = new Agenda<>();
+  private final TimeQueue<Step> patient = new TimeQueue<>();
 
   private final TreeSet<Planned> overtaking =
       new TreeSet<>(Comparator.comparingLong(Planned::periodNanos).thenComparing(BY_TIME));

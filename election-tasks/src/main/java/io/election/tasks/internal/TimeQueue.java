@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Holds each item until its time, on any one clock. Items of the same time keep their order. Safe
  * for use by any thread.
  */
-public final class Agenda<T> {
+public final class TimeQueue<T> {
 
   private record Planned<T>(T item, long time, long number) {}
 
