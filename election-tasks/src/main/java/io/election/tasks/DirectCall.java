@@ -80,6 +80,7 @@ public final class DirectCall {
   }
 
   /** On a thread of its own, an inner call may be inside a transaction that outlasts the holder. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A transaction's thread waits in finish.
   private static void keepForTransaction(NameLock lock, GuardedCall inner) {
     NameHold hold = inner.hold();
     if (hold != null

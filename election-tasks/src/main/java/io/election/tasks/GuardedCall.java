@@ -78,7 +78,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     this.lease = leased.get();
     // An election that the application implements or fakes decides about each call itself.
     this.leads =
-        election != null && awaitedBy == null && !(lease instanceof CallLease.OfDelivery)
+        (election != null && awaitedBy == null && !(lease instanceof CallLease.OfDelivery))
             ? election.isLeader()
             : lease.admits(around != null);
   }
@@ -352,7 +352,7 @@ public final class GuardedCall extends DrainHold implements LeaderCall, FenceSto
     Outcome known = outcome;
     if (known == null) {
       boolean isAbandoned =
-          lease instanceof ClaimedRun run && !isInner() ? run.end(failure) : !leads;
+          (lease instanceof ClaimedRun run && !isInner()) ? run.end(failure) : !leads;
       known =
           isAbandoned ? Outcome.ABANDONED : failure != null ? Outcome.FAILED : Outcome.SUCCEEDED;
       outcome = known;

@@ -35,11 +35,6 @@ class JobMetersTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final String SUMMED = "election.schedule.meters=summed";
 
-  private static final Runnable FAILS =
-      () -> {
-        throw new IllegalStateException("the job fails");
-      };
-
   @RegisterExtension final Contexts contexts = new Contexts();
 
   private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
@@ -78,8 +73,8 @@ class JobMetersTest {
   void summedMetersCountAllJobsInCodeAndOutlastThem() {
     ApplicationContext replica = replica(JobsInCodeTest.Login.class, "summed", "auto");
     LeaderScheduler scheduler = replica.getBean(LeaderScheduler.class);
-    scheduler.job("a").fixedDelay(DAY).schedule(FAILS);
-    scheduler.job("b").fixedDelay(DAY).schedule(FAILS);
+    scheduler.job("a").fixedDelay(DAY).schedule(JobMetersTest::fail);
+    scheduler.job("b").fixedDelay(DAY).schedule(JobMetersTest::fail);
     scheduler.job("c").fixedDelay(DAY).schedule(() -> {});
 
     await("all have run", () -> sum(replica, "duration") == 3 && sum(replica, "failed") == 2);
@@ -114,8 +109,8 @@ class JobMetersTest {
             .parent(parent)
             .web(WebApplicationType.NONE)
             .run()) {
-      parent.getBean(LeaderScheduler.class).job("a").fixedDelay(DAY).schedule(FAILS);
-      child.getBean(LeaderScheduler.class).job("b").fixedDelay(DAY).schedule(FAILS);
+      parent.getBean(LeaderScheduler.class).job("a").fixedDelay(DAY).schedule(JobMetersTest::fail);
+      child.getBean(LeaderScheduler.class).job("b").fixedDelay(DAY).schedule(JobMetersTest::fail);
 
       await("both failures count", () -> sum(parent, "failed") == 2);
     }
@@ -148,5 +143,9 @@ class JobMetersTest {
                 List.of(Contexts.Fake.class, JobsInCodeTest.Early.class),
                 "election.schedule.meters=none"))
         .contains("write each or summed");
+  }
+
+  private static void fail() {
+    throw new IllegalStateException("the job fails");
   }
 }

@@ -109,7 +109,7 @@ class BurstIT {
 
   private void eachFiringIsAccountedForAndNoPausedJobRuns() throws IOException {
     due = Instant.now().plus(LEAD).truncatedTo(ChronoUnit.SECONDS);
-    Replica first = start(released, true, JOBS / 6);
+    start(released, true, JOBS / 6);
     assertThat(due).as("the first replica started in time").isInTheFuture();
     Awaiting.await(
         "the table exists",

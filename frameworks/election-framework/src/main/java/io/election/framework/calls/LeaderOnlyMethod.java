@@ -213,6 +213,7 @@ public final class LeaderOnlyMethod {
     return returnsStage ? CompletableFuture.completedFuture(null) : null;
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The method's caller gets the future.
   private @Nullable Object onFollower(GuardedCall call) {
     NotLeaderException refusal = refusal(call).orElse(null);
     if (refusal == null && (returnsStage || returned == void.class)) {

@@ -22,7 +22,6 @@ import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.SchedulerHost;
 import io.election.member.keys.Settings;
 import io.election.member.metrics.JobMetrics;
-import io.election.quarkus.KeyValues;
 import io.election.tasks.LeaderCalls;
 import io.quarkus.arc.InjectableBean;
 import io.smallrye.common.annotation.Identifier;
@@ -138,9 +137,8 @@ public class ElectionBeans {
   }
 
   /** See {@link IgnoredWaits#check}. It takes the name before it is expanded. */
-  public void checkWait(String method, Optional<String> written) {
-    new IgnoredWaits(application, KeyValues.unchecked(config))
-        .check(method, written.map(this::name));
+  public void checkWait(Settings settings, String method, Optional<String> written) {
+    new IgnoredWaits(application, settings).check(method, written.map(this::name));
   }
 
   /** See {@link ApplicationElections#checkCampaign}. */

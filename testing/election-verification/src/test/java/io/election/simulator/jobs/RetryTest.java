@@ -231,7 +231,7 @@ class RetryTest extends JobStage {
   /** Replaces all replicas by one whose calendar is ahead. */
   private JobReplica returnAfter(int days) {
     List.copyOf(world.replicas).forEach(JobReplica::kill);
-    JobReplica next = new JobReplica(world, true, days * 24 * HOUR, 1_000_000).declare(YEARLY);
+    JobReplica next = new JobReplica(world, true, days * 24L * HOUR, 1_000_000).declare(YEARLY);
     pass(2 * MINUTE);
     return next;
   }

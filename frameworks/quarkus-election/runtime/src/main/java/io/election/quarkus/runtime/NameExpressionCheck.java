@@ -3,6 +3,7 @@ package io.election.quarkus.runtime;
 import io.election.api.named.ElectionName;
 import io.election.framework.calls.RefusedMethods;
 import io.election.member.keys.StartRefusedException;
+import io.election.quarkus.KeyValues;
 import io.election.quarkus.NameExpression;
 import io.election.quarkus.QueuedJbossLogger;
 import io.election.quarkus.StartRefused;
@@ -49,12 +50,13 @@ public class NameExpressionCheck {
       @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent startup,
       ElectionUses uses,
       CallWaits waits,
-      ElectionBeans beans) {
+      ElectionBeans beans,
+      Config config) {
     for (String place : waits.byPlace().keySet()) {
       String written = waits.elections().get(place);
       // A name without a place belongs to a class that is left out of this build.
       if (written == null || written.isEmpty() || uses.places().containsKey(written)) {
-        beans.checkWait(place, Optional.ofNullable(written));
+        beans.checkWait(KeyValues.unchecked(config), place, Optional.ofNullable(written));
       }
     }
   }
