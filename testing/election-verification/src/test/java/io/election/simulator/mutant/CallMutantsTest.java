@@ -1,7 +1,6 @@
 package io.election.simulator.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -39,7 +38,7 @@ class CallMutantsTest {
   @MethodSource("ofCalls")
   @Timeout(900)
   void breaksTheInvariantThatItNames(Mutant mutant, @TempDir Path classes) throws Exception {
-    assumeTrue(Files.exists(STARTER.resolve("test-classpath.txt")), "run .ci/long mutants");
+    assertThat(STARTER.resolve("test-classpath.txt")).as("written by .ci/long mutants").exists();
     for (Map.Entry<String, byte[]> compiled : MutantCompiler.compile(mutant).entrySet()) {
       Path file = classes.resolve(compiled.getKey().replace('.', '/') + ".class");
       Files.createDirectories(file.getParent());
