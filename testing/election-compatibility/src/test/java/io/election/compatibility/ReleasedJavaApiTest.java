@@ -1,5 +1,7 @@
 package io.election.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.fixtures.release.Baseline;
 import io.smallrye.config.ConfigMapping;
 import java.io.IOException;
@@ -8,24 +10,103 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What was compiled against a release compiles and links against this one. */
 class ReleasedJavaApiTest {
 
-  @Test
-  void nothingGoesAndNothingMoreMustBeImplemented() throws IOException, ClassNotFoundException {
-    List<String> lines = new ArrayList<>();
-    for (String name : StableClasses.all()) {
-      withNested(Class.forName(name, false, getClass().getClassLoader()))
-          .flatMap(ReleasedJavaApiTest::describe)
-          .forEach(lines::add);
-    }
+  private static final String FILE = "java.txt";
+  private static final Pattern OUR_TYPE = Pattern.compile("io\\.election\\.[a-z0-9.]+[A-Z][\\w$]*");
 
-    // JLS 13.4.20: this modifier affects neither compiling nor linking.
-    Baseline.ofProject().isKeptBy("java.txt", lines, line -> line.replace(" synchronized ", " "));
+  /** One test, so that a refused addition is never written into the baseline. */
+  @Test
+  void nothingGoesAndNoAdditionIsHarmful() throws IOException, ClassNotFoundException {
+    assertThat(newUsesOfInternalTypes(released()))
+        .as("new signatures with a type that release/stable/api.txt does not list")
+        .isEmpty();
+    assertThat(newKinds(released()))
+        .as("new kinds of released sealed types; they would break an exhaustive switch")
+        .isEmpty();
+
+    List<String> lines =
+        types(StableClasses.all()).stream().flatMap(ReleasedJavaApiTest::describe).toList();
+    Baseline.ofProject().isKeptBy(FILE, lines, ReleasedJavaApiTest::promised);
+  }
+
+  @Test
+  void anInternalTypeInAnUnreleasedSignatureIsFound() throws IOException, ClassNotFoundException {
+    String line =
+        "io.election.client.ElectionClient: public io.election.api.internal.LeaseControl leaseControl()";
+    Set<String> released = released();
+    released.remove(line);
+
+    assertThat(newUsesOfInternalTypes(released)).contains(line);
+  }
+
+  @Test
+  void anUnreleasedKindIsFound() throws IOException, ClassNotFoundException {
+    String line = "io.election.api.MembersChanged: extends io.election.api.ElectionEvent";
+    Set<String> released = released();
+    released.remove(line);
+
+    assertThat(newKinds(released)).contains(line);
+  }
+
+  private static List<String> newUsesOfInternalTypes(Set<String> released)
+      throws IOException, ClassNotFoundException {
+    List<Class<?>> api = types(StableClasses.api());
+    List<String> names = api.stream().map(Class::getName).toList();
+    return api.stream()
+        .flatMap(ReleasedJavaApiTest::describe)
+        .filter(line -> !released.contains(promised(line)))
+        .filter(line -> OUR_TYPE.matcher(line).results().anyMatch(t -> !names.contains(t.group())))
+        .toList();
+  }
+
+  private static List<String> newKinds(Set<String> released)
+      throws IOException, ClassNotFoundException {
+    List<String> added = new ArrayList<>();
+    for (Class<?> type : types(StableClasses.all())) {
+      if (type.isSealed()) {
+        List<String> kinds =
+            Stream.of(type.getPermittedSubclasses())
+                .map(kind -> kind.getName() + ": extends " + type.getName())
+                .toList();
+        // No released switch covers a type that is new, or whose kinds are all hidden.
+        if (kinds.stream().anyMatch(released::contains)) {
+          kinds.stream().filter(kind -> !released.contains(kind)).forEach(added::add);
+        }
+      }
+    }
+    return added;
+  }
+
+  private static Set<String> released() throws IOException {
+    return Baseline.ofProject()
+        .read(FILE, "")
+        .lines()
+        .map(ReleasedJavaApiTest::promised)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** JLS 13.4.20: this modifier affects neither compiling nor linking. */
+  private static String promised(String line) {
+    return line.replace(" synchronized ", " ");
+  }
+
+  private static List<Class<?>> types(List<String> names) throws ClassNotFoundException {
+    List<Class<?>> types = new ArrayList<>();
+    for (String name : names) {
+      withNested(Class.forName(name, false, ReleasedJavaApiTest.class.getClassLoader()))
+          .forEach(types::add);
+    }
+    return types;
   }
 
   private static Stream<Class<?>> withNested(Class<?> type) {
