@@ -17,18 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script of the guide, which has nothing but {@code curl}, and a real cluster. */
+/** The example script, which has nothing but {@code curl}, and a real cluster. */
 class ScriptIT {
 
-  private static final Path GUIDE = Path.of("../docs/howto/one-cluster-for-all-your-jobs.md");
-  private static final Pattern SCRIPT = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
+  private static final Path SCRIPT = Path.of("../examples/shell-client/billing.sh");
   private static final Pattern WORK = Pattern.compile("leads billing with token (\\d+)");
   private static final List<Integer> PORTS = Ports.consecutive(3);
 
@@ -49,10 +47,8 @@ class ScriptIT {
 
   /** As on a machine of this name. */
   private LoggedProcess start(String machine) throws IOException {
-    Matcher script = SCRIPT.matcher(Files.readString(GUIDE));
-    assertThat(script.find()).isTrue();
     Path file = directory.resolve(machine + ".sh");
-    Files.writeString(file, script.group(1).replace("$(hostname)", machine));
+    Files.writeString(file, Files.readString(SCRIPT).replace("$(hostname)", machine));
     List<String> command = new ArrayList<>(List.of("sh", file.toString()));
     PORTS.forEach(port -> command.add("http://127.0.0.1:" + port));
     LoggedProcess started = LoggedProcess.start(directory, Map.of(), command);
