@@ -542,6 +542,9 @@
                   <resources>
                     <resource>
                       <directory>${maven.multiModuleProjectDirectory}/release/javadoc</directory>
+                      <includes>
+                        <include>README.txt</include>
+                      </includes>
                     </resource>
                   </resources>
                 </configuration>
@@ -561,6 +564,26 @@
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
               <!-- Documented classes import the excluded ones. -->
               <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
+              <overview>${maven.multiModuleProjectDirectory}/release/javadoc/overview.html</overview>
+              <!-- ReadersTest compares these with the sections of release/stable/api.txt. -->
+              <groups>
+                <group>
+                  <title>For applications</title>
+                  <packages>io.election.api:io.election.api.admin:io.election.etcd:io.election.jdbc:io.election.kubernetes</packages>
+                </group>
+                <group>
+                  <title>For tests of applications</title>
+                  <packages>io.election.test:io.election.spring.test</packages>
+                </group>
+                <group>
+                  <title>For programs that run or control Raft nodes</title>
+                  <packages>io.election.client:io.election.member*</packages>
+                </group>
+                <group>
+                  <title>For implementers</title>
+                  <packages>io.election.api.lease:io.election.api.named:io.election.api.store:io.election.api.transport:io.election.api.work:io.election.client.lease:io.election.contracts*:io.election.engine.loop:io.election.storage.tck*</packages>
+                </group>
+              </groups>
               <!-- The internals. StableClassesTest checks that exactly release/stable/api.txt remains. -->
               <sourceFileExcludes>
                 <sourceFileExclude>**/internal/**</sourceFileExclude>

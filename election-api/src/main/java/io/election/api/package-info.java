@@ -1,7 +1,12 @@
 /**
- * What an application compiles against. {@link io.election.api.Election} is the core abstraction:
- * inject it and ask it at the moment of acting. Everything here is stable from 0.1.0 on: names and
- * meanings stay, additions come with defaults.
+ * The elections, locks, fences and jobs of an application. Start with {@link Election}, {@link
+ * Elections} and {@link LeaderOnly}. Every public class of this package is stable.
+ *
+ * <p>For programs that run or control Raft nodes: {@link Configuration}, {@link ElectionControl},
+ * {@link HandOverResult}, {@link Impediment}, {@link Member}, {@link MembersChange}, {@link
+ * MembersControl}, {@link MembersResult}, {@link Version}.
+ *
+ * <p>For implementers: {@link DurationFormat}.
  */
 @NullMarked
 package io.election.api;

@@ -15,6 +15,8 @@
  *
  * <p>What a node does not do is a {@link io.election.client.NodeException}, whose message is one
  * line for people.
+ *
+ * <p>For applications: {@link ElectionClient}, {@link LeasedElections}, {@link NodeAccess}.
  */
 @NullMarked
 package io.election.client;

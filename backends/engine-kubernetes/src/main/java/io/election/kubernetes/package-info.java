@@ -1,6 +1,8 @@
 /**
  * Elects leaders by Lease objects of Kubernetes. Start with {@link
  * io.election.kubernetes.KubernetesElections}.
+ *
+ * <p>For implementers: {@link KubernetesBackendProvider}, {@link LeaseObjects}.
  */
 @NullMarked
 package io.election.kubernetes;

@@ -1,8 +1,6 @@
 /**
- * Elections by leases that another server keeps, without thread or socket: {@link
- * io.election.client.lease.LeaseSession} is what each client has to keep to, whatever the server.
- * {@link io.election.client.lease.RecordBackend} is for servers that only store a record; an engine
- * for such a one implements {@link io.election.client.lease.LeaseRecords}.
+ * Keeps leases on a server that only stores records. An engine for such a server implements {@link
+ * LeaseRecords}, and wraps it in a {@link RecordBackend}. {@code LeaseSession} is internal.
  */
 @NullMarked
 package io.election.client.lease;

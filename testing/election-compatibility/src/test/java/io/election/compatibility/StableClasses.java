@@ -3,7 +3,9 @@ package io.election.compatibility;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The lists in {@code release/stable}. */
@@ -12,7 +14,22 @@ final class StableClasses {
   private StableClasses() {}
 
   static List<String> api() throws IOException {
-    return read("api.txt");
+    return List.copyOf(readers().keySet());
+  }
+
+  /** Returns the reader of each class of the API, which is the title of its section. */
+  static Map<String, String> readers() throws IOException {
+    Map<String, String> readers = new LinkedHashMap<>();
+    String reader = null;
+    for (String line : read("api.txt")) {
+      if (line.startsWith("[")) {
+        reader = line.substring(1, line.length() - 1);
+      } else if (reader == null || readers.put(line, reader) != null) {
+        throw new AssertionError(
+            line + " must be in exactly one section of release/stable/api.txt");
+      }
+    }
+    return readers;
   }
 
   static List<String> all() throws IOException {

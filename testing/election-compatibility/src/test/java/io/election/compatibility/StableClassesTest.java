@@ -107,7 +107,7 @@ class StableClassesTest {
     return names.stream().filter(name -> !others.contains(name)).toList();
   }
 
-  private static String simpleName(String name) {
+  static String simpleName(String name) {
     return name.substring(name.lastIndexOf('.') + 1);
   }
 }
