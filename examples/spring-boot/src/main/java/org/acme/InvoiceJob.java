@@ -23,7 +23,7 @@ public class InvoiceJob {
     this.database = database;
   }
 
-  /** If this replica freezes here and another one takes over, the transaction rolls back. */
+  /** If this replica freezes here until another one has begun a run, the transaction rolls back. */
   @Scheduled(cron = "*/5 * * * * *")
   @LeaderOnly
   @Fenced

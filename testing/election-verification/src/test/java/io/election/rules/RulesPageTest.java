@@ -82,7 +82,10 @@ class RulesPageTest {
   void everyCheckOfAGuaranteeExists() throws IOException {
     readProject();
     List<String> named =
-        Files.readAllLines(PROJECT.resolve("docs/guarantees.md")).stream()
+        Files.readAllLines(PROJECT.resolve("docs/internals/verification.md")).stream()
+            .dropWhile(line -> !line.equals("## Checks of the guarantees"))
+            .skip(1)
+            .takeWhile(line -> !line.startsWith("## "))
             .filter(line -> line.startsWith("|"))
             .flatMap(row -> NAMED.matcher(row).results())
             .map(match -> match.group(1))

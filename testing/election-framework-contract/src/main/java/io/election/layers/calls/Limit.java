@@ -1,6 +1,6 @@
 package io.election.layers.calls;
 
-/** A way to break an invariant of the data that the guarantee lists. */
+/** A way to break an invariant of the data that the manual lists. */
 enum Limit {
   LOST_LEASE("has lost its lease", false),
   CANCELLED_WORK("outlasts `election.cancelled-call-time`", true),
@@ -12,7 +12,7 @@ enum Limit {
   SLOW_RELEASE("has not confirmed the release", true),
   JOB_UPDATE("to update its record", true);
 
-  /** The section on locks in {@code docs/guarantees.md} has these words. */
+  /** The section on locks in {@code docs/reference/limits.md} has these words. */
   final String listedAs;
 
   /** Whether a release may get such a case right, by other rules or by the luck of a race. */

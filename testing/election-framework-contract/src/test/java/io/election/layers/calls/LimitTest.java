@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 /** A case may break an invariant of the data only if users are told so. */
 class LimitTest {
   @Test
-  void guaranteeListsEachLimit() throws IOException {
-    String page = Files.readString(Path.of("../../docs/guarantees.md"));
-    int start = page.indexOf("## A name on demand is a lock");
+  void manualListsEachLimit() throws IOException {
+    String page = Files.readString(Path.of("../../docs/reference/limits.md"));
+    int start = page.indexOf("## Locks");
     String section = page.substring(start, page.indexOf("\n## ", start));
 
     assertThat(Limit.values()).allSatisfy(limit -> assertThat(section).contains(limit.listedAs));

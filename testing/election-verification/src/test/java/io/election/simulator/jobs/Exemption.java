@@ -23,7 +23,7 @@ enum Exemption {
   /** From Accounted, and from Fenced until the next fenced run: {@code runOnce} has no leader. */
   RUN_ONCE("Nobody reports a due time for which no replica calls it");
 
-  /** Stands in {@code docs/integration/scheduled-jobs.md}. */
+  /** Stands in {@code docs/reference/limits.md}. */
   final String sentence;
 
   Exemption(String sentence) {

@@ -50,7 +50,7 @@ class JobsTrialTest {
   @ParameterizedTest
   @EnumSource
   void manualStatesEachExemption(Exemption exemption) {
-    assertThat(Path.of("../../docs/integration/scheduled-jobs.md"))
+    assertThat(Path.of("../../docs/reference/limits.md"))
         .content(StandardCharsets.UTF_8)
         .contains(exemption.sentence);
   }
