@@ -5,6 +5,8 @@ import io.election.api.LeaderOnly;
 import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.WaitAtMost;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -18,6 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public class OrderController {
 
+  private static final Logger LOG = LoggerFactory.getLogger(OrderController.class);
   private static final int STOCK = 10;
 
   private final JdbcTemplate database;
@@ -38,6 +41,19 @@ public class OrderController {
     }
     database.update("insert into purchase (tenant) values (?)", tenant);
     return ResponseEntity.ok((left - 1) + " left\n");
+  }
+
+  /** Commits an order after 15 seconds, which leaves you time to freeze this replica. */
+  @PostMapping("/slow-orders/{tenant}")
+  @LeaderOnly(value = "stock", onFollower = OnFollower.THROW)
+  @Fenced
+  @Transactional
+  ResponseEntity<String> slowOrder(@PathVariable("tenant") String tenant)
+      throws InterruptedException {
+    ResponseEntity<String> answer = order(tenant);
+    LOG.info("has sold an item, and commits in 15 seconds");
+    Thread.sleep(15_000);
+    return answer;
   }
 
   @ExceptionHandler(NotLeaderException.class)
