@@ -161,11 +161,22 @@ leads() {
   return 1
 }
 
-# The last program prints these lines, perhaps with other numbers.
+# The last program prints these lines in any order, below those that the guide has shown before. Numbers and units of
+# time may differ, and an ellipsis stands for any text.
+declare -A shown
 prints() {
+  local line pattern above=${shown[$screen]:-0}
   while IFS= read -r line; do
-    eventually grep -E "$(sed 's/[][\.*^$()+?{|]/\\&/g; s/[0-9]\+/[0-9]+/g' <<<"$line")" "$screen"
+    pattern=$(sed -E 's/[][\.*^$()+?{|]/\\&/g; s/[0-9]+/[0-9]+/g
+      s/(\\\.\[0-9]\+)? m?s\b/(\\.[0-9]+)? m?s/g; s/ ?… ?/.*/g' <<<"$line")
+    eventually findsBelow "$above" "$pattern"
+    shown[$screen]=$((found > ${shown[$screen]:-0} ? found : ${shown[$screen]:-0}))
   done
+}
+
+# Sets $found to the number of the first line on the screen, below this one, that matches.
+findsBelow() {
+  found=$(tail -n "+$(($1 + 1))" "$screen" | grep -a -n -m 1 -E -e "$2") && found=$(($1 + ${found%%:*}))
 }
 
 # Runs a command, which prints what the guide says.

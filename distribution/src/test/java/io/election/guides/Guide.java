@@ -10,7 +10,7 @@ final class Guide {
 
   private static final Pattern STEP =
       Pattern.compile(
-          "<!-- (?<mark>test|not run|long|as in):\\s(?<detail>.*?)\\s-->"
+          "<!-- (?<mark>test|not run|long|long from here|as in):\\s(?<detail>.*?)\\s-->"
               + "|^ *```(?<language>\\S*)\n(?<text>.*?)^ *```$",
           Pattern.DOTALL | Pattern.MULTILINE);
 
@@ -60,13 +60,15 @@ final class Guide {
         mark = step.group("mark");
         detail = step.group("detail").strip();
         if (mark.equals("test")) {
-          commands(detail.replaceAll("(?m)^ +", "") + "\n");
+          commands(unindented(detail) + "\n");
+        } else if (mark.equals("long from here") && !whole) {
+          return;
         }
         continue;
       }
       String block = step.group("text").stripTrailing().stripIndent() + "\n";
       if (mark.equals("as in")) {
-        if (!read(detail).contains(block)) {
+        if (!unindented(read(detail)).contains(unindented(block))) {
           throw new AssertionError("%s: this is not in %s:%n%s".formatted(name, detail, block));
         }
       } else if (!mark.equals("not run") && (whole || !mark.equals("long"))) {
@@ -75,6 +77,10 @@ final class Guide {
       mark = "";
       end = step.end();
     }
+  }
+
+  private static String unindented(String text) {
+    return text.replaceAll("(?m)^ +", "");
   }
 
   private String read(String page) {

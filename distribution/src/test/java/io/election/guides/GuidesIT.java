@@ -44,7 +44,7 @@ class GuidesIT {
     List<String> together =
         List.of("docs/integration/quarkus.md", "docs/howto/test-your-application.md");
     List<List<String>> guides = new ArrayList<>(List.of(together, List.of("README.md")));
-    for (String place : List.of("docs/integration", "docs/howto", "examples")) {
+    for (String place : List.of("docs/tutorial", "docs/integration", "docs/howto", "examples")) {
       try (Stream<Path> files = Files.walk(PROJECT.resolve(place))) {
         files
             .map(file -> PROJECT.relativize(file).toString())
