@@ -134,7 +134,8 @@ public interface ElectionKeys {
   /**
    * {@code true}: after 3 s of failing health checks, the node hands over and does not campaign
    * until they have passed for 10 s. It keeps leading if nobody can take over, and campaigns if
-   * nobody leads for 10 s. In a framework, a replica on any engine also offers its names to others.
+   * nobody leads for 10 s. In a framework, a replica on any engine also offers its elections to
+   * others.
    */
   @WithDefault("false")
   ConfigValue resignWhenUnhealthy();
@@ -142,23 +143,22 @@ public interface ElectionKeys {
   /**
    * In a framework, {@code auto}: a replica campaigns only in the elections that it uses. {@code
    * always}: also without work. {@code never}: it leads no election and no partition, and a member
-   * has priority 0. {@code on-demand}: like {@code auto}, but it holds a name only during a run or
-   * a call.
+   * has priority 0. {@code on-demand}: like {@code auto}, but a named election is a lock, held only
+   * during a run or a call.
    */
   // Values: auto, always, never, on-demand
   @WithDefault("auto")
   ConfigValue campaign();
 
   /**
-   * How long a direct call waits for a busy name on demand, unless it states its own wait. {@code
-   * 0s} refuses at once. If it is not set, a call waits until the holder is known to be alive.
+   * How long a direct call waits for a busy lock, unless it states its own wait. {@code 0s} refuses
+   * at once. If it is not set, a call waits until the holder is known to be alive.
    */
   ConfigValue callWait();
 
   /**
-   * How long a cancelled {@code Mono}, {@code Flux} or {@code Uni} keeps its name on demand, since
-   * its work may go on; by default as {@code election.drain-timeout}. {@code 0s} releases it at
-   * once.
+   * How long a cancelled {@code Mono}, {@code Flux} or {@code Uni} keeps its lock, since its work
+   * may go on; by default as {@code election.drain-timeout}. {@code 0s} releases it at once.
    */
   ConfigValue cancelledCallTime();
 
@@ -320,7 +320,7 @@ public interface ElectionKeys {
     // Spring: The URLs of nodes, separated by commas. The application is a client of that cluster.
     ConfigValue urls();
 
-    /** How long a name has no leader after its holder crashes; 1 s or more. */
+    /** How long an election has no leader after its holder crashes; 1 s or more. */
     @WithDefault("5s")
     ConfigValue ttl();
 

@@ -102,7 +102,8 @@ public final class AccessOptions {
   /**
    * What the options, the environment and perhaps a person at the terminal say.
    *
-   * @param named the nodes that the command was given: a login goes to their hosts only
+   * @param named the nodes that the command was given: a login goes to their hosts. Only the client
+   *     of {@code run --election} also sends it to the members that they list
    * @throws ParameterException if they contradict each other, or a file cannot be used
    */
   public NodeAccess access(List<URI> named) {
