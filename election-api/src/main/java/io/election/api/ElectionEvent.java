@@ -6,7 +6,7 @@ import java.time.Instant;
  * Something changed about who leads, told to the listeners of {@link Election#subscribe}, and in a
  * framework also as a CDI or Spring event of its own type. All events of a node come in order on
  * one thread, which is not the thread that runs the election: an observer that blocks or throws
- * delays later events, never an election.
+ * delays later events, never an election. Later versions add no kind of event.
  */
 public sealed interface ElectionEvent
     permits LeadershipAcquired, LeadershipAtRisk, LeadershipLost, LeaderChanged, MembersChanged {

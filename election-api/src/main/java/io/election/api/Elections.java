@@ -90,12 +90,19 @@ public interface Elections {
    *
    * <p>If the name is taken, the call waits until it is free, or until its holder is known to be
    * alive. It waits out the lease of a dead holder, which lasts up to a minute after a long run of
-   * a job. In a framework, {@code election.call-wait} sets another wait. A name that a replica has
-   * {@linkplain #election entered} stays with its leader.
+   * a job. It also waits while a cancelled call on this replica keeps the name. In a framework,
+   * {@code election.call-wait} sets another wait. A name that a replica has {@linkplain #election
+   * entered} stays with its leader.
    *
-   * @return false if other work holds the name, so that the task has not run
+   * <p>Begin a transaction inside the task. A managed one around the call keeps the name until it
+   * ends, but can lose updates above read committed, as by default on MySQL and MariaDB. A reactive
+   * one does not keep the name.
+   *
+   * @return false if other work or a lasting leader holds the name, so that the task has not run;
+   *     also inside another call
    * @throws NotLeaderException if there is no decision within twice the ttl and four seconds, as
-   *     when the server fails; if a stopping application grants no more locks; or if {@code
+   *     when the server fails; if the waiting thread is interrupted; if a call of this name around
+   *     it has lost its lease; if a stopping application grants no more locks; or if {@code
    *     election.campaign=never} or {@code election.resign-when-unhealthy} keeps this replica out
    * @throws IllegalArgumentException if no election can have that name
    * @throws IllegalStateException on an event loop, or early in the application's start, before its
@@ -122,11 +129,14 @@ public interface Elections {
   }
 
   /**
-   * Runs a task as {@link #runExclusively(String, Runnable)} does, and returns its result.
+   * Runs a task as {@link #runExclusively(String, Runnable)} does, on the calling thread and with
+   * the same wait and exceptions, and returns its result. The lock does not wait for a result that
+   * is a future.
    *
    * <p>It calls that method, so a wrapper need not implement this one. A checked exception passes
    * through the wrapper as the cause of an unchecked one, so that its transaction rolls back.
    *
+   * @return the task's result, which may be null
    * @throws E if the task throws it
    * @throws NotLeaderException with the reason {@link NotLeaderException.Reason#BUSY} if other work
    *     holds the name, and whenever {@code runExclusively} throws it
@@ -139,6 +149,9 @@ public interface Elections {
   /**
    * The same as {@link #callExclusively(String, ExclusiveTask)} with a wait of the caller's choice;
    * see {@link #runExclusively(String, Duration, Runnable)}.
+   *
+   * @param wait zero refuses a busy name at once
+   * @throws IllegalArgumentException also if the wait is negative
    */
   default <T extends @Nullable Object, E extends Exception> T callExclusively(
       String name, Duration wait, ExclusiveTask<T, E> task) throws E {

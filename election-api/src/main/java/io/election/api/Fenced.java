@@ -16,8 +16,9 @@ import java.lang.annotation.Target;
  * even after a change of leader, so the new leader's calls may overlap it. It rolls back once a
  * leader has abandoned the run.
  *
- * <p>Writes in auto-commit mode, on other threads and to other data sources are not covered. An
- * application does not start if the method lacks {@link LeaderOnly}, or cannot be fenced.
+ * <p>Writes in auto-commit mode, on other threads and to other data sources are not covered, and
+ * neither is JTA in Spring Boot. An application does not start if the method lacks {@link
+ * LeaderOnly}, or cannot be fenced.
  */
 // A new element of LeaderOnly would break the hashCode of every compiled AnnotationLiteral.
 @Documented

@@ -32,7 +32,8 @@ import java.lang.annotation.Target;
  *
  * <p>A call inside another call of the same election shares its lease. It is never skipped, and
  * throws {@link NotLeaderException} once that lease has ended, unless a listener is handling a
- * message.
+ * message. Inside a listener, a job in code or work on demand, a call of another election throws
+ * instead of being skipped.
  *
  * <p>A call goes on when its leadership ends, so long work should ask {@link LeaderCall#mayWork},
  * and its writes should be {@link Fenced}. A hand-over waits for running calls, for up to {@code
@@ -65,7 +66,10 @@ public @interface LeaderOnly {
 
   /** What a call does where this node does not lead. */
   enum OnFollower {
-    /** Nothing; the method returns, with a completed future or an empty publisher if it has one. */
+    /**
+     * Nothing; the method returns, with a completed future or an empty publisher if it has one. On
+     * demand, a call still throws if it gets no decision, as when the server is down.
+     */
     SKIP,
     /** Fails with {@link NotLeaderException}. */
     THROW

@@ -12,13 +12,16 @@ public final class NotLeaderException extends RuntimeException {
 
   /** The cause of a refusal. */
   public enum Reason {
-    /** Other work holds the lock, on this replica or on another one. */
+    /**
+     * Other work holds the lock, on this replica or on another one. For {@link
+     * Elections#callExclusively}, that includes a lasting leader on another replica.
+     */
     BUSY,
     /** The server has not decided about the lock in time, or no replica is known to lead. */
     OUTAGE,
     /**
      * Another replica leads, or this one stays out: it has not started, is unhealthy, or never
-     * campaigns.
+     * campaigns. A fake election that does not lead gives this too.
      */
     FOLLOWER,
     /** This replica is stopping or has left the election, or the waiting thread was interrupted. */

@@ -44,6 +44,7 @@ public final class ClusterClient {
    * The same, and the login goes to further hosts too.
    *
    * @param alsoNamed nodes that are asked only once a member lists them, such as one to be added
+   * @throws IllegalArgumentException if {@code urls} is empty
    */
   public static ClusterClient of(List<URI> urls, List<URI> alsoNamed, NodeAccess access) {
     return new ClusterClient(

@@ -140,7 +140,7 @@ public final class ElectionNode implements AutoCloseable {
    * Leaves all named elections, stops the node, and releases its threads, its port and its data
    * directory. A leader first waits for its work, for {@code election.drain-timeout} or the rest of
    * its lease, and hands over. A second call waits for the first, and an interrupt does not end the
-   * wait.
+   * wait. If the disk hangs, the data directory stays locked until the last write has ended.
    *
    * <p>A task, a listener or a {@code @LeaderOnly} call returns as soon as the node shows no
    * leadership. The node stops when that work has ended.

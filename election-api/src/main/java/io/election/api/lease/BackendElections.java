@@ -5,8 +5,8 @@ import io.election.api.Elections;
 import java.util.Optional;
 
 /**
- * Elections that a {@link LeaseBackend} decides. Only {@link #runOnce} and {@link #runExclusively}
- * block, and any thread may call the methods.
+ * Elections that a {@link LeaseBackend} decides. Only {@link #runOnce}, {@link #runExclusively} and
+ * {@link #callExclusively} block, and any thread may call the methods.
  */
 public interface BackendElections extends Elections {
 

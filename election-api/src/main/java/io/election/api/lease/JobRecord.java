@@ -58,8 +58,8 @@ public record JobRecord(
   /**
    * The end of a run.
    *
-   * @param error describes the failure; for an abandoned run, it says whether the firing is given
-   *     up; otherwise empty
+   * @param error describes the failure, and may end with whether a retry is owed; for an abandoned
+   *     run, it says whether the firing is given up; otherwise empty
    */
   public record Result(Outcome outcome, Duration duration, String error) {}
 

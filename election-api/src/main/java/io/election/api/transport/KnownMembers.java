@@ -27,8 +27,9 @@ public interface KnownMembers {
   }
 
   /**
-   * The same for a caller that claims this id. A node without a majority shows the claims that it
-   * has refused in its status.
+   * Returns the answer of {@link #identifies} for an incoming call that claims this id. A transport
+   * refuses the call if it is false. A node without a majority shows the claims that it has refused
+   * in its status.
    */
   default boolean acceptClaim(MemberCertificate certificate, int nodeId) {
     return identifies(certificate, nodeId);

@@ -26,7 +26,10 @@ public interface Instruments extends AutoCloseable {
     return transport;
   }
 
-  /** Shows whether the last write to the store failed or was late. To be called once. */
+  /**
+   * Shows whether the last write to the store failed or was late. To be called once; any thread may
+   * then ask the supplier.
+   */
   default void showStore(BooleanSupplier isFailing) {}
 
   /** The same store with every write timed. */

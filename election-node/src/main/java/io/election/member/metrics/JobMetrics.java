@@ -16,7 +16,10 @@ public interface JobMetrics {
   /** Shows whether a job is overdue or cannot run. */
   default void showOverdue(String job, BooleanSupplier isOverdue) {}
 
-  /** The same for a tag that may stand for many jobs: shows how many of them are overdue. */
+  /**
+   * Shows how many of the jobs with this tag are overdue or cannot run. By default, it tells {@link
+   * #showOverdue} whether any is.
+   */
   default void showOverdueJobs(String job, LongSupplier overdue) {
     showOverdue(job, () -> overdue.getAsLong() > 0);
   }

@@ -50,8 +50,10 @@ public interface Container {
   }
 
   /**
-   * Warns if the calling thread's transaction defeats the lock that it is about to ask for.
+   * Warns if the calling thread's transaction defeats the lock that it is about to ask for. It is
+   * not called for an inner call, and an exception fails the call.
    *
+   * @param lock the name of the lock
    * @param call the description of a guarded method or of an exclusive task
    */
   default void checkTransaction(String lock, String call) {}
