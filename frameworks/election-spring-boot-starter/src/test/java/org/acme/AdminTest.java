@@ -186,7 +186,16 @@ class AdminTest {
   @Tag("long")
   void onlyTheNamedRunIsAbandonedAndInterrupted() {
     Replica worker = worker("15s");
-    worker.runs().body = new CompletableFuture<>()::get;
+    CompletableFuture<InterruptedException> interrupt = new CompletableFuture<>();
+    worker.runs().body =
+        () -> {
+          try {
+            return new CompletableFuture<>().get();
+          } catch (InterruptedException interrupted) {
+            interrupt.complete(interrupted);
+            throw interrupted;
+          }
+        };
     worker.admin().runNow(JOB);
     await("it runs", () -> worker.runs().count.get() == 1);
     worker.admin().pause(JOB);
@@ -196,8 +205,9 @@ class AdminTest {
 
     assertThat(worker.act("abandon", JOB, running.get("id").text())).isEqualTo(200);
 
-    await("it is interrupted", () -> worker.metric("failed") == 1);
+    await("it is interrupted", interrupt::isDone);
     worker.awaitOutcome("ABANDONED");
+    assertThat(worker.metric("failed")).isZero();
     assertThat(worker.metric("abandoned")).isOne();
     assertThat(worker.metric("paused")).isOne();
   }
