@@ -66,17 +66,6 @@ public final class ElectionClient implements Elections, WatchableElections, Auto
       LongSupplier clock,
       SessionKeeper.Line line,
       Container container,
-      Consumer<? super String> troubleListener) {
-    this(client, ttlMillis, drainTimeout, clock, line, container, troubleListener, reason -> {});
-  }
-
-  private ElectionClient(
-      Client client,
-      long ttlMillis,
-      Duration drainTimeout,
-      LongSupplier clock,
-      SessionKeeper.Line line,
-      Container container,
       Consumer<? super String> troubleListener,
       Consumer<? super String> refusalListener) {
     this.id = UUID.randomUUID();

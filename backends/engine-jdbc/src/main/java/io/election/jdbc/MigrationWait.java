@@ -28,11 +28,7 @@ final class MigrationWait {
    *
    * @param mayMigrate whether the application may still run Flyway
    */
-  MigrationWait(BooleanSupplier mayMigrate, LongSupplier clock) {
-    this(mayMigrate, clock, Optional.empty());
-  }
-
-  private MigrationWait(
+  MigrationWait(
       BooleanSupplier mayMigrate, LongSupplier clock, Optional<String> remedyForCleaning) {
     this.mayMigrate = mayMigrate;
     this.clock = clock;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -313,7 +314,7 @@ abstract class LeaseTableContract extends RecordRulesContract {
 
   @Test
   void emptySchemaIsLeftToTheFirstMigration() throws Exception {
-    MigrationWait migrations = new MigrationWait(() -> true, () -> 0);
+    MigrationWait migrations = new MigrationWait(() -> true, () -> 0, Optional.empty());
     LeaseTable table =
         closedLater(new LeaseTable(pool(url), PATIENT, JdbcOptions.defaults(), migrations));
     assertThat(failure(() -> table.read(BILLING))).contains("is not created yet", "Flyway");

@@ -45,7 +45,7 @@ class TableOptionsTest extends DatabaseTestBase {
   void waitForMigrationsEndsInTimeOrWithTheStartOfTheApplication() {
     AtomicLong clock = new AtomicLong(-7);
     AtomicBoolean mayMigrate = new AtomicBoolean(true);
-    MigrationWait wait = new MigrationWait(mayMigrate::get, clock::get);
+    MigrationWait wait = new MigrationWait(mayMigrate::get, clock::get, Optional.empty());
     assertThat(wait.goesOn()).isTrue();
     clock.addAndGet(MigrationWait.LONGEST.toNanos() - 1);
     assertThat(wait.goesOn()).isTrue();
@@ -62,7 +62,7 @@ class TableOptionsTest extends DatabaseTestBase {
   @Test
   void tableIsCreatedAtOnceIfTheApplicationSaysSo() throws Exception {
     JdbcOptions options = JdbcOptions.defaults().createTable(true);
-    MigrationWait migrations = new MigrationWait(() -> true, () -> 0);
+    MigrationWait migrations = new MigrationWait(() -> true, () -> 0, Optional.empty());
     String url = "jdbc:h2:mem:" + Servers.newName();
 
     assertLeads(closedLater(new LeaseTable(pool(url), PATIENT, options, migrations)));

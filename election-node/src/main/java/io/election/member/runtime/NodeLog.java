@@ -28,10 +28,6 @@ final class NodeLog {
     log(Level.WARNING, null, format, values);
   }
 
-  static void warn(Throwable thrown, String format, @Nullable Object... values) {
-    log(Level.WARNING, thrown, format, values);
-  }
-
   static void error(String format, @Nullable Object... values) {
     log(Level.ERROR, null, format, values);
   }

@@ -39,11 +39,7 @@ public final class SingleFiring implements JobTimer {
   public void demandFiring() {}
 
   /** Returns a job without an election, for one firing. It has to be closed. */
-  public static ScheduledJob open(JobDriver driver, String id, Consumer<JobEvent> listener) {
-    return open(driver, id, listener, "");
-  }
-
-  private static ScheduledJob open(
+  public static ScheduledJob open(
       JobDriver driver, String id, Consumer<JobEvent> listener, String owner) {
     JobSet alone =
         new JobSet(

@@ -165,7 +165,7 @@ class JobDriverTest {
 
     for (int index = 0; index < 500; index++) {
       records.write(JobRecord.of("job" + index, "runOnce"), JobStore.NO_VERSION);
-      SingleFiring.open(one, "job" + index, event -> {});
+      SingleFiring.open(one, "job" + index, event -> {}, "");
     }
     int size = 0;
     while (size < 500) {

@@ -38,7 +38,8 @@ class LeasedElectionContractTest extends ElectionContract {
               }
             },
             Container.NONE,
-            cause -> {});
+            cause -> {},
+            reason -> {});
     LeasedElection election = (LeasedElection) client.election("billing");
     return new Subject() {
 

@@ -77,7 +77,7 @@ final class SimulatedTimer implements JobTimer {
     if (job != null) {
       carryOut(job.fire(fired, null), free);
     } else {
-      ScheduledJob once = SingleFiring.open(replica.driver, plan.id(), this::hear);
+      ScheduledJob once = SingleFiring.open(replica.driver, plan.id(), this::hear, "");
       carryOut(
           once.fire(fired, null),
           () -> {
