@@ -9,6 +9,7 @@ import io.election.http.json.Json;
 import io.election.http.json.JsonFields;
 import io.election.http.json.Problem;
 import io.election.http.json.UnreadableMessageException;
+import io.election.http.named.RequestReader;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.security.PermitAll;
@@ -67,7 +68,8 @@ public class SteeringResource {
   public Response pause(
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
     return toHttp(
-        checked(() -> routes.setPaused(control, true, read(contentType, body).toValue())));
+        RequestReader.checked(
+            () -> routes.setPaused(control, true, read(contentType, body).toValue())));
   }
 
   /** From now on this node stands again. */
@@ -76,7 +78,8 @@ public class SteeringResource {
   public Response resume(
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
     return toHttp(
-        checked(() -> routes.setPaused(control, false, read(contentType, body).toValue())));
+        RequestReader.checked(
+            () -> routes.setPaused(control, false, read(contentType, body).toValue())));
   }
 
   /** No body says the same as an empty object, whatever type a client gives to nothing. */
@@ -89,15 +92,9 @@ public class SteeringResource {
   }
 
   static Uni<Response> answer(Supplier<CompletionStage<OperatorRoutes.Result>> route) {
-    return Uni.createFrom().completionStage(checked(route)).map(SteeringResource::toHttp);
-  }
-
-  private static <T> T checked(Supplier<T> route) {
-    try {
-      return route.get();
-    } catch (IllegalArgumentException wrongBody) {
-      throw new UnreadableMessageException(String.valueOf(wrongBody.getMessage()));
-    }
+    return Uni.createFrom()
+        .completionStage(RequestReader.checked(route))
+        .map(SteeringResource::toHttp);
   }
 
   static Response toHttp(OperatorRoutes.Result result) {

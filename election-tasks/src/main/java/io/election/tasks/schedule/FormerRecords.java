@@ -79,7 +79,7 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
         JobRecord record = found.record();
         JobSpec user = declared.get(record.id());
         boolean isReplaced = isReplaced(record);
-        String schedule = scheduleOf(record);
+        String schedule = RetiredRecords.scheduleOf(record);
         boolean fits =
             schedule.equals(job.scheduleText())
                 || (!hasRecord && user == null && record.id().equals(job.baseId()));
@@ -108,7 +108,7 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
         isReplaced(source) && next != null && next.isBefore(now.minus(JobSpec.USUAL_CATCH_UP));
     return new JobRecord(
         own.id(),
-        scheduleOf(source),
+        RetiredRecords.scheduleOf(source),
         isOutdated ? null : next,
         source.claim(),
         null,
@@ -119,14 +119,11 @@ public record FormerRecords(List<JobRecord> records, List<JobStore.Found> unused
         own.runRequested() || source.runRequested());
   }
 
-  private static String scheduleOf(JobRecord record) {
-    return RetiredRecords.scheduleOf(record);
-  }
-
   /** Marks an unused record. After a rollback, its job inherits in turn. */
   static JobRecord replace(JobRecord unused) {
     return unused.withPlan(
-        JobSpec.storable(StoredTexts.REPLACED + scheduleOf(unused)), unused.nextDue());
+        JobSpec.storable(StoredTexts.REPLACED + RetiredRecords.scheduleOf(unused)),
+        unused.nextDue());
   }
 
   /** Returns whether the job of a record goes on under another id. */
