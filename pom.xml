@@ -41,9 +41,11 @@
     <module>transport-rest</module>
     <module>election-node</module>
     <module>frameworks/election-framework</module>
+    <!-- Before the other frameworks, so that the tests of its extension start early. On two processors they would
+         otherwise often run beside the fault tests of the distribution, and time out. -->
+    <module>frameworks/election-quarkus</module>
     <module>frameworks/election-spring-boot-starter</module>
     <module>frameworks/election-cdi</module>
-    <module>frameworks/election-quarkus</module>
     <module>frameworks/quarkus-election/runtime</module>
     <module>frameworks/quarkus-election/deployment</module>
     <!-- Where modules are built side by side, the one that takes longest comes first. -->
