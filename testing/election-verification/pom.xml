@@ -69,12 +69,13 @@
           <skipIfEmpty>true</skipIfEmpty>
         </configuration>
       </plugin>
-      <!-- Simulations run long enough for the second compiler. -->
+      <!-- Simulations run long enough for the second compiler. With its usual inlining it needs more time than
+           the larger methods save. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${short.runs} -XX:TieredStopAtLevel=4</argLine>
+          <argLine>${short.runs} -XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8</argLine>
         </configuration>
         <executions>
           <execution>
