@@ -141,6 +141,15 @@
         <configuration>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
+        <executions>
+          <!-- These classes mostly wait, each for servers of its own. -->
+          <execution>
+            <id>slow-tests</id>
+            <configuration>
+              <forkCount>2</forkCount>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
