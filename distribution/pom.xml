@@ -20,8 +20,10 @@
     <java.under.faults>${java.home}/bin/java</java.under.faults>
     <!-- Each starts Quarkus with a configuration of its own. -->
     <slow.tests>DashboardFilesTest,Metrics*Test,NodeHttpTest,OpenApi*Test</slow.tests>
-    <smoke.its>StoryIT</smoke.its>
+    <smoke.its>LicensesIT,StoryIT</smoke.its>
     <vertx.version>4.5.34</vertx.version>
+    <!-- Quarkus drops the licence files that lie directly in META-INF. -->
+    <licenses.directory>${project.build.outputDirectory}/META-INF/licenses</licenses.directory>
   </properties>
 
   <!-- The BOM of Quarkus has older versions with published vulnerabilities; SECURITY.md says what remains.
@@ -214,10 +216,11 @@
       <artifactId>kubernetes-model-policy</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The OpenAPI extension needs it too. In the scope test it would be shipped, but missing from the SBOM and the licences. -->
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.election</groupId>
@@ -252,11 +255,93 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The jar that people run lies where the documentation says. -->
+      <!-- Lists the libraries in node.jar with their licences. The template fails if a licence has no text. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.0</version>
+        <executions>
+          <execution>
+            <id>list-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${licenses.directory}</outputDirectory>
+              <fileTemplate>${project.basedir}/src/main/licenses/THIRD-PARTY.ftl</fileTemplate>
+              <force>true</force>
+              <encoding>UTF-8</encoding>
+              <excludedScopes>test,provided</excludedScopes>
+              <!-- Quarkus leaves its launcher out of the jar. -->
+              <excludedArtifacts>quarkus-ide-launcher</excludedArtifacts>
+              <excludedGroups>io\.election</excludedGroups>
+              <failOnMissing>true</failOnMissing>
+              <!-- The name of a text in src/main/licenses/texts, and the names that POMs give to that licence. -->
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0|Apache License 2.0</licenseMerge>
+                <licenseMerge>BSD-3-Clause|EDL 1.0|Eclipse Distribution License - v 1.0</licenseMerge>
+                <licenseMerge>CC0-1.0|Public Domain, per Creative Commons CC0</licenseMerge>
+                <licenseMerge>EPL-1.0|EPL 1.0|Eclipse Public License - v 1.0</licenseMerge>
+                <licenseMerge>EPL-2.0|EPL 2.0|Eclipse Public License - v 2.0|Eclipse Public License 2.0|Eclipse Public License v. 2.0</licenseMerge>
+                <licenseMerge>GPL-2.0-with-classpath-exception|GPL2 w/ CPE|GNU General Public License, version 2 with the GNU Classpath Exception</licenseMerge>
+                <licenseMerge>MPL-2.0|MPL 2.0</licenseMerge>
+              </licenseMerges>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Each library's own licence and notice files get a directory, since their names collide in one jar. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.8.1</version>
+        <executions>
+          <execution>
+            <id>unpack-notices</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/notices</outputDirectory>
+              <useRepositoryLayout>true</useRepositoryLayout>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>io.election</excludeGroupIds>
+              <excludeArtifactIds>quarkus-ide-launcher</excludeArtifactIds>
+              <includes>%regex[(?i).*(licen[cs]e|notice|copying|copyright).*]</includes>
+              <excludes>**/*.class</excludes>
+              <silent>true</silent>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
+          <execution>
+            <id>add-notices</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${licenses.directory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.build.directory}/notices</directory>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/..</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+          <!-- The jar that people run lies where the documentation says. -->
           <execution>
             <id>put-node-jar-in-place</id>
             <phase>package</phase>
