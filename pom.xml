@@ -528,6 +528,31 @@
       <id>release</id>
       <build>
         <plugins>
+          <!-- As a resource, the licence goes into the jar and into the source jar. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <id>add-license</id>
+                <goals>
+                  <goal>add-resource</goal>
+                </goals>
+                <configuration>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <targetPath>META-INF</targetPath>
+                      <includes>
+                        <include>LICENSE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <!-- Repositories demand a Javadoc jar. Without this file, a module that has only internals would get none. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -546,6 +571,13 @@
                       <directory>${maven.multiModuleProjectDirectory}/release/javadoc</directory>
                       <includes>
                         <include>README.txt</include>
+                      </includes>
+                    </resource>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <targetPath>META-INF</targetPath>
+                      <includes>
+                        <include>LICENSE</include>
                       </includes>
                     </resource>
                   </resources>
