@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.engines.BootBuild.Kind;
 import io.election.engines.BootBuild.Variant;
+import io.election.fixtures.Awaiting;
 import io.election.fixtures.servers.HttpCalls;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
@@ -87,6 +88,16 @@ class SpringBootMembersIT {
     return LoggedProcess.run(Path.of("."), command);
   }
 
+  /** A member that has just started is ready before it can take over (rule H2). */
+  private boolean transfersTo(int id) {
+    try {
+      return election("transfer", Integer.toString(id)).contains("node " + id + " leads");
+    } catch (AssertionError refused) {
+      assertThat(refused).hasMessageContaining("is not ready yet");
+      return false;
+    }
+  }
+
   @Test
   void membersAreReplacedOneByOneAndOneIsRemoved() throws Exception {
     BootBuild build =
@@ -105,7 +116,7 @@ class SpringBootMembersIT {
     }
 
     LocalHost.await(() -> replicas.stream().skip(3).anyMatch(each -> !each.runs().isEmpty()));
-    assertThat(election("transfer", "3")).contains("node 3 leads");
+    Awaiting.await("node 3 takes the leadership", () -> transfersTo(3));
     replicas.get(5).awaitNextRun();
     assertThat(election("pause", "1")).contains("is paused");
     assertThat(election("members", "remove", "3"))
