@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -26,6 +27,10 @@ final class BootBuild {
   private static final Path SOURCES = Path.of("src", "test", "boot");
   private static final Path TESTS_OF_STARTER =
       Path.of("../../frameworks/election-spring-boot-starter/src/test/java");
+
+  /** The outside build lacks these modules. The frameworks' contract also needs Boot 3. */
+  private static final Pattern REACTOR_ONLY =
+      Pattern.compile("import (static )?io\\.election\\.(contracts|fixtures|layers)\\.");
 
   /** The kinds of application. All but the first have our starter. */
   enum Kind {
@@ -154,27 +159,13 @@ final class BootBuild {
   }
 
   private static void copyTestsOfStarter(String folder, Path project) throws IOException {
-    // The frameworks' contract is not published, and its test uses the health classes of Boot 3.
     // The benchmark needs a JVM of its own.
-    List<String> leftOut =
-        List.of(
-            "package-info.java",
-            "CallFaultsTest.java",
-            "CallOrderTest.java",
-            "LockedRowsTest.java",
-            "OuterTransactionTest.java",
-            "RefusalReasonTest.java",
-            "SpringCombinationsTest.java",
-            "SpringContractTest.java",
-            "SpringJobContractTest.java",
-            "SpringKitTest.java",
-            "SpringNoWorseTest.java",
-            "SpringOnDemandTest.java",
-            "StatedWaitTest.java",
-            "TenantJobsTest.java");
+    List<String> leftOut = List.of("package-info.java", "TenantJobsTest.java");
     try (Stream<Path> tests = Files.list(TESTS_OF_STARTER.resolve(folder))) {
       for (Path test : tests.filter(file -> leftOut.stream().noneMatch(file::endsWith)).toList()) {
-        copy(test, project.resolve("src/test/java").resolve(folder));
+        if (!REACTOR_ONLY.matcher(Files.readString(test)).find()) {
+          copy(test, project.resolve("src/test/java").resolve(folder));
+        }
       }
     }
   }

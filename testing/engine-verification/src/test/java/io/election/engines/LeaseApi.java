@@ -38,7 +38,8 @@ final class LeaseApi implements AutoCloseable {
       written.withObject("/metadata").put("resourceVersion", String.valueOf(++versions));
       leases.put(name, written);
     }
-    ObjectNode lease = leases.get(name);
+    ObjectNode lease =
+        name.isEmpty() ? list(exchange.getRequestURI().getQuery()) : leases.get(name);
     ObjectNode missing =
         json.createObjectNode().put("kind", "Status").put("reason", "NotFound").put("code", 404);
     byte[] body = json.writeValueAsBytes(lease == null ? missing : lease);
@@ -46,6 +47,20 @@ final class LeaseApi implements AutoCloseable {
     exchange.sendResponseHeaders(lease == null ? 404 : 200, body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
+  }
+
+  /** Lists the Leases that have a label which the query names, whatever its value. */
+  private ObjectNode list(String query) {
+    ObjectNode list = json.createObjectNode().put("kind", "LeaseList");
+    list.putArray("items")
+        .addAll(
+            leases.values().stream()
+                .filter(
+                    lease ->
+                        lease.at("/metadata/labels").properties().stream()
+                            .anyMatch(label -> query.contains("labelSelector=" + label.getKey())))
+                .toList());
+    return list;
   }
 
   @Override
