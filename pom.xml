@@ -598,6 +598,8 @@
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
               <!-- Documented classes import the excluded ones. -->
               <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
+              <!-- The plugin's own footer would claim that all rights are reserved. -->
+              <bottom>Licensed under the Apache License, Version 2.0.</bottom>
               <overview>${maven.multiModuleProjectDirectory}/release/javadoc/overview.html</overview>
               <!-- ReadersTest compares these with the sections of release/stable/api.txt. -->
               <groups>
