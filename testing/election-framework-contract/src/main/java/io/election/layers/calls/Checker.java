@@ -154,7 +154,10 @@ final class Checker {
       return false;
     }
     boolean sharesHold = call.isInner() || call.isInTransaction;
-    boolean hasLostHold = history.freedAt != NEVER || (sharesHold && history.outageAt != NEVER);
+    // O7: sibling Unis have one Mutiny context, and so one hold.
+    boolean sharesContext = call.role == Role.SIBLING && combination.shape() == Shape.UNI;
+    boolean hasLostHold =
+        history.freedAt != NEVER || ((sharesHold || sharesContext) && history.outageAt != NEVER);
     boolean isServed = history.stopAt == NEVER || history.servesDuringStop || sharesHold;
     return switch (call.role) {
       case OUTER, SUBJECT, FIRING, RETRY -> true;
