@@ -18,6 +18,9 @@ final class CallLedger {
   /** The longest lease of a run, likewise. */
   private static final long LONGEST_RUN_LEASE = 62_000;
 
+  /** The threads of a replica that was frozen have all had a turn after this long. */
+  private static final long WAKING = 10;
+
   /** The calls whose work goes on. */
   final List<SimulatedCall> running = new ArrayList<>();
 
@@ -52,13 +55,18 @@ final class CallLedger {
         () -> {
           boolean mayAwaitRun = call.plan.waitAtMost() == null && !call.replica.timers.isEmpty();
           call.replica.process.later(
-              10 + (mayAwaitRun ? LONGEST_RUN_LEASE : 0),
-              () ->
-                  world.require(
-                      call.call != null
-                          || (running.contains(call.first) && !call.first.equals(call)),
-                      "Answered: a call waits for too long"));
+              WAKING + (mayAwaitRun ? LONGEST_RUN_LEASE : 0), () -> requireAnswer(call));
         });
+  }
+
+  private void requireAnswer(SimulatedCall call) {
+    SimulatedProcess process = call.replica.process;
+    boolean holds = call.call != null || (running.contains(call.first) && !call.first.equals(call));
+    if (!holds && world.now < process.frozenUntil + WAKING) {
+      process.later(WAKING, () -> requireAnswer(call));
+    } else {
+      world.require(holds, "Answered: a call waits for too long");
+    }
   }
 
   void answered(SimulatedCall call) {
