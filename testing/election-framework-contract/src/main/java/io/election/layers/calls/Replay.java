@@ -54,6 +54,8 @@ public final class Replay {
     Files.write(
         Path.of(arguments[1]),
         played.stream().flatMap(history -> report(history).stream()).map(Line::toString).toList());
+    // A stopped application of 0.4.0 can leave a thread that keeps the JVM alive.
+    System.exit(0);
   }
 
   /** The data of a case is right if it is counted and atomic, and no call is lost. */
