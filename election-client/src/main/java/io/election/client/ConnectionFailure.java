@@ -36,6 +36,10 @@ final class ConnectionFailure {
       return access.untrusted("its certificate is not signed by a trusted authority");
     }
     String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    // In TLS 1.3, a server refuses a certificate when the client is already sending its request.
+    if ("https".equals(url.getScheme()) && isCutOff(message)) {
+      return message + ": the node has just stopped, or it refuses this client's certificate";
+    }
     if (has(SSLException.class, failure)) {
       return message.contains("unrecognized SSL message")
           ? "no TLS connection: it speaks plain HTTP there; ask it at http://"
@@ -46,6 +50,10 @@ final class ConnectionFailure {
         ? "the connection ended without an answer in HTTP: the node has just stopped, or it wants https://"
             + url.getRawAuthority()
         : message;
+  }
+
+  private static boolean isCutOff(String message) {
+    return message.contains("Broken pipe") || message.contains("Connection reset");
   }
 
   /** What the two clients of Java say of a port that wants to hear TLS. */

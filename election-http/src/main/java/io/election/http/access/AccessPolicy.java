@@ -42,9 +42,16 @@ class AccessPolicy {
   /** The role of programs that take part in named elections. */
   private static final String CANDIDATE = "elect";
 
+  /** Without the extension, Quarkus ignores the keys of users. */
+  private static final String USERS_IN_APPLICATION =
+      ". For such users, an application of your own needs quarkus-elytron-security-properties-file,"
+          + " and a build with quarkus.security.users.embedded.enabled=true and"
+          + " quarkus.http.auth.basic=true";
+
   private static final String CONFIGURE_A_USER =
       "configure a user with quarkus.security.users.embedded.users.NAME and"
-          + " quarkus.security.users.embedded.roles.NAME=admin on every node";
+          + " quarkus.security.users.embedded.roles.NAME=admin on every node"
+          + USERS_IN_APPLICATION;
 
   private static final Problem WRONG_CREDENTIALS =
       new Problem(
@@ -79,7 +86,8 @@ class AccessPolicy {
           "nobody can log in to take part in named elections: on every node, configure a user with"
               + " quarkus.security.users.embedded.users.NAME and"
               + " quarkus.security.users.embedded.roles.NAME=elect, or let everybody take part with"
-              + " election.security.open-steering=true");
+              + " election.security.open-steering=true"
+              + USERS_IN_APPLICATION);
 
   private static final Problem NO_LOGIN_TO_STEER =
       new Problem(
@@ -87,7 +95,8 @@ class AccessPolicy {
           "nobody can log in to control the election: on every node, configure a user with"
               + " quarkus.security.users.embedded.users.NAME and"
               + " quarkus.security.users.embedded.roles.NAME=admin, or let everybody control it with"
-              + " election.security.open-steering=true");
+              + " election.security.open-steering=true"
+              + USERS_IN_APPLICATION);
 
   private static final Problem NO_LOGIN_AND_NOT_NEARBY =
       new Problem(

@@ -56,7 +56,8 @@ class OpenSteeringTest {
     monitor.set(SettableMonitor.ON_ANOTHER_MACHINE);
     candidate(given())
         .statusCode(403)
-        .body("detail", containsString("quarkus.security.users.embedded.roles.NAME=elect"));
+        .body("detail", containsString("quarkus.security.users.embedded.roles.NAME=elect"))
+        .body("detail", containsString("needs quarkus-elytron-security-properties-file"));
     assertThat(elections.asked()).extracting(Asked::principal).containsExactly("");
   }
 

@@ -64,7 +64,8 @@ final class TimingCheck {
         : Finding.warn(
             "timings",
             seen
-                + "; the nodes have other timings, so give them to doctor: --timeout-min and so on. With election.timings=auto this is expected");
+                + (leaseMillis > expected ? "; either run has asked for a longer lease, or " : "; ")
+                + "the nodes have other timings, so give them to doctor: --timeout-min and so on. With election.timings=auto this is expected");
   }
 
   private long heartbeatMillis() {
