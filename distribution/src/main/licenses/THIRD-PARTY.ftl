@@ -3,7 +3,11 @@
 Third-party software in node.jar
 
 Election is licensed under the Apache License 2.0, which is in the file LICENSE beside this one. node.jar also
-contains the libraries below. Their own licence and notice files are in the directories beside this file.
+contains the libraries below. The list is followed by further notices and by the text of each licence. If the jar of
+a library has licence or notice files of its own, they are in a directory beside this file.
+
+Each entry has the licences and the project that the library's POM names. Where it names several licences, the
+library's own files say whether you may choose.
 
 The source code of each library, including those under the MPL or the EPL, is available under its licence from its
 project. Maven Central has it too, under the same coordinates with the classifier "sources". We change no source;
