@@ -36,15 +36,15 @@ final class ConnectionFailure {
       return access.untrusted("its certificate is not signed by a trusted authority");
     }
     String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-    // In TLS 1.3, a server refuses a certificate when the client is already sending its request.
-    if ("https".equals(url.getScheme()) && isCutOff(message)) {
-      return message + ": the node has just stopped, or it refuses this client's certificate";
-    }
     if (has(SSLException.class, failure)) {
       return message.contains("unrecognized SSL message")
           ? "no TLS connection: it speaks plain HTTP there; ask it at http://"
               + url.getRawAuthority()
           : access.untrusted(message);
+    }
+    // In TLS 1.3, a server refuses a certificate when the client is already sending its request.
+    if ("https".equals(url.getScheme()) && isCutOff(message)) {
+      return message + ": the node has just stopped, or it refuses this client's certificate";
     }
     return "http".equals(url.getScheme()) && isNoHttp(message)
         ? "the connection ended without an answer in HTTP: the node has just stopped, or it wants https://"

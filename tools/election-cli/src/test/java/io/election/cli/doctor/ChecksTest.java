@@ -233,7 +233,7 @@ class ChecksTest {
         .startsWith(
             "the leader's lease is up to 4000 ms, and up to 475 ms is what timeout.min 500 ms"
                 + " gives")
-        .contains("--timeout-min");
+        .contains("run has asked for a longer lease", "--timeout-min");
     assertThat(timings(List.of(Patients.healthy().leaseMillis(200).node(1)), 1, 1).get(0).level())
         .isEqualTo(Level.WARN);
   }
