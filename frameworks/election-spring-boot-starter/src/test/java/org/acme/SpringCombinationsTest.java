@@ -1,5 +1,7 @@
 package org.acme;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
@@ -13,6 +15,7 @@ import io.election.layers.calls.Combination.Shape;
 import io.election.layers.calls.CombinationContract;
 import io.election.layers.calls.Lane;
 import io.election.layers.calls.LeftOut;
+import io.micrometer.observation.ObservationRegistry;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -259,6 +262,8 @@ class SpringCombinationsTest extends CombinationContract {
 
   @Override
   protected void start(Runnable whenServing) {
+    // In a replay on 0.5.0, the first runs could otherwise deadlock; see RunObservationsTest.
+    assertThat(ObservationRegistry.NOOP.isNoop()).isTrue();
     onServerStart =
         () -> {
           transactions = new TransactionTemplate(bean(PlatformTransactionManager.class));

@@ -32,6 +32,13 @@ final class RunObservations {
 
   private RunObservations() {}
 
+  /**
+   * Initializes this class, and with it Micrometer's registries, before any job runs. The classes
+   * {@code ObservationRegistry} and {@code NoopObservationRegistry} initialize each other. We begin
+   * with the first and Spring with the second, so two first runs could deadlock.
+   */
+  static void initialize() {}
+
   /** Names the run of a scheduled method in the observation that Spring has begun for it. */
   static void name(GuardedCall run) {
     name(run, ANY.getCurrentObservation());

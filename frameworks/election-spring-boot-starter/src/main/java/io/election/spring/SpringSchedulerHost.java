@@ -29,6 +29,7 @@ final class SpringSchedulerHost implements SchedulerHost {
 
   SpringSchedulerHost(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
+    RunObservations.initialize();
   }
 
   void use(TaskScheduler chosen, Supplier<@Nullable ObservationRegistry> registry) {
