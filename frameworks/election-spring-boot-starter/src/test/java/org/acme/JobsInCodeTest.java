@@ -245,11 +245,13 @@ class JobsInCodeTest {
     database.update(
         "update election_job set next_due = ?, version = version + 1 where name = 'shop/bill'",
         due.atOffset(ZoneOffset.UTC));
-    ApplicationContext next = replica(SchedulingTest.Pool.class, "election.client.ttl=1s");
+    ApplicationContext next =
+        replica(SchedulingTest.Pool.class, "election.client.ttl=1s", "election.client.name=next");
     schedule.accept(next);
     await("a follower reports it", () -> !logged(output, "shop/bill is overdue").isEmpty());
 
-    earlier.close();
+    // With Logback, closing that context would end the logging of both.
+    earlier.getBean(ElectionAdmin.class).transfer("shop", "next");
 
     await("it decides", () -> runs.get() > 0 || !logged(output, "does not catch up").isEmpty());
     assertThat(runs).hasValue(0);
