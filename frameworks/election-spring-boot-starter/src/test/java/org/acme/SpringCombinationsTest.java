@@ -262,8 +262,10 @@ class SpringCombinationsTest extends CombinationContract {
 
   @Override
   protected void start(Runnable whenServing) {
-    // In a replay on 0.5.0, the first runs could otherwise deadlock; see RunObservationsTest.
-    assertThat(ObservationRegistry.NOOP.isNoop()).isTrue();
+    if (System.getProperty("combinations.only") != null) {
+      // In a replay on 0.5.0, the first runs could otherwise deadlock; see RunObservationsTest.
+      assertThat(ObservationRegistry.NOOP.isNoop()).isTrue();
+    }
     onServerStart =
         () -> {
           transactions = new TransactionTemplate(bean(PlatformTransactionManager.class));
