@@ -59,8 +59,10 @@ class JobsPageIT {
       shop.stopAll();
       Instant missed = Instant.now().plusSeconds(10);
       Awaiting.await("firings pass without a replica", () -> Instant.now().isAfter(missed));
-      shop.start("web-3", 300, "cron.legacy=" + shop.off());
-      page.open(shop.start("web-4", 300, "cron.legacy=" + shop.off()));
+      // J6: a firing of sync just after the start would be on time, and cover the earlier ones.
+      String[] update = {"cron.legacy=" + shop.off(), "cron.sync=" + ShopReplicas.LEAP_DAY};
+      shop.start("web-3", 300, update);
+      page.open(shop.start("web-4", 300, update));
 
       page.await("#headline", "missed a run", "1 is paused");
       page.assertShows(ROW, stack + "-replaced");

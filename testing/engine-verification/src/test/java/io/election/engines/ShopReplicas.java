@@ -26,7 +26,7 @@ final class ShopReplicas implements AutoCloseable {
 
   private static final int BATCHES = 10;
   private static final int JOBS_OF_BATCH = 100;
-  private static final String LEAP_DAY = "0 0 0 29 2 ?";
+  static final String LEAP_DAY = "0 0 0 29 2 ?";
   private static final String OFTEN = "0/2 * * * * ?";
   private static final Set<Stack> BUILT = EnumSet.noneOf(Stack.class);
 
@@ -78,6 +78,7 @@ final class ShopReplicas implements AutoCloseable {
                 "-Delection.client.name=" + name,
                 "-Dcron.legacy=" + LEAP_DAY,
                 "-Dcron.often=" + OFTEN,
+                "-Dcron.sync=" + OFTEN,
                 "-Dcron.tenants=" + off(),
                 "-Dserver.port=" + port,
                 "-Dquarkus.http.port=" + port,
@@ -106,7 +107,13 @@ final class ShopReplicas implements AutoCloseable {
 
   /** Starts a replica that has a job in code for each tenant, and no other job that runs. */
   String startWithTenants(String name, int tenants) throws IOException {
-    return start(name, 0, "cron.often=" + off(), "cron.tenants=" + OFTEN, "tenants=" + tenants);
+    return start(
+        name,
+        0,
+        "cron.often=" + off(),
+        "cron.sync=" + off(),
+        "cron.tenants=" + OFTEN,
+        "tenants=" + tenants);
   }
 
   void limitHeap(int megabytes) {
