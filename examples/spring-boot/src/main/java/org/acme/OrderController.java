@@ -51,8 +51,10 @@ public class OrderController {
   ResponseEntity<String> slowOrder(@PathVariable("tenant") String tenant)
       throws InterruptedException {
     ResponseEntity<String> answer = order(tenant);
-    LOG.info("has sold an item, and commits in 15 seconds");
-    Thread.sleep(15_000);
+    if (answer.getStatusCode().is2xxSuccessful()) {
+      LOG.info("has sold an item, and commits in 15 seconds");
+      Thread.sleep(15_000);
+    }
     return answer;
   }
 
