@@ -198,7 +198,10 @@ class FrozenLeaderIT {
           command(urls(List.of(old)), "members", "replace", "" + old, fresh + "=" + address(fresh));
       assertThat(replace.exitCode()).as(replace.errors()).isZero();
       nodes.remove(old).kill();
+      // With one leader throughout, only the clients' own schedule makes them read the members.
+      await("node 4 leads", () -> leadsOrIsAskedTo(4));
     }
+    awaitListsOfMembers();
     freezeLeader();
 
     long term = observer.awaitAgreement(nodes).term();
@@ -207,6 +210,19 @@ class FrozenLeaderIT {
     runs.get("run-0").close();
     nodes.get(observer.awaitAgreement(nodes).nodeId()).signal("STOP");
     await("the holder that died is missed", () -> names.output().contains("run-0: nobody leads"));
+  }
+
+  private boolean leadsOrIsAskedTo(int id) {
+    return observer.awaitAgreement(nodes).nodeId() == id
+        || command(urls(List.copyOf(nodes.keySet())), "transfer", "" + id).exitCode() == 0;
+  }
+
+  /** K9: a client reads the members every two ttls, and from a slow leader one ttl later. */
+  private void awaitListsOfMembers() {
+    Awaitility.await("all holders go on")
+        .during(TTL_OF_RUN.multipliedBy(3))
+        .atMost(TTL_OF_RUN.multipliedBy(4))
+        .until(this::haveAllGoneOn);
   }
 
   /** Watches through node 1. On a busy machine, a command may give up at its start. */
