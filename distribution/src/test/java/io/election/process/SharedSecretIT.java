@@ -58,8 +58,12 @@ class SharedSecretIT {
     return observer.awaitAgreement(running);
   }
 
-  /** A node that finds its peers behind the proxies. The last runs in Egypt. */
   private void start(int node) {
+    start(node, "secret");
+  }
+
+  /** A node that finds its peers behind the proxies. The last runs in Egypt. */
+  private void start(int node, String secretFile) {
     Stream<String> members =
         IntStream.rangeClosed(1, NODES)
             .mapToObj(
@@ -72,7 +76,7 @@ class SharedSecretIT {
             "election.heartbeat-interval=500ms",
             "election.timeout.min=6s",
             "election.timeout.max=10s",
-            "election.security.shared-secret-file=secret");
+            "election.security.shared-secret-file=" + secretFile);
     running.put(
         node,
         NodeJar.run(
@@ -243,8 +247,9 @@ class SharedSecretIT {
     NodeAnswer second = observer.awaitAgreement(running);
     assertThat(second.term()).isGreaterThan(first.term());
 
-    Files.writeString(directory.resolve("secret"), "another secret of some length");
-    start(first.nodeId());
+    // The running nodes would reload their own file.
+    Files.writeString(directory.resolve("other-secret"), "another secret of some length");
+    start(first.nodeId(), "other-secret");
     observer.await(
         "the one with another secret asks in vain",
         answers ->
