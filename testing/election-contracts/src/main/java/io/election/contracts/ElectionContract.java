@@ -67,7 +67,9 @@ public abstract class ElectionContract {
 
   @AfterEach
   void stopSubject() {
-    subject.stop();
+    if (subject != null) {
+      subject.stop();
+    }
   }
 
   // Asking.

@@ -14,8 +14,10 @@ import io.election.client.LeasedElections;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,11 +77,13 @@ public abstract class LeaseBackendContract extends TokenFloorContract {
     return server.connect(world::nowNanos, network);
   }
 
+  /** An error here would hide that {@link #startServer} has skipped the test. */
   @AfterEach
   void stop() {
-    first.close();
-    second.close();
-    server.close();
+    Stream.of(first, second).filter(Objects::nonNull).forEach(LeaseBackend::close);
+    if (server != null) {
+      server.close();
+    }
   }
 
   private Grant ledByAda() throws LeaseException {
