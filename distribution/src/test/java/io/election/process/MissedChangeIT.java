@@ -79,9 +79,10 @@ class MissedChangeIT {
         () ->
             cluster.status(2).flatMap(of -> of.member(3)).filter(m -> !m.reachable()).isPresent());
 
-    LoggedProcess replace =
-        cluster.order(0, "members replace 2 4=" + cluster.address(4), List.of(1, 2));
+    List<String> words = List.of("members", "replace", "2", "4=" + cluster.address(4));
+    LoggedProcess replace = cluster.command(NodeJar.PATH, "ada", List.of(1, 2), words);
 
+    assertThat(replace.exitCode()).as(replace.report()).isZero();
     assertThat(replace.output()).contains("node 2 was removed; the majority is 2 of 3 voters");
     Matcher line = Pattern.compile("election\\.members\\.4=\\S+").matcher(replace.errors());
     assertThat(line.find()).as(replace.report()).isTrue();

@@ -346,26 +346,10 @@ final class SecuredCluster implements AutoCloseable {
 
   /** Runs a command of the admin at all running nodes, and checks its exit code. */
   LoggedProcess order(int exitCode, String line) {
-    return order(exitCode, line, running.keySet());
-  }
-
-  /**
-   * The same at these nodes. On a busy machine, the first handshake of a new JVM can outlast the
-   * command's timeout, so a command that has reached no node is repeated twice.
-   */
-  LoggedProcess order(int exitCode, String line, Collection<Integer> named) {
-    LoggedProcess command;
-    int tries = 0;
-    do {
-      command = command(NodeJar.PATH, "ada", named, List.of(line.split(" ", -1)));
-    } while (command.exitCode() != exitCode && hasReachedNoNode(command) && ++tries < 3);
+    LoggedProcess command =
+        command(NodeJar.PATH, "ada", running.keySet(), List.of(line.split(" ", -1)));
     assertThat(command.exitCode()).as("%s%n%s", command.report(), this).isEqualTo(exitCode);
     return command;
-  }
-
-  private static boolean hasReachedNoNode(LoggedProcess command) {
-    return command.output().isEmpty()
-        && command.errors().matches("election: no node answered at .*\\(no answer within .*\\s*");
   }
 
   /** Makes a new cluster out of a node that is stopped. */

@@ -155,7 +155,7 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
   /** Where the leader is asked, whether it was named or one of these follows it. */
   private static URI leaderOf(ClusterClient cluster) throws InterruptedException {
     try {
-      return CommandFailure.requireLeader(cluster.findLeader());
+      return CommandFailure.requireLeader(FirstSearch.in(cluster));
     } catch (NodeException unreachable) {
       throw CommandFailure.of(unreachable);
     }

@@ -113,11 +113,14 @@ abstract class MembersOrder implements Callable<Integer> {
 
   /** Who leads at this moment, and what it says. */
   Leading leader() throws NodeException, InterruptedException {
+    Survey survey;
     if (cluster == null) {
       List<URI> nodes = addresses.toAsk();
       cluster = ClusterClient.of(nodes, typed, login.access(nodes));
+      survey = FirstSearch.in(cluster);
+    } else {
+      survey = cluster.findLeader();
     }
-    Survey survey = cluster.findLeader();
     NodeClient node = cluster.at(CommandFailure.requireLeader(survey));
     latestLeader = node;
     return new Leading(node, survey.leader().isPresent() ? survey.leader().get() : node.status());

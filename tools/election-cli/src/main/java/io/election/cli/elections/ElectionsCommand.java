@@ -4,6 +4,7 @@ import io.election.api.Leader;
 import io.election.api.json.JsonValue;
 import io.election.api.named.ElectionName;
 import io.election.cli.application.AskedReplica;
+import io.election.cli.control.FirstSearch;
 import io.election.cli.option.AccessOptions;
 import io.election.cli.option.ElectionNameOption;
 import io.election.cli.option.NodeAddresses;
@@ -91,7 +92,7 @@ public final class ElectionsCommand implements Runnable {
     public Integer call() throws InterruptedException {
       try {
         ClusterClient cluster = cluster();
-        Survey survey = cluster.findLeader();
+        Survey survey = FirstSearch.in(cluster);
         if (survey.otherEngine().isPresent() || AskedReplica.mayBeIn(survey)) {
           AskedReplica replica = replica();
           replica.warnOfProblems(spec.commandLine().getErr());

@@ -6,6 +6,9 @@ import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +61,24 @@ class HandOverCommandTest {
     Ran ran = Ran.election("resign", "--url", follower.url(), "--url", leader.url());
 
     assertThat(ran.exitCode()).isZero();
+    assertThat(leader.orders()).containsExactly("/election/resign {}");
+  }
+
+  @Test
+  void slowFirstConnectionDoesNotEndTheCommand() throws Exception {
+    ScriptedNode leader = nodes.node().answers("/election/resign", 200, NODE_3_LEADS);
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    leader.otherwise(
+        request -> {
+          if (isFirst.getAndSet(false)) {
+            LockSupport.parkNanos(Duration.ofMillis(4_500).toNanos());
+          }
+          return new ScriptedNode.Answer(200, "application/json", ScriptedNodes.leading(2, 8));
+        });
+
+    Ran ran = Ran.election("resign", "--url", leader.url(), "--url", ScriptedNodes.nobody());
+
+    assertThat(ran.exitCode()).as(ran.err()).isZero();
     assertThat(leader.orders()).containsExactly("/election/resign {}");
   }
 
