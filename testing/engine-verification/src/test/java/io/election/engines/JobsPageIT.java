@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -41,8 +42,9 @@ class JobsPageIT {
   void failureMissAndPauseOutliveBothReplicas(Stack stack) throws IOException {
     try (ShopReplicas shop = new ShopReplicas(stack);
         JobsPage page = new JobsPage(directory)) {
-      shop.start("web-1", 300);
-      page.open(shop.start("web-2", 300));
+      String eachMinute = "cron.sync=0 * * * * ?";
+      shop.start("web-1", 300, eachMinute);
+      page.open(shop.start("web-2", 300, eachMinute));
       page.await("#jobs", "All 304");
 
       Files.createFile(shop.outage());
@@ -57,10 +59,13 @@ class JobsPageIT {
 
       page.leave();
       shop.stopAll();
-      Instant missed = Instant.now().plusSeconds(10);
-      Awaiting.await("firings pass without a replica", () -> Instant.now().isAfter(missed));
-      // J6: a firing of sync just after the start would be on time, and cover the earlier ones.
-      String[] update = {"cron.legacy=" + shop.off(), "cron.sync=" + ShopReplicas.LEAP_DAY};
+      // J6: a firing of sync just after the start would be on time, and cover the earlier one.
+      Instant missed = Instant.now().truncatedTo(ChronoUnit.MINUTES).plusSeconds(65);
+      Awaiting.await(
+          "a firing passes without a replica",
+          Duration.ofMinutes(2),
+          () -> Instant.now().isAfter(missed));
+      String[] update = {"cron.legacy=" + shop.off(), eachMinute};
       shop.start("web-3", 300, update);
       page.open(shop.start("web-4", 300, update));
 

@@ -26,7 +26,7 @@ final class ShopReplicas implements AutoCloseable {
 
   private static final int BATCHES = 10;
   private static final int JOBS_OF_BATCH = 100;
-  static final String LEAP_DAY = "0 0 0 29 2 ?";
+  private static final String LEAP_DAY = "0 0 0 29 2 ?";
   private static final String OFTEN = "0/2 * * * * ?";
   private static final Set<Stack> BUILT = EnumSet.noneOf(Stack.class);
 
