@@ -262,7 +262,7 @@ class SpringCombinationsTest extends CombinationContract {
 
   @Override
   protected void start(Runnable whenServing) {
-    if (System.getProperty("combinations.only") != null) {
+    if (Boolean.getBoolean("combinations.replay")) {
       // In a replay on 0.5.0, the first runs could otherwise deadlock; see RunObservationsTest.
       assertThat(ObservationRegistry.NOOP.isNoop()).isTrue();
     }

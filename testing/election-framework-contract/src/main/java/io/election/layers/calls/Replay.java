@@ -106,6 +106,7 @@ public final class Replay {
     List<String> command =
         LocalHost.java(
             "-Dcombinations.only=" + System.getProperty("combinations.only", "calm"),
+            "-Dcombinations.replay=true",
             "-Dcombinations.database=" + kind,
             "-cp",
             classPathWith(checkout),
