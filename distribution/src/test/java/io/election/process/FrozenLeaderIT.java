@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Java clients and {@code run --election} keep their names and their work while the cluster's
@@ -184,8 +186,9 @@ class FrozenLeaderIT {
     }
   }
 
-  @Test
-  void clientsOfOneMemberSurviveTheReplacementOfAll() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void clientsOfOneMemberSurviveTheReplacementOfAll(boolean keepsOneLeader) {
     hold(urls(List.of(1)));
     hold(urls(List.of(3, 2, 1)));
     LoggedProcess watch = watching("watch");
@@ -198,10 +201,11 @@ class FrozenLeaderIT {
           command(urls(List.of(old)), "members", "replace", "" + old, fresh + "=" + address(fresh));
       assertThat(replace.exitCode()).as(replace.errors()).isZero();
       nodes.remove(old).kill();
-      // With one leader throughout, only the clients' own schedule makes them read the members.
-      await("node 4 leads", () -> leadsOrIsAskedTo(4));
+      if (keepsOneLeader) {
+        // No change of leader then makes the clients read the members.
+        await("node 4 leads", () -> transferTo(4));
+      }
     }
-    awaitListsOfMembers();
     freezeLeader();
 
     long term = observer.awaitAgreement(nodes).term();
@@ -212,17 +216,10 @@ class FrozenLeaderIT {
     await("the holder that died is missed", () -> names.output().contains("run-0: nobody leads"));
   }
 
-  private boolean leadsOrIsAskedTo(int id) {
+  /** Returns whether the node leads then. */
+  private boolean transferTo(int id) {
     return observer.awaitAgreement(nodes).nodeId() == id
         || command(urls(List.copyOf(nodes.keySet())), "transfer", "" + id).exitCode() == 0;
-  }
-
-  /** K9: a client reads the members every two ttls, and from a slow leader one ttl later. */
-  private void awaitListsOfMembers() {
-    Awaitility.await("all holders go on")
-        .during(TTL_OF_RUN.multipliedBy(3))
-        .atMost(TTL_OF_RUN.multipliedBy(4))
-        .until(this::haveAllGoneOn);
   }
 
   /** Watches through node 1. On a busy machine, a command may give up at its start. */

@@ -72,6 +72,9 @@ public final class LeaderFinder {
   private @Nullable URI listSource;
   private String learnedVersion = "";
 
+  /** How many changes had led to the list, as a prompt leader has told last. */
+  private String toldChanges = "";
+
   /**
    * Creates a finder that knows only the addresses that the user gave.
    *
@@ -140,13 +143,26 @@ public final class LeaderFinder {
   }
 
   /**
-   * The same, but null if the list is known in this version.
+   * The same, but null if the list is known in this version, and the leader as soon as the list has
+   * changed. It may be the last member that is known. A slow leader is not asked early.
    *
-   * @param version of the list, as the leader has just told it; empty if it has not
+   * @param version of the list, as the leader has just told it: a term, a dot and the number of
+   *     changes; empty if it has not
    */
   public @Nullable URI takeListSource(String version) {
     URI source = takeListSource();
-    return !version.isEmpty() && version.equals(learnedVersion) ? null : source;
+    if (version.isEmpty()) {
+      return source;
+    }
+    // Each new leader raises the term, and changes no member with that.
+    String changes = version.substring(version.indexOf('.') + 1);
+    if (toldChanges.isEmpty()) {
+      toldChanges = changes;
+    } else if (!changes.equals(toldChanges) && leader != null && !isSlow(leader)) {
+      toldChanges = changes;
+      source = leader.url;
+    }
+    return version.equals(learnedVersion) ? null : source;
   }
 
   /** The list that was just learned is at least as new as this version. */

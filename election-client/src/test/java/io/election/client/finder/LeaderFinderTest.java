@@ -303,6 +303,27 @@ class LeaderFinderTest {
     assertThat(listSourceAfter(50, "", finder)).isEqualTo(A);
   }
 
+  @Test
+  void k9ListOfMembersIsReadAsSoonAsItChanges() {
+    LeaderFinder finder = finderWithSlowLeader(0);
+    assertThat(listSourceAfter(1, "7.1", finder)).isNull();
+    assertThat(listSourceAfter(2, "8.1", finder)).as("only the term is new").isNull();
+
+    assertThat(listSourceAfter(3, "8.2", finder)).isEqualTo(A);
+    assertThat(listSourceAfter(4, "8.2", finder)).as("once").isNull();
+  }
+
+  @Test
+  void changedListIsReadWhenTheLeaderIsPromptAgain() {
+    LeaderFinder finder = finderWithSlowLeader(0);
+    assertThat(listSourceAfter(1, "7.1", finder)).isNull();
+
+    answerLate(finder, 150, 2_000);
+
+    assertThat(finder.takeListSource("7.2")).isNull();
+    assertThat(listSourceAfter(3, "7.2", finder)).isEqualTo(A);
+  }
+
   private static URI listSourceAfter(long seconds, String version, LeaderFinder finder) {
     long now = seconds * 1_000 * MILLI;
     LeaderSearch search = finder.search(0, now);

@@ -59,7 +59,7 @@ public class Inquiry {
     return handler.get();
   }
 
-  /** Returns a text that changes within a second whenever the list of members does. */
+  /** Returns the term and the version of the list of members, at most a second old, with a dot. */
   public String membersVersion() {
     long now = System.nanoTime();
     Version known = version;

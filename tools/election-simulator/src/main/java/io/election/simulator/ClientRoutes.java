@@ -1,5 +1,6 @@
 package io.election.simulator;
 
+import io.election.api.Configuration;
 import io.election.api.Member;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
@@ -46,8 +47,9 @@ final class ClientRoutes {
    *
    * @param response null if the connection failed or the time was up
    * @param leader the one that a node names which does not lead
+   * @param membersVersion empty unless the answer came on a stream
    */
-  record Reply(@Nullable NamedResponse response, @Nullable URI leader) {
+  record Reply(@Nullable NamedResponse response, @Nullable URI leader, String membersVersion) {
 
     boolean isNotLeading() {
       return response instanceof NamedResponse.Refused refused
@@ -61,6 +63,9 @@ final class ClientRoutes {
   }
 
   Backlog backlog = (node, request, handling) -> handling.run();
+
+  /** Whether answers have the version of the list of members, as they do on a stream. */
+  boolean streams;
 
   final Kind kind;
   final List<URI> given;
@@ -146,7 +151,7 @@ final class ClientRoutes {
       long timeoutNanos,
       boolean closesAtFollower,
       Consumer<Reply> asker) {
-    Call<Reply> call = new Call<>(url, timeoutNanos, new Reply(null, null), asker);
+    Call<Reply> call = new Call<>(url, timeoutNanos, new Reply(null, null, ""), asker);
     if (call.node != null && !url.equals(BALANCER)) {
       direct[call.node.id()]++;
     }
@@ -159,9 +164,18 @@ final class ClientRoutes {
                     node.ask(
                         request,
                         response -> {
-                          Reply reply = new Reply(response, leaderNamedBy(node, url));
+                          Reply reply =
+                              new Reply(response, leaderNamedBy(node, url), versionAt(node));
                           call.answer(reply, !(closesAtFollower && reply.isNotLeading()));
                         })));
+  }
+
+  private String versionAt(SimulatedNode node) {
+    if (!streams || !node.runs()) {
+      return "";
+    }
+    Configuration list = Operator.listOf(node);
+    return list.term() + "." + list.version();
   }
 
   private @Nullable URI leaderNamedBy(SimulatedNode node, URI url) {

@@ -93,7 +93,7 @@ final class FinderLine implements ClientLine {
           open--;
           if (requests.contains(request)) {
             take(request, attempt, reply);
-            readMembers();
+            readMembers(reply.membersVersion());
             turn();
           }
         });
@@ -113,8 +113,8 @@ final class FinderLine implements ClientLine {
     }
   }
 
-  private void readMembers() {
-    URI source = finder.takeListSource();
+  private void readMembers(String version) {
+    URI source = finder.takeListSource(version);
     if (source != null && routes.kind != ClientRoutes.Kind.MEMBER) {
       routes.noteOpen(++open);
       routes.askForMembers(
@@ -123,6 +123,9 @@ final class FinderLine implements ClientLine {
           members -> {
             open--;
             finder.learn(members);
+            if (!members.isEmpty()) {
+              finder.learnedVersion(version);
+            }
           });
     }
   }

@@ -126,6 +126,7 @@ public final class LeaderFindingTrial implements Trial {
       Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
       kinds.forEach(this::addHolder);
       for (int fault = 0; fault < FAULTS; fault++) {
+        awaitHolders();
         strikeLeader();
       }
       failEverything();
@@ -150,7 +151,6 @@ public final class LeaderFindingTrial implements Trial {
     }
 
     private void strikeLeader() {
-      awaitHolders();
       SimulatedNode leader = cluster.leader().orElseThrow();
       List<Long> tokens = tokens();
       int kind = random.nextInt(5);
@@ -261,6 +261,8 @@ public final class LeaderFindingTrial implements Trial {
       long birth = operator.awaitFounding();
       operator.awaitAllMembers(birth);
       List.of(Kind.ONE_MEMBER, Kind.ONE_MEMBER, Kind.MEMBERS).forEach(this::addHolder);
+      boolean streams = random.nextBoolean();
+      holders.forEach(holder -> holder.routes.streams = streams);
       awaitHolders();
       List<Long> tokens = tokens();
       boolean removedGoOn = random.nextBoolean();
@@ -270,11 +272,24 @@ public final class LeaderFindingTrial implements Trial {
         if (!removedGoOn) {
           old.crash();
         }
-        cluster.run(random.nextLong(random.nextBoolean() ? SECOND : 2 * ttl.toNanos()));
+        if (streams) {
+          // With one leader throughout, no change of leader makes a client read the members.
+          cluster.run(2 * SECOND);
+          cluster.leader().filter(node -> node.id() != 4).ifPresent(this::transferToNode4);
+          cluster.run(old.id() == 1 ? 6 * SECOND : SECOND);
+        } else {
+          cluster.run(random.nextLong(random.nextBoolean() ? SECOND : 2 * ttl.toNanos()));
+        }
       }
-      awaitHolders();
+      if (!streams) {
+        awaitHolders();
+      }
       require(tokens().equals(tokens), "K9: a name was lost while the members were replaced");
       strikeLeader();
+    }
+
+    private void transferToNode4(SimulatedNode leader) {
+      leader.steer(control -> control.transfer(4));
     }
   }
 }
