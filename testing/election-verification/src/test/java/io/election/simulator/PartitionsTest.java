@@ -47,7 +47,8 @@ class PartitionsTest {
   @Test
   @Tag("long")
   void rulesHoldInManySeeds() {
-    assertThat(new PartitionsTrial.Seeds(20_000).call()).isEmpty();
+    assertThat(new PartitionsTrial.Seeds(Integer.getInteger("partitions.many", 20_000)).call())
+        .isEmpty();
   }
 
   @ParameterizedTest

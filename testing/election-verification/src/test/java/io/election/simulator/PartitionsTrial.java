@@ -76,14 +76,20 @@ public final class PartitionsTrial {
 
   private void run() {
     breakEverything();
+    if (!group.hasCluster()) {
+      // Each worker decides by its own clock when a record has expired. A much faster one adopts
+      // partitions (Q5) before the others see them free, and the steps below count each move.
+      group.limitDrift(0.2);
+    }
     group.running().stream()
         .filter(worker -> worker.group.count() != count)
         .forEach(SimulatedWorker::close);
     while (group.running().size() < 2) {
       start(count);
     }
-    // Longer than an adopted partition is kept at first, and a second time.
-    settle("the faults", 40 * ttlNanos);
+    // Longer than an adopted partition is kept at first, and a second time. The twin of a working
+    // process counts as a worker during its probation, so its share may be kept a third time.
+    settle("the faults", (sharesNames ? 88 : 40) * ttlNanos);
     requireNoMove("nothing happens", () -> {});
     join();
     leave(SimulatedWorker::close);
@@ -160,7 +166,7 @@ public final class PartitionsTrial {
 
   private void settle(String event, long longestNanos) {
     cluster.run(3 * ttlNanos + 4 * SECOND);
-    group.runUntil(() -> group.isEven(count), longestNanos);
+    group.runUntil(() -> group.hasQuotas(count), longestNanos);
     require(
         group.shares().getSum() == count,
         "Q3: after %s, %d of %d partitions have an owner",
@@ -198,6 +204,10 @@ public final class PartitionsTrial {
   }
 
   private void leave(Consumer<SimulatedWorker> end) {
+    if (group.running().size() > count) {
+      // Q11: the end of a short stay would also make the workers without a partition wait.
+      cluster.run(6 * ttlNanos);
+    }
     SimulatedWorker leaver = any();
     int owned = leaver.mine().size();
     long before = group.moves;
@@ -238,8 +248,10 @@ public final class PartitionsTrial {
     leader.startIfDown();
     Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
     settle("a change of leader", 4 * ttlNanos);
+    // The drift is taken off a lease, and the fastest clock shortens it once more.
+    double shortestLease = ttlNanos * Math.pow(1 - cluster.setting().timings().maxClockDrift(), 2);
     require(
-        nanos > ttlNanos / 5 || group.moves == before,
+        nanos > Math.min(ttlNanos / 5.0, shortestLease / 3) || group.moves == before,
         "Q4: %d partitions move when the cluster's leader changes",
         group.moves - before);
   }

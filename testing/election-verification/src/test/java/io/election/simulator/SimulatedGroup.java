@@ -6,6 +6,7 @@ import io.election.api.named.PartitionGroup;
 import io.election.client.lease.LeaseRecords;
 import io.election.contracts.lease.RecordsInMemory;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The workers of one group of partitions and their server. It judges each new owner. */
@@ -48,6 +50,7 @@ final class SimulatedGroup {
   private final List<SimulatedWorker> workers = new ArrayList<>();
   final Map<String, Long> tokens = new HashMap<>();
   private int started;
+  private double driftLimit = 1;
 
   SimulatedGroup(Server server, SimulatedCluster cluster, long ttlNanos, SplittableRandom random) {
     this.cluster = cluster;
@@ -86,10 +89,22 @@ final class SimulatedGroup {
     SimulatedWorker worker =
         new SimulatedWorker(
             ++started, name, new PartitionGroup("orders", count), this, random.split());
-    worker.clock.runAt(random.nextBoolean() ? 1 : 1 / (1 - maxClockDrift()));
+    drawRate(worker);
     workers.add(worker);
     agenda.after(0, () -> worker.happen(() -> {}));
     return worker;
+  }
+
+  private void drawRate(SimulatedWorker worker) {
+    worker.clock.runAt(random.nextBoolean() ? 1 : 1 / (1 - Math.min(driftLimit, maxClockDrift())));
+  }
+
+  /** From now on, the rates of the workers' clocks differ by this share at most. */
+  void limitDrift(double limit) {
+    driftLimit = limit;
+    if (limit < maxClockDrift()) {
+      running().forEach(this::drawRate);
+    }
   }
 
   List<SimulatedWorker> running() {
@@ -124,6 +139,15 @@ final class SimulatedGroup {
   boolean isEven(int count) {
     IntSummaryStatistics shares = shares();
     return shares.getSum() == count && shares.getMax() - shares.getMin() <= 1;
+  }
+
+  /** Q2. Even shares may still contain an adopted partition, which moves later (Q5). */
+  boolean hasQuotas(int count) {
+    List<SimulatedWorker> ranked =
+        running().stream().sorted(Comparator.comparingInt(SimulatedWorker::slot)).toList();
+    return isEven(count)
+        && IntStream.range(1, ranked.size())
+            .allMatch(rank -> ranked.get(rank - 1).mine().size() >= ranked.get(rank).mine().size());
   }
 
   /** Runs until the condition holds or the time is up, and returns the time that has passed. */

@@ -171,6 +171,16 @@ final class SimulatedWorker implements Candidacies {
     }
   }
 
+  /** The number of the slot that it leads; -1 if it leads none. */
+  int slot() {
+    return entries.keySet().stream()
+        .filter(this::holds)
+        .flatMap(election -> PartitionGroup.Slot.parse(election).stream())
+        .mapToInt(PartitionGroup.Slot::number)
+        .min()
+        .orElse(-1);
+  }
+
   boolean makesNewcomersWait() {
     return entries.keySet().stream().anyMatch(election -> election.contains("/probation-"));
   }

@@ -136,8 +136,9 @@ public final class WorkersTrial {
     SimulatedWorker sick = startSick();
     await("Q9: healthy workers read all partitions", 10 * SECOND, this::areAllRead);
     require(sick.planner.failing().size() == 4, "Q8: %s fail", sick.planner.failing());
-    int unread = secondsWithout(7, this::areAllRead);
-    require(unread <= 20, "Q9: partitions are unread for %d s", unread);
+    // This ends within its third rest. A fourth would begin before it could notice its recovery.
+    int unread = secondsWithout(6, this::areAllRead);
+    require(unread <= 15, "Q9: partitions are unread for %d s", unread);
 
     sick.fails = partition -> false;
     await(
