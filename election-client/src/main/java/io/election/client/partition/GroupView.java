@@ -88,6 +88,13 @@ final class GroupView {
     return owners.values().stream().anyMatch(owner -> agreeing.contains(identity(owner)));
   }
 
+  /** Whether an owner has no slot of this count, such as a worker that drains. */
+  boolean hasOwnerWithoutSlot() {
+    Set<Client> slotted = new HashSet<>();
+    workers.values().forEach(holder -> slotted.add(identity(holder)));
+    return !slotted.containsAll(working);
+  }
+
   /** Whether the worker of this slot owns a partition. */
   boolean isWorking(int slot) {
     Leader worker = workers.get(slot);

@@ -38,6 +38,11 @@ final class WorkerSlot {
   /** The token of the slot with which the worker was admitted. */
   private long admittedToken = Numbered.NONE;
 
+  /** The token with which a list has shown the slot last, and when the first such list came. */
+  private long listedToken = Numbered.NONE;
+
+  private long listedSinceNanos;
+
   private @Nullable String objection;
 
   WorkerSlot(
@@ -81,8 +86,9 @@ final class WorkerSlot {
    * Takes a step towards admission.
    *
    * @param ownsPartitions whether the worker still owns partitions from an earlier admission
+   * @param proofNanos the time of the request for this list, less the patience
    */
-  void plan(GroupView view, boolean ownsPartitions) {
+  void plan(GroupView view, boolean ownsPartitions, long proofNanos, long now) {
     objection = null;
     if (isAdmitted()) {
       return;
@@ -90,7 +96,15 @@ final class WorkerSlot {
     boolean isAgreed = view.rivals.isEmpty() && (view.owners.isEmpty() || view.provesCount(number));
     if (isAgreed || ownsPartitions) {
       stand(view);
-      admittedToken = isIn(view) ? token() : Numbered.NONE;
+      if (isIn(view) && listedToken != token()) {
+        listedToken = token();
+        listedSinceNanos = now;
+      }
+      // An owner without a slot may have another count. The worker that speaks against that may be
+      // dead, since a server without a clock shows it to each new reader for a ttl.
+      boolean isProven =
+          ownsPartitions || !view.hasOwnerWithoutSlot() || listedSinceNanos <= proofNanos;
+      admittedToken = isIn(view) && isProven ? token() : Numbered.NONE;
       return;
     }
     objection = object(view);

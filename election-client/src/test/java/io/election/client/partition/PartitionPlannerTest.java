@@ -103,6 +103,44 @@ class PartitionPlannerTest implements Candidacies {
     assertThat(planner.trouble()).contains("cannot read the owners: the answer came too late");
   }
 
+  /** Bob has a slot and a partition. Eve drains without a slot, so her count is unknown. */
+  private void meetBobAndEve() {
+    holders.put(SLOT_OF_BOB, holder("bob"));
+    holders.put("orders/3", holder("bob"));
+    holders.put("orders/2", holder("eve"));
+    list(6, true);
+    assertThat(holders).doesNotContainKeys("orders/0", "orders/1");
+  }
+
+  @Test
+  void recordsOfADeadWorkerDoNotProveTheCount() {
+    meetBobAndEve();
+
+    holders.values().removeIf(holder -> holder.id().equals("bob"));
+    list(20, true);
+
+    assertThat(holders).containsOnlyKeys("orders/2");
+  }
+
+  @Test
+  void workerThatOutlivesItsTtlProvesTheCount() {
+    meetBobAndEve();
+
+    list(3, true);
+
+    assertThat(holders).containsKeys("orders/0", "orders/1");
+  }
+
+  @Test
+  void endOfADrainAdmitsAtOnce() {
+    meetBobAndEve();
+
+    holders.remove("orders/2");
+    list(1, true);
+
+    assertThat(holders).containsKeys("orders/0", "orders/1");
+  }
+
   @Test
   void holderOutsideTheGroupKeepsItFromStarting() {
     holders.put("orders/7", holder("script"));
