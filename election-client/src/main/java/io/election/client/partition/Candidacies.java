@@ -11,4 +11,12 @@ public interface Candidacies {
 
   /** The token by which the name is entered and led at this instant; 0 if it is not. */
   long token(String name);
+
+  /**
+   * The version in which the latest list has shown a name. It changes with each renewal. It is
+   * empty if the server ends leases by itself, and so lists none that has expired.
+   */
+  default String seenVersion(String name) {
+    return "";
+  }
 }

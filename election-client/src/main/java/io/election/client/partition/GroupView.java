@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** A group as one complete list of holders shows it. Every worker draws the same from it. */
@@ -93,6 +94,13 @@ final class GroupView {
     Set<Client> slotted = new HashSet<>();
     workers.values().forEach(holder -> slotted.add(identity(holder)));
     return !slotted.containsAll(working);
+  }
+
+  /** The group with only the holders of some names. */
+  GroupView only(Predicate<String> isKept) {
+    Map<String, Leader> kept = new HashMap<>(holders);
+    kept.keySet().removeIf(isKept.negate());
+    return new GroupView(group, kept);
   }
 
   /** Whether the worker of this slot owns a partition. */

@@ -135,7 +135,7 @@ public final class PartitionPlanner {
     if (health.rests(view, now)) {
       return;
     }
-    slot.plan(view, share.ownsAny(), askedAtNanos - timings.patienceNanos(), now);
+    slot.plan(view, share.ownsAny());
     if (slot.isAdmitted() && slot.isIn(view)) {
       planShare(now);
       health.plan(view, timings, now);

@@ -26,6 +26,7 @@ final class WorkerSlot {
   private final Candidacies candidacies;
   private final Rivalry rivalry;
   private final RandomGenerator random;
+  private final SeenRenewals renewals;
 
   private final int ordinal;
   private final Set<WorkerMark> marks = EnumSet.noneOf(WorkerMark.class);
@@ -37,11 +38,6 @@ final class WorkerSlot {
 
   /** The token of the slot with which the worker was admitted. */
   private long admittedToken = Numbered.NONE;
-
-  /** The token with which a list has shown the slot last, and when the first such list came. */
-  private long listedToken = Numbered.NONE;
-
-  private long listedSinceNanos;
 
   private @Nullable String objection;
 
@@ -56,6 +52,7 @@ final class WorkerSlot {
     this.candidacies = candidacies;
     this.rivalry = rivalry;
     this.random = random;
+    this.renewals = new SeenRenewals(candidacies);
   }
 
   int number() {
@@ -86,9 +83,8 @@ final class WorkerSlot {
    * Takes a step towards admission.
    *
    * @param ownsPartitions whether the worker still owns partitions from an earlier admission
-   * @param proofNanos the time of the request for this list, less the patience
    */
-  void plan(GroupView view, boolean ownsPartitions, long proofNanos, long now) {
+  void plan(GroupView view, boolean ownsPartitions) {
     objection = null;
     if (isAdmitted()) {
       return;
@@ -96,15 +92,8 @@ final class WorkerSlot {
     boolean isAgreed = view.rivals.isEmpty() && (view.owners.isEmpty() || view.provesCount(number));
     if (isAgreed || ownsPartitions) {
       stand(view);
-      if (isIn(view) && listedToken != token()) {
-        listedToken = token();
-        listedSinceNanos = now;
-      }
-      // An owner without a slot may have another count. The worker that speaks against that may be
-      // dead, since a server without a clock shows it to each new reader for a ttl.
-      boolean isProven =
-          ownsPartitions || !view.hasOwnerWithoutSlot() || listedSinceNanos <= proofNanos;
-      admittedToken = isIn(view) && isProven ? token() : Numbered.NONE;
+      boolean mayTake = isIn(view) && (ownsPartitions || hasNoOtherCount(view));
+      admittedToken = mayTake ? token() : Numbered.NONE;
       return;
     }
     objection = object(view);
@@ -112,6 +101,11 @@ final class WorkerSlot {
     if (!view.owners.isEmpty() || view.rivals.firstKey() < group.count()) {
       leave();
     }
+  }
+
+  /** An owner without a slot may have another count, and only a living worker disproves that. */
+  private boolean hasNoOtherCount(GroupView view) {
+    return !view.hasOwnerWithoutSlot() || renewals.livingIn(view, token()).provesCount(number);
   }
 
   private String object(GroupView view) {

@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The planner of the worker ada, whose server grants each free name at once. */
 class PartitionPlannerTest implements Candidacies {
@@ -20,6 +22,7 @@ class PartitionPlannerTest implements Candidacies {
   private final PartitionPlanner planner =
       new PartitionPlanner(
           new PartitionGroup("orders", 4), "ada", 6 * SECOND, 0, this, new SplittableRandom(1), 0);
+  private final Map<String, String> versions = new HashMap<>();
   private long tokens;
   private long now;
 
@@ -39,6 +42,11 @@ class PartitionPlannerTest implements Candidacies {
   public long token(String name) {
     Leader holder = holders.get(name);
     return holder != null && holder.id().equals("ada") ? holder.term() : 0;
+  }
+
+  @Override
+  public String seenVersion(String name) {
+    return versions.getOrDefault(name, "");
   }
 
   private Leader holder(String id) {
@@ -104,17 +112,31 @@ class PartitionPlannerTest implements Candidacies {
   }
 
   /** Bob has a slot and a partition. Eve drains without a slot, so her count is unknown. */
-  private void meetBobAndEve() {
+  private void addBobAndEve() {
     holders.put(SLOT_OF_BOB, holder("bob"));
     holders.put("orders/3", holder("bob"));
     holders.put("orders/2", holder("eve"));
-    list(6, true);
+  }
+
+  private void meetRecordsOfBobAndEve() {
+    addBobAndEve();
+    holders.keySet().forEach(name -> versions.put(name, "first"));
+    list(60, true);
     assertThat(holders).doesNotContainKeys("orders/0", "orders/1");
   }
 
   @Test
+  void serverThatEndsLeasesAdmitsBesideADrainAtOnce() {
+    addBobAndEve();
+
+    list(2, true);
+
+    assertThat(holders).containsKeys("orders/0", "orders/1");
+  }
+
+  @Test
   void recordsOfADeadWorkerDoNotProveTheCount() {
-    meetBobAndEve();
+    meetRecordsOfBobAndEve();
 
     holders.values().removeIf(holder -> holder.id().equals("bob"));
     list(20, true);
@@ -122,18 +144,34 @@ class PartitionPlannerTest implements Candidacies {
     assertThat(holders).containsOnlyKeys("orders/2");
   }
 
-  @Test
-  void workerThatOutlivesItsTtlProvesTheCount() {
-    meetBobAndEve();
+  @ParameterizedTest
+  @CsvSource({SLOT_OF_BOB + ", orders/3", "orders/3, " + SLOT_OF_BOB})
+  void workerProvesTheCountByRenewingItsSlotAndAPartition(String first, String second) {
+    meetRecordsOfBobAndEve();
 
-    list(3, true);
+    versions.put(first, "renewed");
+    list(1, true);
+    assertThat(holders).doesNotContainKeys("orders/0", "orders/1");
+    versions.put(second, "renewed");
+    list(1, true);
 
     assertThat(holders).containsKeys("orders/0", "orders/1");
   }
 
   @Test
+  void renewalsFromBeforeTheSlotProveNothing() {
+    meetRecordsOfBobAndEve();
+
+    holders.remove("orders/workers/4/0");
+    versions.replaceAll((name, version) -> "renewed");
+    list(5, true);
+
+    assertThat(holders).containsKey("orders/workers/4/0").doesNotContainKey("orders/0");
+  }
+
+  @Test
   void endOfADrainAdmitsAtOnce() {
-    meetBobAndEve();
+    meetRecordsOfBobAndEve();
 
     holders.remove("orders/2");
     list(1, true);

@@ -2,7 +2,6 @@ package io.election.simulator;
 
 import io.election.api.lease.CallPolicy;
 import io.election.api.lease.Grant;
-import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.client.lease.LeaseRecords;
@@ -20,7 +19,7 @@ final class RecordsLink implements WorkerLink {
   private static final CallPolicy OF_A_DATABASE = new CallPolicy(500, 1, Duration.ofMillis(200));
 
   private final SimulatedWorker worker;
-  private final LeaseBackend backend;
+  private final RecordBackend backend;
   private final LeaseSession session;
 
   private interface Question<T> {
@@ -49,6 +48,11 @@ final class RecordsLink implements WorkerLink {
   public long heldToken(String name) {
     Grant grant = session.grant(name, worker.now());
     return grant == null ? 0 : grant.token();
+  }
+
+  @Override
+  public String seenVersion(String name) {
+    return backend.seenVersion(name);
   }
 
   @Override

@@ -31,7 +31,9 @@ final class SimulatedGroup {
   final SimulatedCluster cluster;
   final Agenda agenda;
   final ClientNetwork network;
-  final long ttlNanos;
+
+  /** The ttl of the next worker. */
+  long ttlNanos;
 
   /** How long the next task takes to stop. */
   LongSupplier nanosToStop = () -> 0;

@@ -128,6 +128,11 @@ final class SimulatedWorker implements Candidacies {
     return entry != null && states.shows(election, entry, token) ? token : 0;
   }
 
+  @Override
+  public String seenVersion(String election) {
+    return link.seenVersion(election);
+  }
+
   boolean holds(String election) {
     return !isGone && link.heldToken(election) != 0;
   }

@@ -13,6 +13,11 @@ interface WorkerLink {
   /** The token by which the session holds this name now; 0 if it does not. */
   long heldToken(String name);
 
+  /** See {@link io.election.client.partition.Candidacies#seenVersion}. */
+  default String seenVersion(String name) {
+    return "";
+  }
+
   /** Sends what is due, and returns when more is, by the worker's clock. */
   long exchange();
 

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Workers hold their leases but cannot do their work (rules Q8 to Q12, K15, K16, R3). */
+/** Workers hold their leases but cannot do their work (rules Q1, Q8 to Q12, K15, K16, R3). */
 public final class WorkersTrial {
 
   private static final long TTL = 5 * SECOND;
@@ -43,6 +43,7 @@ public final class WorkersTrial {
               Map.entry("poison", WorkersTrial::poisonPartition),
               Map.entry("misplaced", WorkersTrial::partitionFailsOnOneWorker),
               Map.entry("crashing", WorkersTrial::crashingWorker),
+              Map.entry("dead", WorkersTrial::deadWorkerBesideADrain),
               Map.entry("remainders", WorkersTrial::smallGroups),
               Map.entry("slow", WorkersTrial::slowConnection),
               Map.entry("shown", WorkersTrial::shortDrainTimeout)));
@@ -145,6 +146,24 @@ public final class WorkersTrial {
         "Q9: a worker that has recovered has its share",
         2 * MINUTE,
         () -> group.isEven(COUNT) && sick.planner.trouble().isEmpty());
+  }
+
+  /** The group objects if partitions of two counts have owners at one time. */
+  private void deadWorkerBesideADrain() {
+    group.ttlNanos = 3 * TTL;
+    List<SimulatedWorker> first = start(2);
+    first.get(1).kill();
+    first.get(0).close();
+    group.ttlNanos = TTL;
+    SimulatedWorker ofOtherCount = group.start(2);
+    await("Q1: the other count begins", 4 * TTL, () -> group.isEven(2));
+
+    group.nanosToStop = () -> 5 * TTL / 2;
+    ofOtherCount.close();
+    cluster.run(SECOND);
+    group.start(COUNT);
+
+    await("Q1: the first count returns", MINUTE, () -> group.isEven(COUNT));
   }
 
   private void loneWorker() {

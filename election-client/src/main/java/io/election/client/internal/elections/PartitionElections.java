@@ -67,6 +67,11 @@ final class PartitionElections implements Candidacies {
         .orElse(Numbered.NONE);
   }
 
+  @Override
+  public String seenVersion(String name) {
+    return keeper.seenVersion(name);
+  }
+
   SortedSet<Integer> owned() {
     NavigableSet<Integer> owned = new TreeSet<>();
     entered.forEach(
