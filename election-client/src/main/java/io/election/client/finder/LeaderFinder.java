@@ -66,6 +66,7 @@ public final class LeaderFinder {
   private @Nullable URI lastLeader;
   private @Nullable URI lastNamed;
   private long attempts;
+  private long ledAtNanos;
   private long hurriesUntilNanos = Long.MIN_VALUE;
   private long crowdedUntilNanos = Long.MIN_VALUE;
   private long listDueNanos = Long.MIN_VALUE;
@@ -161,6 +162,8 @@ public final class LeaderFinder {
     } else if (!changes.equals(toldChanges) && leader != null && !isSlow(leader)) {
       toldChanges = changes;
       source = leader.url;
+      // This read may fail. If it succeeds, the version is known by then.
+      listDueNanos = Math.min(listDueNanos, ledAtNanos + patienceNanos);
     }
     return version.equals(learnedVersion) ? null : source;
   }
@@ -235,6 +238,7 @@ public final class LeaderFinder {
   void led(Address address, long lateNanos, long nowNanos) {
     answered(address);
     address.lateNanos = lateNanos;
+    ledAtNanos = nowNanos;
     hurry(nowNanos);
     if (lastLeader != null && leader != address) {
       // Not at once: all clients come to a new leader at the same time, and the list would take the

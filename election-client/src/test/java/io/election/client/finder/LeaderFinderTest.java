@@ -310,7 +310,19 @@ class LeaderFinderTest {
     assertThat(listSourceAfter(2, "8.1", finder)).as("only the term is new").isNull();
 
     assertThat(listSourceAfter(3, "8.2", finder)).isEqualTo(A);
+    finder.learnedVersion("8.2");
     assertThat(listSourceAfter(4, "8.2", finder)).as("once").isNull();
+  }
+
+  @Test
+  void failedReadOfAChangedListIsRepeatedOnceAfterThePatience() {
+    LeaderFinder finder = finderWithSlowLeader(0);
+    assertThat(listSourceAfter(1, "7.1", finder)).isNull();
+    assertThat(listSourceAfter(2, "7.2", finder)).isEqualTo(A);
+
+    assertThat(listSourceAfter(2, "7.2", finder)).as("under way").isNull();
+    assertThat(listSourceAfter(3, "7.2", finder)).isEqualTo(A);
+    assertThat(listSourceAfter(4, "7.2", finder)).isNull();
   }
 
   @Test
