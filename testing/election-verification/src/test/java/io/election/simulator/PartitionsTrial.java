@@ -29,7 +29,15 @@ public final class PartitionsTrial {
   /** Whether several workers have the same name. */
   private final boolean sharesNames;
 
+  /**
+   * Whether the calm steps count each move. Otherwise they keep the full drift, and a worker may
+   * leave after a short stay. Both cause further moves (Q5, Q11), and the shares only have to
+   * become even.
+   */
+  private final boolean countsMoves;
+
   private PartitionsTrial(long seed) {
+    countsMoves = seed % 8 < 6;
     random = new SplittableRandom(seed);
     Setting setting = Setting.drawn(random);
     while (setting.timeoutMinNanos() < SECOND / 5
@@ -76,9 +84,9 @@ public final class PartitionsTrial {
 
   private void run() {
     breakEverything();
-    if (!group.hasCluster()) {
+    if (countsMoves && !group.hasCluster()) {
       // Each worker decides by its own clock when a record has expired. A much faster one adopts
-      // partitions (Q5) before the others see them free, and the steps below count each move.
+      // partitions (Q5) before the others see them free.
       group.limitDrift(0.2);
     }
     group.running().stream()
@@ -173,7 +181,7 @@ public final class PartitionsTrial {
         event,
         group.shares().getSum(),
         count);
-    require(group.isEven(count), "Q2: after %s, the shares are %s", event, group.shares());
+    require(group.hasQuotas(count), "Q2: after %s, the shares are %s", event, group.shares());
     // The next step begins without a probation, which lasts 32 times the patience at most.
     BooleanSupplier isOpen =
         () -> group.running().stream().noneMatch(SimulatedWorker::makesNewcomersWait);
@@ -182,14 +190,18 @@ public final class PartitionsTrial {
   }
 
   private void settle(String event) {
-    settle(event, 0);
+    settle(event, countsMoves ? 0 : 40 * ttlNanos);
+  }
+
+  private boolean hasMoved(long partitions, long movesBefore) {
+    return !countsMoves || group.moves - movesBefore == partitions;
   }
 
   private void requireNoMove(String event, Runnable action) {
     long before = group.moves;
     action.run();
     settle(event);
-    require(group.moves == before, "%d partitions move when %s", group.moves - before, event);
+    require(hasMoved(0, before), "%d partitions move when %s", group.moves - before, event);
   }
 
   private void join() {
@@ -197,14 +209,14 @@ public final class PartitionsTrial {
     SimulatedWorker newcomer = start(count);
     settle("a join");
     require(
-        group.moves - before == newcomer.mine().size(),
+        hasMoved(newcomer.mine().size(), before),
         "Q4: a join moves %d partitions, and the newcomer gets %d",
         group.moves - before,
         newcomer.mine().size());
   }
 
   private void leave(Consumer<SimulatedWorker> end) {
-    if (group.running().size() > count) {
+    if (countsMoves && group.running().size() > count) {
       // Q11: the end of a short stay would also make the workers without a partition wait.
       cluster.run(6 * ttlNanos);
     }
@@ -214,7 +226,7 @@ public final class PartitionsTrial {
     end.accept(leaver);
     settle("a worker has left");
     require(
-        group.moves - before == owned,
+        hasMoved(owned, before),
         "Q3: %d partitions move when a worker with %d leaves",
         group.moves - before,
         owned);
