@@ -17,10 +17,17 @@ public final class FirstSearch {
    * JVM can outlast a search, above all with TLS.
    */
   public static Survey in(ClusterClient cluster) throws NodeException, InterruptedException {
-    Survey survey = cluster.findLeader();
-    return survey.replies().stream().allMatch(FirstSearch::isSilence)
-        ? cluster.findLeader()
-        : survey;
+    Survey first = cluster.findLeader();
+    if (!isSilence(first)) {
+      return first;
+    }
+    Survey second = cluster.findLeader();
+    // A search among silent nodes is slower, so the second one may not reach all of them.
+    return isSilence(second) ? first : second;
+  }
+
+  private static boolean isSilence(Survey survey) {
+    return survey.replies().stream().allMatch(FirstSearch::isSilence);
   }
 
   private static boolean isSilence(NodeReply reply) {

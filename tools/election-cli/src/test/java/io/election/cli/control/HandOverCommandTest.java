@@ -6,9 +6,12 @@ import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +83,27 @@ class HandOverCommandTest {
 
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     assertThat(leader.orders()).containsExactly("/election/resign {}");
+  }
+
+  @Test
+  void everySilentNodeIsNamed() throws Exception {
+    try (ServerSocket one = silentSocket();
+        ServerSocket two = silentSocket();
+        ServerSocket three = silentSocket()) {
+      String[] urls =
+          Stream.of(one, two, three)
+              .map(socket -> "http://127.0.0.1:" + socket.getLocalPort())
+              .toArray(String[]::new);
+
+      Ran ran = Ran.election("resign", "--url", urls[0], "--url", urls[1], "--url", urls[2]);
+
+      assertThat(ran.exitCode()).isEqualTo(5);
+      assertThat(ran.err()).contains(urls);
+    }
+  }
+
+  private static ServerSocket silentSocket() throws IOException {
+    return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   }
 
   @Test
