@@ -130,7 +130,8 @@ class StreamTransportTest {
     assertThat(CallFailure.of(catchThrowable(one.call(named)::join)))
         .isEqualTo(CallFailure.UNKNOWN_HOST);
     isKnown.set(true);
-    assertThat(one.call(named)).succeedsWithin(PATIENCE);
+    // A call may join a look-up that has begun before the name was known.
+    await(() -> one.call(named).handle((answer, failure) -> failure == null).join());
     assertThat(slow).isNotDone();
     slowLookUp.complete(true);
   }
