@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** This version continues on the tables of df2e8806 and 64e649da in {@code release/stored}. */
+/** This version continues on the tables of 0.4.0 and later in {@code release/stored}. */
 @Timeout(180)
 class StoredHistoryTest {
 
@@ -101,6 +101,35 @@ class StoredHistoryTest {
           .hasSize(2)
           .containsOnly(
               "java.lang.IllegalStateException: no mail; root cause: java.io.IOException: Zürich is down; at Mailer.connect(Mailer.java:35), Mailer.send(Mailer.java:30)");
+    }
+  }
+
+  /** {@code ReleasedTicketsTest} runs the application on the same rows. */
+  @Test
+  void retryMarksOpenWhole() throws Exception {
+    try (Server.Database server = new Server.Database();
+        RecordBackend backend =
+            new RecordBackend(new LeaseTable(load("d2e7d531", server), TTL), () -> 0)) {
+      Owner eve = new Owner("eve", "", LeaderMarks.INSTANCE_PREFIX + 2);
+      assertThat(backend.acquire(List.of("tickets"), eve, TTL))
+          .extracting(Grant::token)
+          .containsExactly(2L);
+
+      JobStore store = backend.jobStore().orElseThrow();
+      assertThat(store.ids()).hasSize(3);
+      for (String id : store.ids()) {
+        Found found = find(store, id);
+        assertThat(store.write(found.record(), found.version())).isPresent();
+        assertThat(find(store, id).record()).isEqualTo(found.record());
+      }
+      assertThat(find(store, "tickets/remind").record().result().error())
+          .endsWith("Zürich is down; a retry is owed");
+      assertThat(find(store, "tickets/refund").record().result().error())
+          .endsWith("Zürich is down; no retry is owed");
+      assertThat(store.history().orElseThrow().read(store.ids()).values())
+          .flatMap(JobHistory::events)
+          .extracting(JobHistoryEvent::kind)
+          .containsExactly(FAILED, FAILED);
     }
   }
 
