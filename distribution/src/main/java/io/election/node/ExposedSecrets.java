@@ -11,7 +11,7 @@ final class ExposedSecrets {
   private static final Pattern SECRET_KEY =
       Pattern.compile(
           "quarkus\\.security\\.users\\.embedded\\.users\\..+"
-              + "|quarkus\\.(oidc|tls)\\.(.+[.-])?(secret|password)(\\..+)?");
+              + "|(quarkus\\.(oidc|tls)|election\\.(store|transport))\\.(.+[.-])?(secret|password)(\\..+)?");
 
   private ExposedSecrets() {}
 

@@ -35,8 +35,16 @@ public final class Main {
             exit.accept(exitCode, failure);
           });
     } else {
-      System.exit(
-          ElectionCommandLine.run(new ConfiguredNode(), parsed.command().toArray(String[]::new)));
+      System.exit(runCommand(parsed.command().toArray(String[]::new)));
+    }
+  }
+
+  private static int runCommand(String... command) {
+    try {
+      return ElectionCommandLine.run(new ConfiguredNode(), command);
+    } catch (LinkageError broken) {
+      System.err.println("election: a jar on the class path is missing or does not fit: " + broken);
+      return 1;
     }
   }
 

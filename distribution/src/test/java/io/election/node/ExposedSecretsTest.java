@@ -21,7 +21,8 @@ class ExposedSecretsTest {
         "quarkus.security.users.embedded.users.ada",
         "quarkus.oidc.credentials.secret",
         "quarkus.oidc.credentials.client-secret.value",
-        "quarkus.tls.peers.key-store.p12.password"
+        "quarkus.tls.peers.key-store.p12.password",
+        "election.store.postgresql.password"
       })
   void aSecretIsNamed(String key) {
     assertThat(ExposedSecrets.in(with(key)))

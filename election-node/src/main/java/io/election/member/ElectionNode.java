@@ -328,7 +328,8 @@ public final class ElectionNode implements AutoCloseable {
         List<PeerTransportFactory> allTransports = Providers.transports(transports, loader);
         NodeConfiguration configuration = NodeConfiguration.read(settings, new PlainHosting(mode));
         MemberRuntime node =
-            new MemberRuntime(configuration, allStores, allTransports, metrics, container);
+            new MemberRuntime(
+                configuration, settings, allStores, allTransports, metrics, container);
         MemberElections named =
             new MemberElections(
                 node, () -> ElectionClient.beside(node.relay()::ask, Optional::empty), opener);

@@ -28,7 +28,8 @@ public interface ElectionStore extends AutoCloseable {
   /**
    * Replaces the state as a whole and syncs it; see the class description. Every node also saves an
    * unchanged state from time to time, to test its store. A store that skips such a write hides a
-   * bad disk until the next election.
+   * bad disk until the next election. For the same reason, a save must fail if a restart would not
+   * find the state, as when a file that the store keeps open was deleted.
    *
    * @throws StoreException if it is not certain that the state is durable; the caller then treats
    *     it as not saved and may call again

@@ -1,5 +1,7 @@
 package io.election.api.store;
 
+import java.util.Map;
+
 /**
  * Opens stores of one kind. An implementation is a service of {@link java.util.ServiceLoader}, or
  * in Quarkus a CDI bean; the configuration key {@code election.storage} chooses it by {@link
@@ -12,6 +14,18 @@ public interface ElectionStoreFactory {
    * file}.
    */
   String name();
+
+  /**
+   * Takes the keys {@code election.store.NAME.*}, where NAME is {@link #name()}. A node or a
+   * command calls this before {@link #open} and {@link #hasRecord}, perhaps more than once. It must
+   * change no record. By default the keys are ignored.
+   *
+   * @param settings the keys without that prefix, such as {@code url}; empty if none is set. An
+   *     underscore in the name of an environment variable stands for a dash
+   * @throws IllegalArgumentException if a key is missing, unknown or unusable. The message is one
+   *     line for the operator, and must show no secret
+   */
+  default void configure(Map<String, String> settings) {}
 
   /**
    * Opens the store of one node and locks its directory, making it if it is missing.

@@ -1,5 +1,7 @@
 package io.election.api.transport;
 
+import java.util.Map;
+
 /**
  * Opens transports of one kind. An implementation is found by {@link java.util.ServiceLoader}, and
  * in Quarkus also as a CDI bean.
@@ -8,6 +10,17 @@ public interface PeerTransportFactory {
 
   /** The name of this kind of transport, lower case, such as {@code rest}. */
   String name();
+
+  /**
+   * Takes the keys {@code election.transport.NAME.*}, where NAME is {@link #name()}. A node calls
+   * this before it opens the transport. By default the keys are ignored.
+   *
+   * @param settings the keys without that prefix; empty if none is set. An underscore in the name
+   *     of an environment variable stands for a dash
+   * @throws IllegalArgumentException if a key is missing, unknown or unusable. The message is one
+   *     line for the operator, and must show no secret
+   */
+  default void configure(Map<String, String> settings) {}
 
   /**
    * Makes a transport ready to send; connects to nobody yet.

@@ -36,6 +36,10 @@ public final class KeyFormat {
     return OWN_NAMES.contains(lowerCase) ? lowerCase : text;
   }
 
+  static boolean isOwnName(String name) {
+    return OWN_NAMES.contains(name);
+  }
+
   public static Duration shortestTimeout(String text) {
     Duration timeout = DurationFormat.parse(text);
     require(

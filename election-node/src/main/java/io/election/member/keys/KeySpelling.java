@@ -74,7 +74,10 @@ public final class KeySpelling {
   }
 
   private static boolean isKnown(String name) {
-    return KEYS.contains(name) || MemberAddresses.isKey(name) || name.startsWith(NAMES_OF_USERS);
+    return KEYS.contains(name)
+        || MemberAddresses.isKey(name)
+        || name.startsWith(NAMES_OF_USERS)
+        || PlugInKeys.isKey(name);
   }
 
   /** Quarkus takes a byte order mark for a part of the first key of an application's file. */
@@ -94,6 +97,9 @@ public final class KeySpelling {
   private static String advice(String name) {
     if (name.matches("election\\.members?([.\\[].*)?")) {
       return "write " + MEMBER;
+    }
+    if (name.matches("election\\.(store|storage|transport)\\..+")) {
+      return "only a store or a transport of your own has keys, like election.store.NAME.KEY or election.transport.NAME.KEY";
     }
     List<String> below = KEYS.stream().filter(key -> key.startsWith(name + ".")).toList();
     if (!below.isEmpty()) {

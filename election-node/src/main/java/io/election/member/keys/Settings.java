@@ -148,6 +148,16 @@ public final class Settings {
         .orElseGet(this::drainTimeout);
   }
 
+  /** Returns the keys {@code election.store.NAME.*}. */
+  public PlugInKeys ofStores() {
+    return new PlugInKeys(source, "store");
+  }
+
+  /** Returns the keys {@code election.transport.NAME.*}. */
+  public PlugInKeys ofTransports() {
+    return new PlugInKeys(source, "transport");
+  }
+
   private List<String> memberKeys() {
     return MemberAddresses.keysAmong(
         Stream.concat(source.names().stream(), source.variables().stream()));
@@ -170,7 +180,7 @@ public final class Settings {
     if (raw != null && raw.contains("${")) {
       throw new StartRefusedException(
           "%s='%s' cannot be used: it names a variable that is not set",
-          key, key.endsWith(".password") ? "..." : raw);
+          key, key.endsWith(".password") || PlugInKeys.isKey(key) ? "..." : raw);
     }
   }
 }

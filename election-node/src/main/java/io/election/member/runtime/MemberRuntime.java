@@ -27,6 +27,7 @@ import io.election.engine.driver.ElectionLoop;
 import io.election.engine.driver.LoopControl;
 import io.election.engine.driver.NodeDescription;
 import io.election.engine.loop.Container;
+import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import io.election.member.peer.ObservedTransport;
@@ -46,10 +47,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -83,12 +82,14 @@ public final class MemberRuntime implements AutoCloseable {
    * Opens the store, counts this start in the record there and prepares everything; {@link #start}
    * sets the node going.
    *
+   * @param keys has the keys of the store and the transport
    * @param measures measures this node
    * @param application runs what the application hands in
    * @throws StartRefusedException if there is no such store or transport, or it cannot be used
    */
   public MemberRuntime(
       NodeConfiguration configuration,
+      Settings keys,
       List<ElectionStoreFactory> stores,
       List<PeerTransportFactory> transports,
       Instruments.Factory measures,
@@ -119,14 +120,10 @@ public final class MemberRuntime implements AutoCloseable {
     boolean ready = false;
     try {
       ElectionStoreFactory storeFactory =
-          chooseStore(configuration.storage(), withMemoryInTests(configuration.mode(), stores));
+          PlugIns.store(
+              configuration.storage(), withMemoryInTests(configuration.mode(), stores), keys);
       PeerTransportFactory transportFactory =
-          choose(
-              "election.transport",
-              "transport",
-              configuration.transport(),
-              transports,
-              PeerTransportFactory::name);
+          PlugIns.transport(configuration.transport(), transports, keys);
       try {
         tls =
             openedTls =
@@ -139,22 +136,25 @@ public final class MemberRuntime implements AutoCloseable {
                                 configuration.nodeId(),
                                 identities,
                                 used -> certificatesInFiles = used));
-        transport =
-            openedTransport =
-                transportFactory.open(configuration.transportSettings(), new Receiver());
       } catch (IllegalArgumentException unusable) {
         throw new StartRefusedException(unusable, "%s", unusable.getMessage());
       }
-      store =
-          openedStore =
-              new PromptlyClosedStore(
-                  new StoreSwitch(storeFactory, stores, configuration.storeLocation()).open(),
-                  configuration.nodeId(),
-                  STORE_CLOSES_WITHIN);
+      transport = openedTransport = open(transportFactory);
       RandomGenerator random = new SecureRandom();
-      NodeRecord record = NodeRecord.countStart(store, configuration, floor.floor().term(), random);
+      NodeRecord record;
+      try {
+        store =
+            openedStore =
+                new PromptlyClosedStore(
+                    new StoreSwitch(storeFactory, stores, configuration.storeLocation()).open(),
+                    configuration.nodeId(),
+                    STORE_CLOSES_WITHIN);
+        record = NodeRecord.countStart(store, configuration, floor.floor().term(), random);
+      } catch (RuntimeException | LinkageError failure) {
+        throw PlugIns.broken("store", storeFactory.name(), failure);
+      }
       if (record.isFresh()) {
-        warnOfOtherRecords(storeFactory, stores, configuration.storeLocation());
+        warnOfOtherRecords(storeFactory, stores, keys, configuration.storeLocation());
       }
       NodeDescription description =
           new NodeDescription(
@@ -211,38 +211,32 @@ public final class MemberRuntime implements AutoCloseable {
         : stores;
   }
 
-  /**
-   * @throws StartRefusedException if none has this name
-   */
-  public static ElectionStoreFactory chooseStore(String name, List<ElectionStoreFactory> stores) {
-    return choose("election.storage", "store", name, stores, ElectionStoreFactory::name);
-  }
-
-  private static <T> T choose(
-      String key, String kind, String name, List<T> choices, Function<T, String> nameOf) {
-    return choices.stream()
-        .filter(candidate -> nameOf.apply(candidate).equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new StartRefusedException(
-                    "%s='%s' is not a %s on the class path; there are %s",
-                    key, name, kind, names(choices, nameOf)));
-  }
-
-  private static <T> String names(List<T> choices, Function<T, String> nameOf) {
-    return choices.stream().map(nameOf).sorted().collect(Collectors.joining(", "));
+  private PeerTransport open(PeerTransportFactory factory) {
+    try {
+      return factory.open(configuration.transportSettings(), new Receiver());
+    } catch (IllegalArgumentException unusable) {
+      throw new StartRefusedException(unusable, "%s", unusable.getMessage());
+    } catch (RuntimeException | LinkageError failure) {
+      throw PlugIns.broken("transport", factory.name(), failure);
+    }
   }
 
   private static void warnOfOtherRecords(
-      ElectionStoreFactory chosen, List<ElectionStoreFactory> all, StoreLocation location) {
-    List<ElectionStoreFactory> others =
-        all.stream().filter(other -> other != chosen && other.hasRecord(location)).toList();
+      ElectionStoreFactory chosen,
+      List<ElectionStoreFactory> all,
+      Settings keys,
+      StoreLocation location) {
+    List<String> others =
+        all.stream()
+            .filter(other -> other != chosen && PlugIns.hasRecord(other, keys, location))
+            .map(ElectionStoreFactory::name)
+            .sorted()
+            .toList();
     if (!others.isEmpty()) {
       NodeLog.warn(
           "node %s: store %s holds another record of this node in %s, which is left alone and not"
               + " used; a record moves only between file and h2, so set election.token-floor above its term",
-          location.nodeId(), names(others, ElectionStoreFactory::name), location.directory());
+          location.nodeId(), String.join(", ", others), location.directory());
     }
   }
 

@@ -35,9 +35,21 @@ public final class Providers {
           all.add(service);
         }
       }
-    } catch (ServiceConfigurationError broken) {
-      throw new StartRefusedException(broken, "%s", broken.getMessage());
+    } catch (ServiceConfigurationError | LinkageError | RuntimeException broken) {
+      throw new StartRefusedException(
+          broken, "an installed %s cannot be loaded: %s", type.getSimpleName(), describe(broken));
     }
     return all;
+  }
+
+  /** Names a failure and its cause. The bare name of a missing class would explain nothing. */
+  static String describe(Throwable failure) {
+    if (failure instanceof NoClassDefFoundError
+        && failure.getCause() instanceof ClassNotFoundException missing) {
+      return "the class " + missing.getMessage() + " is missing; add its jar to the class path";
+    }
+    String own = failure.toString().lines().findFirst().orElse("");
+    Throwable cause = failure.getCause();
+    return cause == null || own.endsWith(cause.toString()) ? own : own + ": " + describe(cause);
   }
 }

@@ -76,7 +76,7 @@ public record StoreSwitch(
   public ElectionStoreFactory lastUsed() {
     BuiltInStore source = source();
     return source != null && source.wasUsedLast(location.directory())
-        ? MemberRuntime.chooseStore(source.toString(), all)
+        ? PlugIns.storeNamed(source.toString(), all)
         : chosen;
   }
 

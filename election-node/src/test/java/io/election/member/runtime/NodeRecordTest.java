@@ -27,11 +27,14 @@ import io.election.engine.TermFloor;
 import io.election.engine.Timings;
 import io.election.engine.loop.Container;
 import io.election.fixtures.LogLines;
+import io.election.member.keys.KeySource;
+import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.member.metrics.Instruments;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -295,6 +298,7 @@ class NodeRecordTest {
             false);
     return new MemberRuntime(
         configuration,
+        Settings.of(KeySource.of(Map.of())),
         List.of(new Stores()),
         List.of(new Transports()),
         Instruments.Factory.NONE,

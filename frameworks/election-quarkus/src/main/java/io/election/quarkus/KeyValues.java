@@ -53,8 +53,9 @@ public final class KeyValues {
   public static Settings settings(Config written) {
     SmallRyeConfig config = written.unwrap(SmallRyeConfig.class);
     Settings settings = StartRefused.translate(() -> Settings.of(new ConfigKeys(config)));
-    // The defaults become part of the configuration.
-    ConfigMappings.registerConfigMappings(config, Set.of(MAPPING));
+    // The defaults become part of the configuration. Unknown keys were refused above, and this
+    // method does not look for them again: the mapping cannot list the keys of a user's store.
+    ConfigMappings.registerConfigProperties(config, Set.of(MAPPING));
     return settings;
   }
 

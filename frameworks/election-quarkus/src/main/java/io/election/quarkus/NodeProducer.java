@@ -61,6 +61,7 @@ class NodeProducer {
           () ->
               new MemberRuntime(
                   configuration,
+                  KeyValues.unchecked(config),
                   Providers.stores(stores.stream().toList(), loader),
                   Providers.transports(transports.stream().toList(), loader),
                   metrics,

@@ -4,8 +4,9 @@ import io.election.api.Member;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreLocation;
 import io.election.member.keys.Settings;
-import io.election.member.runtime.MemberRuntime;
 import io.election.member.runtime.NodeConfiguration;
+import io.election.member.runtime.PlugIns;
+import io.election.member.runtime.Providers;
 import io.election.member.runtime.StoreSwitch;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,20 +24,21 @@ public record NodeStorage(StoreLocation location, ElectionStoreFactory stores) {
   /**
    * Reads those keys alone that matter here.
    *
-   * @param choices the kinds of stores that there are
+   * @param choices the kinds of stores besides those that are services
    * @throws StartRefused if one of the keys cannot be used
    */
   public static NodeStorage in(Config config, List<ElectionStoreFactory> choices) {
     Settings keys = KeyValues.settings(config);
     StoreLocation location = StartRefused.translate(() -> NodeConfiguration.storeLocation(keys));
+    List<ElectionStoreFactory> all =
+        StartRefused.translate(
+            () -> Providers.stores(choices, Thread.currentThread().getContextClassLoader()));
     return new NodeStorage(
         location,
         StartRefused.translate(
             () ->
                 new StoreSwitch(
-                        MemberRuntime.chooseStore(NodeConfiguration.storage(keys), choices),
-                        choices,
-                        location)
+                        PlugIns.store(NodeConfiguration.storage(keys), all, keys), all, location)
                     .lastUsed()));
   }
 

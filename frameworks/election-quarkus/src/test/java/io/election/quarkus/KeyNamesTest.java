@@ -9,6 +9,7 @@ import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,29 @@ class KeyNamesTest {
 
     assertThat(KeyValues.settings(config).join()).containsExactly("127.0.0.1:9001");
     assertThat(KeyNames.warnings(config)).isEmpty();
+  }
+
+  @Test
+  void theKeysOfAStoreComeFromFilesAndVariables() {
+    SmallRyeConfig config =
+        config(
+            Map.of(
+                "election.store.my-db.url", "jdbc:${node.id}", "election.transport.udp.ttl", "1"),
+            Map.of("ELECTION_STORE_MY_DB_BUSY_TIMEOUT", "5", "ELECTION_STORE_OTHER_URL", "a"));
+
+    assertThat(KeyValues.settings(config).ofStores().of("my-db"))
+        .isEqualTo(Map.of("url", "jdbc:1", "busy-timeout", "5"));
+    assertThat(KeyValues.settings(config).ofTransports().of("udp")).isEqualTo(Map.of("ttl", "1"));
+    KeyValues.settings(config).ofStores().refuseOthersThan(List.of("my-db"));
+  }
+
+  @Test
+  void aRefusalShowsNoValueOfAStore() {
+    SmallRyeConfig config = config(Map.of("election.store.db.url", "hunter2@${HOST}"), Map.of());
+
+    assertThatThrownBy(() -> KeyValues.settings(config).ofStores().of("db"))
+        .hasMessageContainingAll("election.store.db.url", "a variable that is not set")
+        .hasMessageNotContaining("hunter2");
   }
 
   @Test

@@ -1,0 +1,95 @@
+package io.election.member.runtime;
+
+import io.election.api.store.ElectionStoreFactory;
+import io.election.api.store.StoreLocation;
+import io.election.api.transport.PeerTransportFactory;
+import io.election.member.keys.PlugInKeys;
+import io.election.member.keys.Settings;
+import io.election.member.keys.StartRefusedException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Chooses a node's store and transport among the installed ones, and gives them their keys. */
+public final class PlugIns {
+
+  private PlugIns() {}
+
+  /**
+   * Returns the store of this name, configured.
+   *
+   * @throws StartRefusedException if there is none, or it refuses its keys
+   */
+  public static ElectionStoreFactory store(
+      String name, List<ElectionStoreFactory> all, Settings keys) {
+    ElectionStoreFactory store = storeNamed(name, all);
+    keys.ofStores().refuseOthersThan(names(all, ElectionStoreFactory::name));
+    configure("store", name, keys.ofStores(), store::configure);
+    return store;
+  }
+
+  static ElectionStoreFactory storeNamed(String name, List<ElectionStoreFactory> all) {
+    return choose("election.storage", "store", name, all, ElectionStoreFactory::name);
+  }
+
+  static PeerTransportFactory transport(
+      String name, List<PeerTransportFactory> all, Settings keys) {
+    PeerTransportFactory transport =
+        choose("election.transport", "transport", name, all, PeerTransportFactory::name);
+    keys.ofTransports().refuseOthersThan(names(all, PeerTransportFactory::name));
+    configure("transport", name, keys.ofTransports(), transport::configure);
+    return transport;
+  }
+
+  /** A store that is installed but not chosen must not stop the node, whatever it throws. */
+  static boolean hasRecord(ElectionStoreFactory other, Settings keys, StoreLocation location) {
+    try {
+      other.configure(keys.ofStores().of(other.name()));
+      return other.hasRecord(location);
+    } catch (RuntimeException | LinkageError failure) {
+      NodeLog.warn(
+          "node %s cannot tell whether store %s holds another record of it: %s",
+          location.nodeId(), other.name(), Providers.describe(failure));
+      return false;
+    }
+  }
+
+  /**
+   * Refuses the start because of a failure that the interface of a plug-in does not provide for.
+   */
+  static StartRefusedException broken(String kind, String name, Throwable failure) {
+    return failure instanceof StartRefusedException refused
+        ? refused
+        : new StartRefusedException(
+            failure, "%s %s has failed: %s", kind, name, Providers.describe(failure));
+  }
+
+  private static void configure(
+      String kind, String name, PlugInKeys keys, Consumer<Map<String, String>> factory) {
+    try {
+      factory.accept(keys.of(name));
+    } catch (IllegalArgumentException unusable) {
+      throw new StartRefusedException(
+          unusable, "election.%s.%s.* cannot be used: %s", kind, name, unusable.getMessage());
+    } catch (RuntimeException | LinkageError failure) {
+      throw broken(kind, name, failure);
+    }
+  }
+
+  private static <T> T choose(
+      String key, String kind, String name, List<T> choices, Function<T, String> nameOf) {
+    return choices.stream()
+        .filter(candidate -> nameOf.apply(candidate).equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new StartRefusedException(
+                    "%s='%s' is not a %s on the class path; there are %s",
+                    key, name, kind, String.join(", ", names(choices, nameOf))));
+  }
+
+  private static <T> List<String> names(List<T> choices, Function<T, String> nameOf) {
+    return choices.stream().map(nameOf).sorted().toList();
+  }
+}
