@@ -129,6 +129,36 @@ class AsSavedTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          config/application.properties | election.members.1="10.0.0.1:7101"    | quotes
+          config/application.properties | election.members.1=10.0.0.1:7101 # db | comment
+          config/application.properties | election.storage='h2'                 | quotes
+          config/application.properties | election.cluster-id=“orders”          | quotes
+          config/application.properties | election.join=10.0.0.1:7101 // first  | comment
+          .env                          | NODE_ID=2  # checked                  | comment
+          """)
+  void aRefusedValueNamesItsQuotesOrItsComment(String file, String line, String cause)
+      throws IOException {
+    if (file.equals(".env")) {
+      arguments.clear();
+    }
+    Files.writeString(directory.resolve(file), line);
+
+    assertRefused("the " + cause + " would be part of the value");
+  }
+
+  @Test
+  void aRefusedValueWithoutQuotesOrACommentGetsNoSuchAdvice() throws IOException {
+    Files.writeString(mainFile, "election.members.1=it's#1");
+
+    assertThatThrownBy(this::node).hasMessageEndingWith("write it like 127.0.0.1:7101");
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3})
   void eachNearKeyIsRefused(int line) throws IOException {
     List<String> lines = Files.readAllLines(SAVED.resolve("near-keys.properties"));
