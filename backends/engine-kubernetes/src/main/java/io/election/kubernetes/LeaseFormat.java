@@ -16,7 +16,6 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -48,6 +47,12 @@ final class LeaseFormat {
   /** Kubernetes accepts exactly six decimals. */
   private static final DateTimeFormatter MICRO_TIME =
       new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
+
+  /**
+   * The {@code acquireTime} of a free Lease whose ttl is zero, since Kubernetes accepts no duration
+   * below a second. Each writer replaces or removes this field when it takes the Lease.
+   */
+  private static final String WITHOUT_TTL = MICRO_TIME.format(Instant.EPOCH);
 
   private LeaseFormat() {}
 
@@ -113,27 +118,39 @@ final class LeaseFormat {
       annotations.put(TOKEN, Long.toString(record.token()));
     }
 
-    ObjectNode spec = lease.withObjectProperty("spec");
-    if (holder == null || !holder.name().equals(text(spec, "holderIdentity"))) {
-      // Another tool has set it for the former holder.
-      spec.remove("acquireTime");
+    changeSpec(lease.withObjectProperty("spec"), record, now);
+  }
+
+  /**
+   * Each Lease has a duration and both times, so that an application can return to another elector.
+   * fabric8 throws if one is missing. client-java throws without the duration, and takes the Lease
+   * from its holder without a time.
+   */
+  private static void changeSpec(ObjectNode spec, LeaseRecord record, Instant now) {
+    Owner holder = record.holder();
+    // A replica of 0.1.0 cannot count on from the highest int, so it never grants a lower token.
+    int transitions = (int) Math.min(record.token(), Integer.MAX_VALUE);
+    boolean isSameGrant =
+        holder != null
+            && holder.name().equals(text(spec, "holderIdentity"))
+            && transitions == spec.path("leaseTransitions").asInt();
+    if (holder == null && record.ttl().isZero()) {
+      spec.put("acquireTime", WITHOUT_TTL);
+    } else if (!isSameGrant || !spec.hasNonNull("acquireTime")) {
+      spec.put("acquireTime", MICRO_TIME.format(now));
     }
-    spec.remove(List.of("holderIdentity", "leaseDurationSeconds"));
+    spec.remove("holderIdentity");
     if (holder != null) {
       spec.put("holderIdentity", holder.name());
     }
-    if (!record.ttl().isZero()) {
-      spec.put(
-          "leaseDurationSeconds",
-          Math.toIntExact(record.ttl().plusSeconds(1).minusNanos(1).toSeconds()));
-    }
-    // A replica of 0.1.0 cannot count on from the highest int, so it never grants a lower token.
-    spec.put("leaseTransitions", (int) Math.min(record.token(), Integer.MAX_VALUE));
+    long seconds = record.ttl().plusSeconds(1).minusNanos(1).toSeconds();
+    spec.put("leaseDurationSeconds", Math.toIntExact(Math.max(1, seconds)));
+    spec.put("leaseTransitions", transitions);
     renew(spec, now);
   }
 
   static void renew(ObjectNode spec, Instant now) {
-    // Nobody decides by this time. But an update that changes nothing gets no new version, and
+    // We do not decide by this time. But an update that changes nothing gets no new version, and
     // the other replicas would not see the renewal (rule G3).
     boolean isSameTime = MICRO_TIME.format(now).equals(text(spec, "renewTime"));
     spec.put("renewTime", MICRO_TIME.format(isSameTime ? now.plus(1, ChronoUnit.MICROS) : now));
@@ -149,13 +166,14 @@ final class LeaseFormat {
     JsonNode spec = lease.path("spec");
     JsonNode annotations = lease.path("metadata").path("annotations");
     String holder = text(spec, "holderIdentity");
+    boolean hasNoTtl = holder.isEmpty() && text(spec, "acquireTime").equals(WITHOUT_TTL);
     return new LeaseRecord(
         name,
         holder.isEmpty()
             ? ClearedHolder.of(text(annotations, INSTANCE))
             : new Owner(holder, text(annotations, ADDRESS), text(annotations, INSTANCE)),
         Math.max(spec.path("leaseTransitions").asLong(), token(name, annotations)),
-        Duration.ofSeconds(spec.path("leaseDurationSeconds").asLong()),
+        hasNoTtl ? Duration.ZERO : Duration.ofSeconds(spec.path("leaseDurationSeconds").asLong()),
         text(annotations, WANTED));
   }
 

@@ -42,7 +42,7 @@ class LeaseUpdateTest {
   }
 
   @Test
-  void leaseLooksAsThoseOfTheFirstRelease() throws Exception {
+  void leaseKeepsTheFieldsOfTheFirstRelease() throws Exception {
     ObjectNode lease = LeaseFormat.blank("billing");
 
     LeaseFormat.change(lease, RECORD, Instant.parse("2026-01-02T03:04:05Z"));
@@ -56,6 +56,7 @@ class LeaseUpdateTest {
                      "metadata": {"name": "billing", "annotations": {"election/name": "billing",
                        "election/address": "n1:80", "election/instance": "1", "election/wanted": ""}},
                      "spec": {"holderIdentity": "ada", "leaseDurationSeconds": 5,
+                       "acquireTime": "2026-01-02T03:04:05.000000Z",
                        "leaseTransitions": 3, "renewTime": "2026-01-02T03:04:05.000000Z"}}
                     """));
     assertThat(LeaseFormat.objectName("eu.billing")).isEqualTo("e-eu-billing-0759f23bf9c965c9");
