@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +14,19 @@ import org.jspecify.annotations.Nullable;
  * #submit submits} it, and the executor's thread {@linkplain #run runs} it.
  */
 public final class AsyncCall {
+  /** Spring and the JDK tell a closed executor from a full one only by these words. */
+  private static final Pattern CLOSED =
+      Pattern.compile("in shutdown state|has been closed|\\[(Shutting down|Terminated),");
+
   final GuardedCall caller;
   final String description;
+  final long submittedNanos;
   final CompletableFuture<Void> due = new CompletableFuture<>();
   final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   // The queue guards these.
   boolean hasThread;
+  boolean hasJoinedBacklog;
 
   /** Keeps drains waiting while the call keeps the name; null if it does not. */
   @Nullable CompletableFuture<Void> drainHold;
@@ -41,7 +48,9 @@ public final class AsyncCall {
     this.caller = caller;
     this.description = description;
     this.isOrdered = isOrdered;
-    this.queue = Objects.requireNonNull(caller.hold()).asyncCalls;
+    NameHold hold = Objects.requireNonNull(caller.hold());
+    this.queue = hold.asyncCalls;
+    this.submittedNanos = hold.lock.campaign.nanos();
   }
 
   /** Hands it to the executor, and once more if waiting calls have filled that. */
@@ -53,9 +62,9 @@ public final class AsyncCall {
       }
       try {
         return submission.call();
-      } catch (RejectedExecutionException full) {
-        if (!queue.makeRoom(this)) {
-          throw full;
+      } catch (RejectedExecutionException rejection) {
+        if (isClosed(rejection) || !queue.makeRoom(this)) {
+          throw rejection;
         }
         return submission.call();
       }
@@ -65,6 +74,10 @@ public final class AsyncCall {
     } finally {
       submitter = null;
     }
+  }
+
+  private static boolean isClosed(RejectedExecutionException rejection) {
+    return CLOSED.matcher(rejection + " " + rejection.getCause()).find();
   }
 
   /** Runs it when its turn has come, or at once on the thread that is submitting it. */

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,10 @@ final class AsyncQueue {
 
   private final Set<AsyncCall> running = new HashSet<>();
   private final List<CompletableFuture<Void>> endedDrainHolds = new ArrayList<>();
+
+  /** Whether the work ahead may be waiting for these calls, so that they no longer wait for it. */
+  private boolean hasStalled;
+
   private boolean isParallel;
   private boolean hasTakenThread;
   private @Nullable Long awaitsThreadUntilNanos;
@@ -38,6 +43,9 @@ final class AsyncQueue {
 
   void add(AsyncCall call) {
     synchronized (lock.runs()) {
+      call.hasJoinedBacklog =
+          !hasStalled
+              || Stream.concat(waiting.stream(), running.stream()).anyMatch(this::isInBacklog);
       enqueue(call);
     }
     hold.settle();
@@ -69,10 +77,9 @@ final class AsyncQueue {
       caller.outermost.onEnd(this::noteProgress);
     }
     hold.settle();
-    while (!DirectCall.endsWithin(call.due, patienceNanos())) {
-      if (patienceNanos() <= 0) {
-        // The work ahead may wait for one of these calls, as on a latch.
-        giveUpOrder(call, "has waited a ttl for its caller or an earlier @Async call");
+    while (!DirectCall.endsWithin(call.due, patienceNanos(call))) {
+      if (patienceNanos(call) <= 0) {
+        giveUpOrder(call, "has waited a ttl for its caller or an earlier @Async call", false);
       }
     }
   }
@@ -81,20 +88,30 @@ final class AsyncQueue {
     progressNanos = lock.campaign.nanos();
   }
 
-  private long patienceNanos() {
-    return progressNanos + lock.campaign.leaseNanos() - lock.campaign.nanos();
+  private long patienceNanos(AsyncCall call) {
+    synchronized (lock.runs()) {
+      long since = hasStalled ? call.submittedNanos : progressNanos;
+      return since + lock.campaign.leaseNanos() - lock.campaign.nanos();
+    }
+  }
+
+  /** Returns whether a call still takes turns after a stall. */
+  private boolean isInBacklog(AsyncCall call) {
+    return call.hasJoinedBacklog && patienceNanos(call) > 0;
   }
 
   /** Lets the calls that fill an executor run, and returns whether there were any. */
   boolean makeRoom(AsyncCall rejected) {
     List<AsyncCall> others;
     synchronized (lock.runs()) {
-      others = waiting.stream().filter(call -> !call.equals(rejected)).toList();
+      others =
+          waiting.stream().filter(call -> call.hasJoinedBacklog && !call.equals(rejected)).toList();
       if (isParallel || others.isEmpty()) {
         return false;
       }
     }
-    giveUpOrder(rejected, "finds its executor full of @Async calls that wait for their caller");
+    giveUpOrder(
+        rejected, "finds its executor full of @Async calls that wait for their caller", true);
     try {
       DirectCall.endsWithin(
           CompletableFuture.allOf(
@@ -106,20 +123,21 @@ final class AsyncQueue {
     return true;
   }
 
-  private void giveUpOrder(AsyncCall call, String cause) {
+  private void giveUpOrder(AsyncCall call, String cause, boolean beginsAll) {
     synchronized (lock.runs()) {
-      if (!isParallel) {
+      if (!hasStalled) {
         QueuedLogger.create()
             .log(
                 Level.WARNING,
                 call.description
                     + " "
                     + cause
-                    + ", so they all run at once, although they share the lock "
+                    + ", so such calls now overlap that work and may overlap each other, although they share the lock "
                     + lock.name
                     + "; do that work in one call, or set election.parallel-async-calls=true if it may overlap");
       }
-      isParallel = true;
+      hasStalled = true;
+      isParallel |= beginsAll;
     }
     hold.settle();
   }
@@ -164,8 +182,28 @@ final class AsyncQueue {
     }
     if (isParallel || isFreed) {
       waiting.stream().filter(call -> call.hasThread).toList().forEach(this::begin);
+    } else if (hasStalled) {
+      advanceBacklog();
     } else if (isNextDue && !waiting.isEmpty() && first().hasThread) {
       begin(first());
+    }
+  }
+
+  /**
+   * Calls that were made one after the other must not begin together. But they may wait for each
+   * other, as on a latch, so each takes turns only for a ttl.
+   */
+  private void advanceBacklog() {
+    waiting.stream()
+        .filter(call -> call.hasThread && !isInBacklog(call))
+        .toList()
+        .forEach(this::begin);
+    if (running.isEmpty()) {
+      waiting.stream()
+          .filter(this::isInBacklog)
+          .findFirst()
+          .filter(call -> call.hasThread)
+          .ifPresent(this::begin);
     }
   }
 
