@@ -5,6 +5,7 @@ import io.election.api.NotLeaderException.Reason;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -80,7 +81,6 @@ public final class DirectCall {
   }
 
   /** On a thread of its own, an inner call may be inside a transaction that outlasts the holder. */
-  @SuppressWarnings("FutureReturnValueIgnored") // A transaction's thread waits in finish.
   private static void keepForTransaction(NameLock lock, GuardedCall inner) {
     NameHold hold = inner.hold();
     if (hold != null
@@ -95,7 +95,7 @@ public final class DirectCall {
                         inner,
                         Objects.requireNonNull(inner.election),
                         "the transaction around " + inner.description);
-                end.whenComplete((committed, failure) -> Objects.requireNonNull(kept).finish(null));
+                TransactionEnd.keep(end, hold, () -> Objects.requireNonNull(kept).end());
               });
     }
   }
@@ -219,21 +219,34 @@ public final class DirectCall {
     if (hold == null || !hold.isReleasing() || hold.released.isDone()) {
       return CompletableFuture.completedFuture(null);
     }
-    long nanos = hold.lock.renewalNanos();
     if (!mayWait(hold.lock)) {
-      hold.released.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS);
+      hold.released.completeOnTimeout(null, hold.lock.renewalNanos(), TimeUnit.NANOSECONDS);
       // An executor that has shut down must not cost the caller its result.
       return hold.released
           .thenRunAsync(() -> {}, hold.lock.container.callersContext())
           .exceptionally(rejected -> null);
     }
+    awaitReleases(List.of(hold));
+    return CompletableFuture.completedFuture(null);
+  }
+
+  /**
+   * The same for the holds of a transaction. The wait goes on while the server confirms releases,
+   * and ends with the first that it does not confirm in time.
+   */
+  static void awaitReleases(Iterable<NameHold> holds) {
     try {
-      endsWithin(hold.released, nanos);
-      hold.released.complete(null);
+      for (NameHold hold : holds) {
+        if (hold.isReleasing()
+            && mayWait(hold.lock)
+            && !endsWithin(hold.released, hold.lock.renewalNanos())) {
+          hold.released.complete(null);
+          return;
+        }
+      }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    return CompletableFuture.completedFuture(null);
   }
 
   static boolean endsWithin(CompletableFuture<?> future, long nanos) throws InterruptedException {

@@ -130,7 +130,6 @@ final class NameHold {
   }
 
   /** The next holder would otherwise not see the writes of the calling thread's transaction. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The action does not fail.
   void keepForTransaction() {
     synchronized (monitor) {
       if (transaction != null || state == State.ENDED) {
@@ -142,11 +141,7 @@ final class NameHold {
         .ifPresent(
             end -> {
               setTransaction(lock.campaign.caller());
-              end.whenComplete(
-                  (committed, failure) -> {
-                    setTransaction(null);
-                    DirectCall.afterRelease(this);
-                  });
+              TransactionEnd.keep(end, this, () -> setTransaction(null));
             });
   }
 

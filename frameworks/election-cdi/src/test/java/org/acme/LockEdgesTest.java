@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Election;
 import io.election.api.Elections;
+import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.fixtures.LogLines;
 import io.election.layers.JobBackend;
@@ -111,6 +112,38 @@ class LockEdgesTest {
     application.close();
 
     assertThat(farewell.seen).containsExactly("leads=false");
+  }
+
+  @Test
+  void commitWaitsOnlyOnceForAServerThatIsAway() {
+    System.setProperty(Context.INITIAL_CONTEXT_FACTORY, EjbServer.class.getName());
+    try {
+      // A wait for each lock would outlast the test's timeout.
+      SeContainer application =
+          deployments.start(
+              List.of(Work.class, JobBackend.class),
+              "election.engine=own-jobs",
+              ON_DEMAND,
+              "election.client.ttl=10s");
+      Elections elections = application.select(Elections.class).get();
+      JobBackend backend = application.select(JobBackend.class).get();
+      List<LeaderCall> calls = new CopyOnWriteArrayList<>();
+
+      ThreadTransactions.run(
+          () -> {
+            for (int item = 0; item < 100; item++) {
+              elections.runExclusively("item-" + item, () -> calls.add(LeaderCall.current()));
+            }
+            backend.goAway(true);
+          });
+
+      assertThat(Thread.interrupted()).isFalse();
+      assertThat(calls).hasSize(100).noneMatch(LeaderCall::mayWork);
+      backend.goAway(false);
+    } finally {
+      deployments.stopAll();
+      System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
+    }
   }
 
   @ParameterizedTest

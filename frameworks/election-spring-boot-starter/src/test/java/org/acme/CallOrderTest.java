@@ -394,6 +394,27 @@ class CallOrderTest {
   }
 
   @Test
+  void commitWaitsOnlyOnceForAServerThatIsAway() {
+    // A wait for each lock would outlast the test's timeout.
+    start("election.client.ttl=10s");
+    JobBackend backend = replica.getBean(JobBackend.class);
+
+    transaction.executeWithoutResult(
+        status -> {
+          for (int item = 0; item < 100; item++) {
+            replica
+                .getBean(Elections.class)
+                .runExclusively("item-" + item, () -> add(-1, () -> {}));
+          }
+          backend.goAway(true);
+        });
+
+    assertThat(Thread.interrupted()).isFalse();
+    assertThat(stock()).isZero();
+    backend.goAway(false);
+  }
+
+  @Test
   void callWaitsOutACancelledOne() {
     // The usual wait for other work is a fifth of the ttl.
     start(SHORT_TTL, "election.cancelled-call-time=2s");

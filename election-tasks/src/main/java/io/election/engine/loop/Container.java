@@ -58,7 +58,10 @@ public interface Container {
    */
   default void checkTransaction(String lock, String call) {}
 
-  /** Returns a stage that ends with the calling thread's transaction, if it has one. */
+  /**
+   * Returns a stage that ends with the calling thread's transaction, if it has one. The end waits
+   * only once for the release of all locks if they get the same {@code TransactionEnd}.
+   */
   default Optional<CompletionStage<Void>> transactionEnd() {
     return Optional.empty();
   }

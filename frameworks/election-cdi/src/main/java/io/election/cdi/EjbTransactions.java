@@ -19,6 +19,11 @@ final class EjbTransactions {
     return registry().flatMap(JtaTransactionEnd::in);
   }
 
+  /** See {@link JtaTransactionEnd#ofLocks}. */
+  static Optional<CompletionStage<Void>> endOfLocks() {
+    return registry().flatMap(JtaTransactionEnd::ofLocks);
+  }
+
   static boolean isActive() {
     return registry()
         .filter(found -> found.getTransactionStatus() == Status.STATUS_ACTIVE)

@@ -128,6 +128,6 @@ final class ServerContainer implements Container {
 
   @Override
   public Optional<CompletionStage<Void>> transactionEnd() {
-    return OptionalApis.TRANSACTIONS ? EjbTransactions.completion() : Optional.empty();
+    return OptionalApis.TRANSACTIONS ? EjbTransactions.endOfLocks() : Optional.empty();
   }
 }

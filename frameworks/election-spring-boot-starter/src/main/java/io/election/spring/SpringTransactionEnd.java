@@ -1,5 +1,6 @@
 package io.election.spring;
 
+import io.election.tasks.TransactionEnd;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -7,15 +8,24 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Tells the end of a transaction. Loaded only where {@code spring-tx} is. */
-record SpringTransactionEnd(CompletableFuture<Void> end) implements TransactionSynchronization {
+record SpringTransactionEnd(CompletableFuture<Void> end, TransactionEnd ofLocks)
+    implements TransactionSynchronization {
   static Optional<CompletionStage<Void>> ofThisThread() {
     if (!TransactionSynchronizationManager.isActualTransactionActive()
         || !TransactionSynchronizationManager.isSynchronizationActive()) {
       return Optional.empty();
     }
+    for (TransactionSynchronization each :
+        TransactionSynchronizationManager.getSynchronizations()) {
+      if (each instanceof SpringTransactionEnd known) {
+        return Optional.of(known.ofLocks);
+      }
+    }
     CompletableFuture<Void> end = new CompletableFuture<>();
-    TransactionSynchronizationManager.registerSynchronization(new SpringTransactionEnd(end));
-    return Optional.of(end);
+    TransactionEnd ofLocks = TransactionEnd.after(end);
+    TransactionSynchronizationManager.registerSynchronization(
+        new SpringTransactionEnd(end, ofLocks));
+    return Optional.of(ofLocks);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.election.framework.fence;
 
 import io.election.api.lease.ApplicationResources;
+import io.election.tasks.TransactionEnd;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -15,14 +16,31 @@ public final class JtaTransactionEnd implements Synchronization {
 
   private JtaTransactionEnd() {}
 
-  /** Returns the end of the thread's transaction, if it has one. A rollback makes it fail. */
+  /** Returns the end of the thread's transaction for its locks, if it has one. */
   public static Optional<CompletionStage<Void>> ofThisThread(ApplicationResources resources) {
     return resources
         .find(TransactionSynchronizationRegistry.class, Optional.empty())
-        .flatMap(JtaTransactionEnd::in);
+        .flatMap(JtaTransactionEnd::ofLocks);
   }
 
-  /** The same with a known registry. */
+  /** The same with a known registry. All locks of a transaction get one stage. */
+  public static Optional<CompletionStage<Void>> ofLocks(
+      TransactionSynchronizationRegistry registry) {
+    try {
+      if (registry.getTransactionStatus() == Status.STATUS_NO_TRANSACTION) {
+        return Optional.empty();
+      } else if (registry.getResource(TransactionEnd.class) instanceof TransactionEnd known) {
+        return Optional.of(known);
+      }
+      Optional<CompletionStage<Void>> end = in(registry).map(TransactionEnd::after);
+      end.ifPresent(shared -> registry.putResource(TransactionEnd.class, shared));
+      return end;
+    } catch (IllegalStateException timedOut) {
+      return in(registry);
+    }
+  }
+
+  /** Returns a new stage that ends with the thread's transaction. A rollback makes it fail. */
   public static Optional<CompletionStage<Void>> in(TransactionSynchronizationRegistry registry) {
     JtaTransactionEnd listener = new JtaTransactionEnd();
     try {
