@@ -42,6 +42,7 @@ public final class LeaderOnlyMethod {
   private static final Duration LOOK = Duration.ofMillis(20);
 
   private final AtomicBoolean hasSkipped = new AtomicBoolean();
+  private final AtomicBoolean owesLazyWarning;
   private final String description;
   private final Class<?> returned;
   private final boolean returnsStage;
@@ -88,6 +89,7 @@ public final class LeaderOnlyMethod {
     this.description = LeaderOnlyRules.describe(method.getDeclaringClass(), method);
     this.returned = method.getReturnType();
     this.returnsStage = rules.isStage(returned);
+    this.owesLazyWarning = new AtomicBoolean(rules.escapesCall(returned));
     this.isSkipped = onFollower == OnFollower.SKIP;
     this.name = name;
     this.election = election;
@@ -146,6 +148,16 @@ public final class LeaderOnlyMethod {
   }
 
   private DirectCall request(NameLock lock, @Nullable Object context) {
+    if (owesLazyWarning.getAndSet(false)) {
+      LOG.log(
+          Level.WARNING,
+          description
+              + " returns a "
+              + returned.getSimpleName()
+              + ", whose steps run after the call and without the lock "
+              + name
+              + "; do the work inside the method, and return its result, such as a List");
+    }
     return DirectCall.request(lock, election, description, onDemand.waitAtMost(), context);
   }
 

@@ -7,6 +7,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,20 @@ import java.util.stream.Collectors;
  * remedy.
  */
 public final class LeaderOnlyRules {
+
+  /** The results of these types, and of their subtypes, work only when the caller asks for it. */
+  private static final Set<String> LAZY_TYPES =
+      Set.of(
+          "java.util.stream.BaseStream",
+          "java.util.concurrent.Flow$Publisher",
+          "org.reactivestreams.Publisher",
+          "io.smallrye.mutiny.Uni",
+          "io.reactivex.rxjava3.core.CompletableSource",
+          "io.reactivex.rxjava3.core.MaybeSource",
+          "io.reactivex.rxjava3.core.ObservableSource",
+          "io.reactivex.rxjava3.core.SingleSource",
+          "kotlin.sequences.Sequence",
+          "kotlinx.coroutines.flow.Flow");
 
   private final List<String> asynchronous;
 
@@ -32,6 +47,12 @@ public final class LeaderOnlyRules {
   /** Whether the layer follows results of this type to their end. */
   public boolean covers(String type) {
     return asynchronous.contains(type);
+  }
+
+  /** Returns whether a result of this type may begin its work after the call has ended. */
+  boolean escapesCall(Class<?> returned) {
+    return !covers(returned.getName())
+        && MessageRules.supertypes(returned).map(Class::getName).anyMatch(LAZY_TYPES::contains);
   }
 
   /** Whether a follower answers with a completed or failed future. */
