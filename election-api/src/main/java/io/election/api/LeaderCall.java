@@ -30,7 +30,7 @@ public interface LeaderCall {
 
   /** Returns the innermost call of this thread, if it is in one. */
   static Optional<LeaderCall> find() {
-    return CallScope.all(LeaderCall.class).stream().findFirst();
+    return CallScope.innermost(LeaderCall.class);
   }
 
   /**

@@ -64,14 +64,19 @@ public final class CallNesting {
 
   /** Returns the innermost call in the calling thread's scope. */
   static @Nullable GuardedCall innermost() {
-    return LeaderCall.find().orElse(null) instanceof GuardedCall call ? withoutPast(call) : null;
+    return entered().orElse(null) instanceof GuardedCall call ? withoutPast(call) : null;
   }
 
   /** Returns whether the calling thread is in any call, also a fake one. */
   static boolean hasCaller() {
-    return LeaderCall.find()
+    return entered()
         .filter(call -> !(call instanceof GuardedCall ours) || withoutPast(ours) != null)
         .isPresent();
+  }
+
+  /** {@link LeaderCall#find} also returns a call that is only shown. */
+  private static Optional<LeaderCall> entered() {
+    return CallScope.all(LeaderCall.class).stream().findFirst();
   }
 
   /** O7: code that goes on after a hold has ended, as a continuation does, is no part of it. */

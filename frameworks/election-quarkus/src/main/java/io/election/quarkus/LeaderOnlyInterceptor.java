@@ -56,9 +56,10 @@ class LeaderOnlyInterceptor {
   @AroundInvoke
   @Nullable Object call(InvocationContext context) throws Exception {
     UnrecordedCalls.note(context.getMethod());
+    BodyInterceptor.prepare(context);
     return context.getMethod().getReturnType() == Uni.class
         ? Uni.createFrom().context(Unchecked.function(shared -> whenSubscribed(context, shared)))
-        : method(context).call(context::proceed);
+        : method(context).call(() -> BodyInterceptor.passCall(context));
   }
 
   private Uni<?> whenSubscribed(InvocationContext context, Context shared) throws Exception {
@@ -148,7 +149,8 @@ class LeaderOnlyInterceptor {
     }
     try {
       return Objects.requireNonNull(
-          (Uni<?>) call.proceed(context::proceed), () -> context.getMethod() + " returned no Uni");
+          (Uni<?>) call.proceed(() -> BodyInterceptor.passCall(context)),
+          () -> context.getMethod() + " returned no Uni");
     } catch (Throwable failure) {
       // Whatever goes wrong, the call has to come to its end.
       return Uni.createFrom().failure(failure);
