@@ -1,6 +1,5 @@
 package org.acme;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
@@ -15,7 +14,6 @@ import io.election.layers.calls.Combination.Shape;
 import io.election.layers.calls.CombinationContract;
 import io.election.layers.calls.Lane;
 import io.election.layers.calls.LeftOut;
-import io.micrometer.observation.ObservationRegistry;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -262,10 +260,6 @@ class SpringCombinationsTest extends CombinationContract {
 
   @Override
   protected void start(Runnable whenServing) {
-    if (Boolean.getBoolean("combinations.replay")) {
-      // In a replay on 0.5.0, the first runs could otherwise deadlock; see RunObservationsTest.
-      assertThat(ObservationRegistry.NOOP.isNoop()).isTrue();
-    }
     onServerStart =
         () -> {
           transactions = new TransactionTemplate(bean(PlatformTransactionManager.class));

@@ -53,9 +53,6 @@ public abstract class CombinationContract {
           "election.drain-timeout", DRAIN_TIMEOUT.toSeconds() + "s",
           "election.schedule.max-clock-skew", "0s");
 
-  /** Version 0.4.0, which a {@link Replay} may run, has neither stated waits nor retry delays. */
-  static final boolean HAS_WAITS = LeaderOnly.class.getResource("WaitAtMost.class") != null;
-
   /** A mixture has so many cases of each moment for each lane. */
   private static final Map<Moment, Integer> MIXTURE =
       Map.of(Moment.START, 1, Moment.STEADY, 12, Moment.OUTAGE, 4, Moment.STOP, 1);
@@ -134,13 +131,7 @@ public abstract class CombinationContract {
   @Timeout(1800)
   public void everyCombinationKeepsTheInvariants() throws IOException, SQLException {
     Long seed = Long.getLong("combinations.seed");
-    List<String> violations = new ArrayList<>();
-    for (History history : playPlan()) {
-      Checker.judge(history).forEach(line -> violations.add(history.combination + ": " + line));
-      DataChecker.judge(history).stream()
-          .filter(finding -> finding.limit() == null)
-          .forEach(finding -> violations.add(history.combination + ": " + finding.text()));
-    }
+    List<String> violations = violations();
     assertThat(violations)
         .withFailMessage("with the seed %s:%n%s", seed, String.join("\n", violations))
         .isEmpty();
@@ -149,8 +140,19 @@ public abstract class CombinationContract {
     }
   }
 
-  /** Plays the cases that the system properties choose. */
-  final List<History> playPlan() throws IOException, SQLException {
+  /** Plays the cases that the system properties choose, and returns a line for each violation. */
+  final List<String> violations() throws IOException, SQLException {
+    List<String> violations = new ArrayList<>();
+    for (History history : playPlan()) {
+      Checker.judge(history).forEach(line -> violations.add(history.combination + ": " + line));
+      DataChecker.judge(history).stream()
+          .filter(finding -> finding.limit() == null)
+          .forEach(finding -> violations.add(history.combination + ": " + finding.text()));
+    }
+    return violations;
+  }
+
+  private List<History> playPlan() throws IOException, SQLException {
     plan(Long.getLong("combinations.seed"));
     SqlServer.Kind kind =
         SqlServer.Kind.valueOf(System.getProperty("combinations.database", database().name()));
@@ -179,11 +181,7 @@ public abstract class CombinationContract {
   private void plan(@Nullable Long seed) {
     String only = System.getProperty("combinations.only");
     Combinations combinations = new Combinations(leftOut());
-    if ("calm".equals(only)) {
-      combinations.calm().stream()
-          .filter(each -> HAS_WAITS || each.end() != End.RETRIED)
-          .forEach(pending::add);
-    } else if (only != null) {
+    if (only != null) {
       Stream.of(only.split(",", -1)).map(Combinations::parse).forEach(pending::add);
     } else if (seed == null) {
       pending.addAll(combinations.pairs());

@@ -138,14 +138,6 @@ final class Combinations {
     return pairs;
   }
 
-  /** Returns the cases in which no lease is lost, and the data does not depend on chance. */
-  List<Combination> calm() {
-    return valid.stream()
-        .filter(each -> each.moment() == Moment.STEADY)
-        .filter(each -> each.end() != End.HANGS && each.beside() != Beside.CROWD)
-        .toList();
-  }
-
   /** Returns all valid cases in the order that a seed gives them. */
   List<Combination> shuffled(long seed) {
     List<Combination> all = new ArrayList<>(valid);

@@ -277,7 +277,7 @@ final class Scenario {
 
   /** It does not poll, since a pause would hide a late release. */
   private CompletableFuture<?> callNextWhenAnswered() {
-    if (!combination.hasKnownEnd() || !CombinationContract.HAS_WAITS) {
+    if (!combination.hasKnownEnd()) {
       return CompletableFuture.completedFuture(null);
     }
     boolean hasSecond = combination.hasSibling() || combination.beside() == Beside.CONTINUATION;

@@ -48,12 +48,12 @@ class CallMutantsTest {
 
     List<String> report = replay(classes, invariantAndCase[1]);
 
-    assertThat(report).anyMatch(line -> line.contains("\tWRONG\t" + invariantAndCase[0] + ":"));
+    assertThat(report).anyMatch(line -> line.contains(": " + invariantAndCase[0] + ":"));
   }
 
   private static List<String> replay(Path classes, String combination)
       throws IOException, InterruptedException {
-    Path report = classes.resolve("report.tsv");
+    Path report = classes.resolve("report.txt");
     Path log = classes.resolve("log.txt");
     String classPath =
         String.join(
