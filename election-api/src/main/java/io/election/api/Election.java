@@ -38,8 +38,12 @@ public interface Election {
   Optional<Leadership> leadership();
 
   /**
-   * The leader that this node knows. On a follower this is what it last heard and may be out of
-   * date; on the leader it is the node itself while its lease is valid.
+   * The leader that this node knows. It is the node itself only while {@link #isLeader} is true.
+   *
+   * <p>After the first call or {@link #subscribe}, a follower keeps this up to date in the
+   * background, and usually knows a new leader within 1.5 s. So the first call may find none. The
+   * follower forgets a leader that the server has not confirmed for a ttl, or for 3 s if that is
+   * longer. The leader may have crashed meanwhile, so it must check {@link #isLeader} itself.
    *
    * @return the known leader of the current term, or empty while none is known
    */
@@ -91,8 +95,28 @@ public interface Election {
    * and hears the next event all the same; one that hangs holds up the others, is logged and
    * counted, and never stops an election. After the node has stopped nobody is told anything.
    *
+   * <p>A follower hears each change of {@link #leader}. It can miss a leadership that lasts less
+   * than about a second.
+   *
    * @param listener hears the changes; what it throws goes no further
    * @return ends it
    */
   Registration subscribe(Consumer<? super ElectionEvent> listener);
+
+  /**
+   * Lets another replica lead, and stays a candidate with the same tasks and listeners. It returns
+   * at once, also in a task or a listener, and does nothing on a follower or a lock.
+   *
+   * <p>The leader drains, and releases the name. It then rests for two of the followers' polls, and
+   * at least a second, and leads again if no other replica has taken over. In the members' own
+   * election, it hands over as {@link ElectionControl#resign} does: without a rest, and not at all
+   * if no other member can lead.
+   *
+   * @throws UnsupportedOperationException if this implementation cannot give way
+   */
+  default void yieldLeadership() {
+    throw new UnsupportedOperationException(
+        getClass().getName()
+            + " does not implement Election.yieldLeadership; a wrapper must pass the call on");
+  }
 }

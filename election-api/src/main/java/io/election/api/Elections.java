@@ -26,8 +26,24 @@ public interface Elections {
   Election election(String name);
 
   /**
-   * Takes part no more. If this replica leads, its tasks are interrupted. The next one leads when
-   * they and the running calls have ended, or at the drain timeout. Returns at once.
+   * Follows the leader of a name without campaigning, until {@link #leave} or the end of the
+   * application. The result knows the {@linkplain Election#leader leader}, or the holder of a lock,
+   * and tells its listeners of changes. It leads only while this replica holds the name for another
+   * reason, and none of its methods makes a lock lasting. Returns at once.
+   *
+   * @throws IllegalArgumentException if no election can have that name
+   * @throws UnsupportedOperationException if this implementation cannot watch
+   */
+  default Election watch(String name) {
+    throw new UnsupportedOperationException(
+        getClass().getName()
+            + " does not implement Elections.watch; a wrapper must pass the call on");
+  }
+
+  /**
+   * Takes part no more, and ends a {@link #watch}. If this replica leads, its tasks are
+   * interrupted. The next one leads when they and the running calls have ended, or at the drain
+   * timeout. Returns at once.
    */
   void leave(String name);
 

@@ -7,7 +7,8 @@ import java.time.Instant;
  *
  * @param id a member's node id as text, like {@code 3}; in any other election, the holder's {@code
  *     election.client.name}
- * @param address where it listens, as {@code host:port}; empty if a holder does not say
+ * @param address where a member listens, as {@code host:port}; in any other election, the holder's
+ *     {@code election.client.address}, which is empty unless the holder sets it or is a member
  * @param term the term in which it leads, at least 1
  * @param since when this node came to know it, by this node's wall clock; for people to read, never
  *     to decide by (rule M3)

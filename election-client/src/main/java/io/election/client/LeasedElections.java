@@ -179,7 +179,7 @@ public final class LeasedElections implements BackendElections, WatchableElectio
       return this;
     }
 
-    /** Where others reach this process, as {@code host:port}; decides nothing. */
+    /** Sets the address that {@link Election#leader} shows to others; empty by default. */
     public Builder address(String address) {
       options.address = address;
       return this;
@@ -293,10 +293,7 @@ public final class LeasedElections implements BackendElections, WatchableElectio
 
   @Override
   public Election watch(String name) {
-    LeasedElection election = participation.watch(name);
-    election.keepObserving();
-    keeper.execute(election::leader);
-    return election;
+    return participation.watch(name);
   }
 
   @Override

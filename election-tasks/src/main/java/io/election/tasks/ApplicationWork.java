@@ -31,6 +31,7 @@ public final class ApplicationWork {
   private final LeaderTasks tasks;
   private final LeaderCalls calls;
   private final String election;
+  private final Runnable resign;
 
   /**
    * @param shown whether there is a leadership
@@ -73,6 +74,7 @@ public final class ApplicationWork {
       Runnable resign) {
     this.election = election;
     this.threads = threads;
+    this.resign = resign;
     calls = new LeaderCalls(isOfNode);
     events =
         new EventDispatcher(
@@ -96,6 +98,11 @@ public final class ApplicationWork {
             isOfNode);
     history.add(first);
     threads.add(this);
+  }
+
+  /** Gives leadership up, as a task that fails with {@link OnFailure#RESIGN} does. */
+  public void resign() {
+    resign.run();
   }
 
   /** The calls for whose end a hand-over waits. */

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
+import io.election.api.internal.QuietElection;
 import io.election.api.log.QueuedLogger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
@@ -48,7 +49,7 @@ public record CallDenial(String message, @Nullable Leader holder, Reason reason,
    */
   public static CallDenial ofFollower(GuardedCall call, String name, @Nullable Reason absence) {
     Election election = Objects.requireNonNull(call.election);
-    Leader leader = election.leader().orElse(null);
+    Leader leader = QuietElection.lastSeenLeader(election).orElse(null);
     String message =
         String.format(
             Locale.ROOT,

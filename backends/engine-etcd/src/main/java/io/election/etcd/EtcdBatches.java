@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class EtcdBatches {
 
   /** A read has two operations for each name, and etcd allows 128 unless it is told otherwise. */
-  private static final int NAMES_IN_TRANSACTION = 50;
+  static final int NAMES_IN_TRANSACTION = 50;
 
   private final Etcd etcd;
   private final LongSupplier clock;

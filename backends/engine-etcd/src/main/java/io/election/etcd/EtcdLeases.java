@@ -58,6 +58,8 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
   /** The wanted names that another process held, each with the number of outages until then. */
   private final Map<String, Long> heldByOthers = new ConcurrentHashMap<>();
 
+  private volatile Map<String, Optional<Leader>> lastSeen = Map.of();
+
   /** A floor that etcd may not have yet. */
   private volatile long unstoredFloor = TokenFloor.NONE;
 
@@ -107,6 +109,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
       continueAbove(restores.highestToken());
     }
     found.forEach(marks::saw);
+    lastSeen = leaders(found);
     heldByOthers.keySet().retainAll(Set.copyOf(names));
     Map<String, Seen> free = new LinkedHashMap<>();
     Map<String, RequestOp> forgotten = new LinkedHashMap<>();
@@ -249,6 +252,26 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
     return Optional.ofNullable(batches.look(List.of(name)).all().get(name))
         .map(Seen::leader)
         .map(EtcdKeys::leader);
+  }
+
+  @Override
+  public Map<String, Optional<Leader>> observeSeveral(List<String> names) throws LeaseException {
+    return leaders(
+        batches.look(names.stream().limit(EtcdBatches.NAMES_IN_TRANSACTION).toList()).some());
+  }
+
+  /** No two calls of {@link #acquire} overlap, so the latest one has read these names. */
+  @Override
+  public Map<String, Optional<Leader>> lastSeen(Collection<String> names) {
+    return lastSeen;
+  }
+
+  private static Map<String, Optional<Leader>> leaders(Map<String, Seen> found) {
+    Map<String, Optional<Leader>> leaders = new LinkedHashMap<>();
+    found.forEach(
+        (name, seen) ->
+            leaders.put(name, Optional.ofNullable(seen.leader()).map(EtcdKeys::leader)));
+    return leaders;
   }
 
   @Override

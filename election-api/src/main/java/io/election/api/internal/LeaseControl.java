@@ -22,6 +22,12 @@ public interface LeaseControl {
   /** Drains and releases a name if this client leads it, and campaigns again after a rest. */
   void resign(String name);
 
+  /**
+   * Returns the election of a name without entering it. A later entry uses the same object. Unlike
+   * {@link io.election.api.Elections#watch}, it does not count as a question of the application.
+   */
+  Election show(String name);
+
   /** Returns the election of a name, in which the client campaigns only while it has work. */
   Election onDemand(String name);
 

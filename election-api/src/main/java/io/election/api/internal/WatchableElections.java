@@ -1,12 +1,7 @@
 package io.election.api.internal;
 
-import io.election.api.Election;
-
-/** Lets a framework show an election in which its replica does not campaign. */
+/** A client on which a framework can show elections without campaigning, and take locks. */
 public interface WatchableElections {
-
-  /** Returns the election of a name without entering it. A later entry uses the same object. */
-  Election watch(String name);
 
   /** Serves the framework layers. An application does not need it. */
   LeaseControl leaseControl();

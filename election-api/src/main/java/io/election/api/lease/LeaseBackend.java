@@ -58,6 +58,25 @@ public interface LeaseBackend extends AutoCloseable {
   Optional<Leader> observe(String name) throws LeaseException;
 
   /**
+   * Observes the first name, and as many of the others as one request can read. A client calls it
+   * at most ten times a second, for the names whose leaders the application follows.
+   *
+   * @param names one at least
+   * @return the leader of each name that was read, as {@link #observe} would report it
+   */
+  default Map<String, Optional<Leader>> observeSeveral(List<String> names) throws LeaseException {
+    return Map.of(names.get(0), observe(names.get(0)));
+  }
+
+  /**
+   * Returns the leaders that the latest {@link #acquire} of these names has read, which saves
+   * candidates a request. A name may be missing. Never blocks.
+   */
+  default Map<String, Optional<Leader>> lastSeen(Collection<String> names) {
+    return Map.of();
+  }
+
+  /**
    * The holders of all names that begin with a prefix, as {@link #observe} would report each. Only
    * {@linkplain io.election.api.Partitions partitions} need it. The answer must have every grant
    * that was made before the call and still lasts, and must drop a holder that has stopped

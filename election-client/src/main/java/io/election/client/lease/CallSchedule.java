@@ -98,10 +98,14 @@ final class CallSchedule {
     return queue.callsUnderWay() < Math.max(1, mostCalls) ? queue.dueNanos() : Long.MAX_VALUE;
   }
 
-  /** A client that also renews polls half as often, so that it costs the server no more. */
   private long pollNanos() {
-    long factor = 1L + acquisitions.size() / NAMES_PER_POLL_INTERVAL;
-    double nanos = (double) shortestPollNanos() * factor * (renewals.size() == 0 ? 1 : 2);
+    return pollNanos(acquisitions.size(), renewals.size() > 0);
+  }
+
+  /** A client that also renews polls half as often, so that it costs the server no more. */
+  long pollNanos(int wantedNames, boolean renews) {
+    long factor = 1L + wantedNames / NAMES_PER_POLL_INTERVAL;
+    double nanos = (double) shortestPollNanos() * factor * (renews ? 2 : 1);
     return (long) Math.min(nanos, (double) beatNanos);
   }
 

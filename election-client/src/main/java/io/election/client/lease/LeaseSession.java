@@ -124,6 +124,11 @@ public final class LeaseSession implements Leases {
     return schedule.shortestPollNanos();
   }
 
+  @Override
+  public long followersPollNanos() {
+    return schedule.pollNanos(desires.size() + 1, true);
+  }
+
   /** Wants to lead this name until it {@linkplain #leave leaves}. */
   public void want(String name) {
     if (desires.computeIfAbsent(name, wanted -> new Desire()).grant == null) {

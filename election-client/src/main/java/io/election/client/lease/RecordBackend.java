@@ -303,9 +303,24 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
 
   @Override
   public Optional<Leader> observe(String name) throws LeaseException {
-    List<String> names = List.of(name);
-    Sighting sighting = Objects.requireNonNull(look(names, () -> view.read(names)).get(name));
-    return sighting.holder(clock.getAsLong());
+    return Objects.requireNonNull(observeSeveral(List.of(name)).get(name));
+  }
+
+  @Override
+  public Map<String, Optional<Leader>> observeSeveral(List<String> names) throws LeaseException {
+    int most = records.readsInOneRequest() ? records.callPolicy().namesPerCall() : 1;
+    List<String> read = names.stream().limit(most).toList();
+    Map<String, Optional<Leader>> holders = new HashMap<>();
+    look(read, () -> view.read(read))
+        .forEach((name, sighting) -> holders.put(name, sighting.holder(clock.getAsLong())));
+    return holders;
+  }
+
+  @Override
+  public Map<String, Optional<Leader>> lastSeen(Collection<String> names) {
+    Map<String, Optional<Leader>> holders = new HashMap<>();
+    names.forEach(name -> holders.put(name, sightings.holder(name)));
+    return holders;
   }
 
   @Override

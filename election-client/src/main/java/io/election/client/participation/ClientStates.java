@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a client stands for a name, shows a leadership, and releases the name (rules K1 to
- * K4, K15, K16, R2 to R4). The session below it only acquires and renews leases.
+ * K4, K15, K16, K20, R2 to R4). The session below it only acquires and renews leases.
  *
  * <p>The driver passes on the application's calls, and calls {@link #advance} after each of them,
  * after each input of the session, and at {@link #wakeUpAtNanos}. All times are nanoseconds of the
@@ -33,6 +33,9 @@ public final class ClientStates<E> {
 
   /** Gives another client the first chance, and slows down work that fails at once. */
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A follower's poll may come just before the release. */
+  private static final int POLLS_IN_YIELD = 2;
 
   private static final long AFTER_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -174,6 +177,16 @@ public final class ClientStates<E> {
     }
   }
 
+  /** K20: like {@link #resign}, with a rest in which each waiting client asks for the name. */
+  public void yieldLeadership(String name, E election, long now) {
+    catchUp(now);
+    Seat seat = seats.get(name);
+    if (seat != null && seat.isLedBy(election)) {
+      seat.restNanos = Math.max(REST_NANOS, POLLS_IN_YIELD * leases.followersPollNanos());
+      seat.drain(LossReason.RESIGNED);
+    }
+  }
+
   /** The server has answered that this name is held with this token. */
   public void sawHolder(String name, long token, long now) {
     catchUp(now);
@@ -277,14 +290,13 @@ public final class ClientStates<E> {
     return seat != null && seat.isLedBy(election) && seat.token == token;
   }
 
-  /** Whether this election follows other leaders: it is not left, and gives nothing up. */
+  /** Whether this election follows other leaders: it is not left, and holds nothing. */
   public boolean follows(String name, E election) {
     Seat seat = seats.get(name);
     return seat != null
         && seat.election.equals(election)
-        && (seat.state == State.STANDING
-            || seat.state == State.REFUSED
-            || seat.state == State.ASIDE);
+        && seat.state != State.LEADING
+        && seat.state != State.DRAINING;
   }
 
   /** K16: whether the client keeps this lock for its running work, after a recovery. */
@@ -296,6 +308,11 @@ public final class ClientStates<E> {
   /** R4: whether the session must send nothing, since that would acknowledge a revocation. */
   public boolean isSilent() {
     return seats.values().stream().anyMatch(Seat::isSilent);
+  }
+
+  /** Returns the election of a name that the application has entered and not left. */
+  public Optional<E> entered(String name) {
+    return Optional.ofNullable(seats.get(name)).map(seat -> seat.entered);
   }
 
   /** The elections that the application has entered and not left. */
@@ -348,6 +365,7 @@ public final class ClientStates<E> {
     private long lookAtNanos = NEVER;
     private long stoodAtNanos;
     private boolean isTooSlow;
+    private long restNanos = REST_NANOS;
 
     /** Whether it drains, and an obstacle is the only reason. */
     private boolean isOffer;
@@ -384,6 +402,7 @@ public final class ClientStates<E> {
 
     private void stand() {
       isTooSlow = false;
+      restNanos = REST_NANOS;
       stoodAtNanos = nowNanos;
       become(State.STANDING, NEVER);
       leases.want(name, nowNanos);
@@ -585,7 +604,7 @@ public final class ClientStates<E> {
       } else if (next.equals(election) && obstacle != null) {
         become(State.ASIDE, after(periodNanos()));
       } else if (next.equals(election)) {
-        become(State.RESTING, after(isTooSlow ? leases.leaseNanos() : REST_NANOS));
+        become(State.RESTING, after(isTooSlow ? leases.leaseNanos() : restNanos));
       } else {
         election = next;
         stand();

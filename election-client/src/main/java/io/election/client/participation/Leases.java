@@ -19,6 +19,11 @@ public interface Leases {
   /** The length of a lease that was just renewed. */
   long leaseNanos();
 
+  /** Returns how often a similar client polls for a name; 0 if the server queues candidates. */
+  default long followersPollNanos() {
+    return 0;
+  }
+
   /** When the lease of a held name ends, unless it is renewed. */
   long leaseEndNanos(String name);
 

@@ -17,6 +17,37 @@ import java.util.Optional;
  */
 public record HolderList(Map<String, Leader> holders, boolean isComplete) {
 
+  /** A node writes a longer list in parts, and only a few of those at once. */
+  private static final int SHORT_PAGE = 50;
+
+  /** Returns the request for a short page that may have the first of these sorted names. */
+  public static Browse pageAfter(String earlier, List<String> names) {
+    String prefix = earlier;
+    while (!names.get(names.size() - 1).startsWith(prefix)) {
+      prefix = prefix.substring(0, prefix.offsetByCodePoints(prefix.length(), -1));
+    }
+    return new Browse(prefix, earlier, Math.min(SHORT_PAGE, names.size()));
+  }
+
+  /**
+   * Returns what a page says about names that its request could have found. A free name has no
+   * holder, and a name is missing if the page ends before it or does not know its holder yet.
+   */
+  public static Map<String, Optional<Leader>> among(
+      List<String> names, Browse asked, NamedResponse.Elections page, Instant now) {
+    HolderList list = of(List.of(page), now);
+    Optional<String> last = nextPage(asked, page).map(Browse::after);
+    Map<String, Optional<Leader>> known = new HashMap<>();
+    for (String name : names) {
+      Leader holder = list.holders().get(name);
+      boolean isCovered = last.isEmpty() || name.compareTo(last.get()) <= 0;
+      if (holder != null || (isCovered && list.isComplete())) {
+        known.put(name, Optional.ofNullable(holder));
+      }
+    }
+    return known;
+  }
+
   /** The first request for the names under a prefix. */
   public static Browse firstPage(String prefix) {
     return new Browse(prefix, "", Browse.MOST);

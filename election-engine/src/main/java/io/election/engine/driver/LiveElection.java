@@ -90,6 +90,13 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
   }
 
   @Override
+  public void yieldLeadership() {
+    if (isLeader()) {
+      work.resign();
+    }
+  }
+
+  @Override
   public LeaderCalls leaderCalls() {
     return work.calls();
   }

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.ElectionStatus;
 import io.election.api.Impediment;
+import io.election.api.internal.QuietElection;
 import io.election.api.log.LogQueue;
 import io.election.engine.driver.NamedTally;
 import io.election.tasks.NameLock;
@@ -30,14 +31,15 @@ final class StateMeters {
       }
     }
     // A follower learns of the leader only after it has asked, so it asks before the first scrape.
-    added.values().forEach(Election::leader);
+    added.values().forEach(QuietElection::lastSeenLeader);
     added.forEach(
         (name, election) ->
             Gauge.builder(
                     metric,
                     () ->
                         number(
-                            NameLock.onDemand(election) != null || election.leader().isPresent()))
+                            NameLock.onDemand(election) != null
+                                || QuietElection.lastSeenLeader(election).isPresent()))
                 .description(
                     "1 while this replica knows a leader of the name or holds it on demand, else 0")
                 .tag("name", name)

@@ -10,6 +10,7 @@ import io.election.api.Impediment;
 import io.election.api.Leader;
 import io.election.api.Leadership;
 import io.election.api.Role;
+import io.election.api.internal.QuietElection;
 import io.election.api.work.ShownLease;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -74,7 +75,7 @@ public final class EngineMonitor implements ElectionMonitor {
     this.clusterId = clusterId;
     this.nodeId = nodeId;
     this.election = election;
-    election.subscribe(this::add);
+    QuietElection.overhear(election, this::add);
   }
 
   private void add(ElectionEvent event) {
@@ -93,7 +94,7 @@ public final class EngineMonitor implements ElectionMonitor {
 
   private ElectionStatus look() {
     Optional<Leadership> leadership = election.leadership();
-    Optional<Leader> leader = election.leader();
+    Optional<Leader> leader = QuietElection.lastSeenLeader(election);
     Optional<Long> token = leadership.map(Leadership::term).or(() -> leader.map(Leader::term));
     boolean leads = leadership.isPresent();
     return new ElectionStatus(

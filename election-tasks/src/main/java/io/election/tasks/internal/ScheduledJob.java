@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.internal.FenceStore;
+import io.election.api.internal.QuietElection;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.JobRecord;
 import io.election.tasks.ClaimedRun;
@@ -252,7 +253,8 @@ public final class ScheduledJob implements AutoCloseable {
       Election watched = Objects.requireNonNull(source).get();
       election = watched;
       subscription =
-          watched.subscribe(
+          QuietElection.overhear(
+              watched,
               event -> {
                 look();
                 wakeDriver();
@@ -551,7 +553,7 @@ public final class ScheduledJob implements AutoCloseable {
       } else if (asksForOthers
           && machine.followsTimer()
           && !declared.schedule().countsFromStart()) {
-        otherLeads = deciding.leader().isPresent();
+        otherLeads = QuietElection.lastSeenLeader(deciding).isPresent();
       }
     }
     if (token != observedToken) {

@@ -418,7 +418,9 @@ final class CdiApplication {
             container,
             work -> container.newThread("election-async-observers", work).start(),
             (line, failure) -> QueuedLogger.create().log(System.Logger.Level.ERROR, line, failure));
-    subscriptions.add(Candidacy.relay(election(written), observers));
+    subscriptions.add(
+        Candidacy.relay(
+            election(written), observers, observers.followsLeader(Candidacy::readsEvents)));
   }
 
   /** Drains, and grants locks until {@link #stop}. */

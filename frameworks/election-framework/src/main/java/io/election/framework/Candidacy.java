@@ -4,10 +4,12 @@ import io.election.api.Election;
 import io.election.api.ElectionEvent;
 import io.election.api.ElectionMonitor;
 import io.election.api.Registration;
+import io.election.api.internal.QuietElection;
 import io.election.framework.calls.ClassBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,11 +74,19 @@ public final class Candidacy {
     return election instanceof RestartableElection ours && !ours.candidacy.isUsed;
   }
 
-  /** Subscribes a framework's publisher of events, which is no use. */
-  public static Registration relay(Election election, Consumer<? super ElectionEvent> publisher) {
+  /**
+   * Subscribes a framework's publisher of events, which is no use.
+   *
+   * @param followsLeader whether the application observes {@link io.election.api.LeaderChanged},
+   *     which costs requests (rule K18)
+   */
+  public static Registration relay(
+      Election election, Consumer<? super ElectionEvent> publisher, boolean followsLeader) {
+    Function<Election, Registration> subscribe =
+        real -> followsLeader ? real.subscribe(publisher) : QuietElection.overhear(real, publisher);
     return election instanceof RestartableElection ours
-        ? ours.register(real -> real.subscribe(publisher))
-        : election.subscribe(publisher);
+        ? ours.register(subscribe)
+        : subscribe.apply(election);
   }
 
   /** Returns the monitor for health, metrics and status, whose calls are no use. */

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.api.Registration;
 import io.election.api.internal.JobStoreFactory.OpenStore;
 import io.election.api.internal.LeaderMarks;
+import io.election.api.internal.QuietElection;
 import io.election.api.lease.LeaseException;
 import io.election.tasks.SuspensionAwareClock;
 import io.election.tasks.internal.JobDriver;
@@ -95,7 +96,7 @@ final class DatabaseJobs implements LeaderMarks {
     if (!isClosed) {
       // Leaders also change between two reads, and while the database is down.
       subscriptions.computeIfAbsent(
-          election, first -> first.subscribe(event -> mark.observe(first)));
+          election, first -> QuietElection.overhear(first, event -> mark.observe(first)));
     }
     return mark;
   }

@@ -131,7 +131,7 @@ public final class ElectionRuntime {
     this.used = new UsedElections(defaultName, election, elections);
     election.candidacy.onUse = used::refresh;
     elections.onChange = used::refresh;
-    this.monitor = new RuntimeMonitor(() -> latestMonitor, election.candidacy::begin, used);
+    this.monitor = new RuntimeMonitor(() -> latestMonitor, election::leader, used);
     this.metrics = builder.metrics;
   }
 

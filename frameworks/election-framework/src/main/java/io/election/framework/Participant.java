@@ -69,7 +69,7 @@ record Participant(
   static Participant of(ElectionClient client, String name) {
     return new Participant(
         () -> {
-          Election election = client.watch(name);
+          Election election = client.leaseControl().show(name);
           return new Entered(
               election, new EngineMonitor(() -> Engine.RAFT, client::trouble, name, 0, election));
         },
@@ -84,7 +84,7 @@ record Participant(
     Supplier<Engine> described = () -> new Engine(engine, client.description());
     return new Participant(
         () -> {
-          Election election = client.watch(name);
+          Election election = client.leaseControl().show(name);
           return new Entered(
               election,
               new EngineMonitor(

@@ -7,6 +7,7 @@ import io.election.api.LeaderTask;
 import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Leadership;
 import io.election.api.Registration;
+import io.election.api.internal.QuietElection;
 import io.election.engine.loop.Container;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * stops and starts again. So it remembers their tasks and listeners, and hands them to the real
  * election of each start.
  */
-final class RestartableElection implements Election, LeaderCalls.Awaited, GivesWay {
+final class RestartableElection implements Election, LeaderCalls.Awaited, GivesWay, QuietElection {
 
   /** Only that of the default election has an effect. */
   final Candidacy candidacy = new Candidacy();
@@ -55,6 +56,8 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   /** The election of the latest start. It stays after a stop, and then never leads. */
   private volatile @Nullable Election real;
 
+  private volatile boolean isAsked;
+
   RestartableElection(Container container) {
     this.container = container;
   }
@@ -63,6 +66,10 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
     synchronized (this) {
       real = started;
       registered.replaceAll((register, earlier) -> register.apply(started));
+    }
+    if (isAsked) {
+      // K18: the new client follows the leader too.
+      started.leader();
     }
     nextStart.complete(null);
   }
@@ -100,7 +107,14 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   @Override
   public Optional<Leader> leader() {
     candidacy.begin();
+    isAsked = true;
     return Optional.ofNullable(real).flatMap(Election::leader);
+  }
+
+  @Override
+  public Optional<Leader> lastSeenLeader() {
+    candidacy.begin();
+    return Optional.ofNullable(real).flatMap(QuietElection::lastSeenLeader);
   }
 
   @Override
@@ -183,6 +197,17 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   public Registration subscribe(Consumer<? super ElectionEvent> listener) {
     candidacy.begin();
     return register(election -> election.subscribe(listener));
+  }
+
+  @Override
+  public Registration overhear(Consumer<? super ElectionEvent> listener) {
+    candidacy.begin();
+    return register(election -> QuietElection.overhear(election, listener));
+  }
+
+  @Override
+  public void yieldLeadership() {
+    Optional.ofNullable(real).ifPresent(Election::yieldLeadership);
   }
 
   @Override

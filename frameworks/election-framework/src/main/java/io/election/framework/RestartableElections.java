@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The named elections that beans hold. Each start enters all of them again. */
@@ -64,6 +65,7 @@ class RestartableElections implements Elections, ReenterableElections {
 
   // Guarded by this.
   private final Map<String, RestartableElection> entered = new LinkedHashMap<>();
+  private final Map<String, RestartableElection> watched = new HashMap<>();
   private final Set<String> demanded = new HashSet<>();
   private final Map<String, RestartableElection> pinned = new HashMap<>();
   private final Map<String, List<Consumer<Election>>> followers = new HashMap<>();
@@ -116,6 +118,7 @@ class RestartableElections implements Elections, ReenterableElections {
       }
     }
     attachedEarly.clear();
+    watched.forEach((name, election) -> election.attach(started.get().watch(name)));
     if (!staysOut) {
       groups.values().forEach(group -> group.attach(started.get()));
     }
@@ -125,7 +128,9 @@ class RestartableElections implements Elections, ReenterableElections {
     if (demanded.contains(name)) {
       return prepared(started).onDemand(name);
     }
-    return staysOut ? ((WatchableElections) started).watch(name) : started.election(name);
+    return staysOut
+        ? ((WatchableElections) started).leaseControl().show(name)
+        : started.election(name);
   }
 
   private LeaseControl prepared(Elections started) {
@@ -148,11 +153,11 @@ class RestartableElections implements Elections, ReenterableElections {
     return locks == null && demanded.contains(name);
   }
 
-  /** Enters no further election before the next start, and returns those that are entered. */
+  /** Enters no further election before the next start, and returns the entered and watched ones. */
   synchronized List<RestartableElection> detach() {
     real = null;
     hasStopped = true;
-    return List.copyOf(entered.values());
+    return Stream.concat(entered.values().stream(), watched.values().stream()).toList();
   }
 
   @Override
@@ -171,6 +176,21 @@ class RestartableElections implements Elections, ReenterableElections {
       onChange.run();
     }
     return open(name);
+  }
+
+  @Override
+  public synchronized Election watch(String name) {
+    RestartableElection election = watched.get(ElectionName.check(name));
+    if (election == null) {
+      election = new RestartableElection(container);
+      if (real != null) {
+        election.attach(real.get().watch(name));
+      } else if (hasStopped) {
+        election.stopWaiting();
+      }
+      watched.put(name, election);
+    }
+    return election;
   }
 
   /** Enters a followed name again if it was left. */
@@ -250,9 +270,10 @@ class RestartableElections implements Elections, ReenterableElections {
 
   @Override
   public synchronized void leave(String name) {
-    RestartableElection left = entered.remove(name);
-    if (left != null) {
-      left.stopWaiting();
+    List<RestartableElection> left =
+        Stream.of(entered.remove(name), watched.remove(name)).filter(Objects::nonNull).toList();
+    if (!left.isEmpty()) {
+      left.forEach(RestartableElection::stopWaiting);
       onChange.run();
       if (real != null || attachedEarly.remove(name)) {
         Objects.requireNonNull(locks).get().leave(name);

@@ -6,7 +6,6 @@ import static io.election.api.lease.JobHistoryEvent.Kind.PAUSED;
 import static io.election.api.lease.JobHistoryEvent.Kind.RESUMED;
 import static io.election.api.lease.JobHistoryEvent.Kind.RUN_REQUESTED;
 
-import io.election.api.Election;
 import io.election.api.ElectionStatus;
 import io.election.api.Leader;
 import io.election.api.Partitions;
@@ -14,6 +13,7 @@ import io.election.api.admin.AdminException;
 import io.election.api.admin.AdminException.Kind;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.admin.Overview;
+import io.election.api.internal.QuietElection;
 import io.election.api.lease.JobHistory;
 import io.election.api.lease.JobHistoryEvent;
 import io.election.api.lease.LeaseException;
@@ -179,7 +179,7 @@ final class RuntimeAdmin implements ElectionAdmin {
     for (String name : names.subList(shown.size(), names.size())) {
       Optional<Leader> known =
           problems.isEmpty()
-              ? present.named().ifEntered(name).flatMap(Election::leader)
+              ? present.named().ifEntered(name).flatMap(QuietElection::lastSeenLeader)
               : Optional.empty();
       shown.add(leaders.describe(name, known, known.isPresent()));
     }

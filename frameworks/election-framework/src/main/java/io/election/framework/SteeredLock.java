@@ -7,6 +7,7 @@ import io.election.api.LeaderTask;
 import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Leadership;
 import io.election.api.Registration;
+import io.election.api.internal.QuietElection;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param lock returns the election of that lock; empty while the fake decides
  */
 record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
-    implements Election, LeaderCalls.Awaited {
+    implements Election, LeaderCalls.Awaited, QuietElection {
 
   private Election deciding() {
     return lock.get().orElse(fake);
@@ -41,6 +42,16 @@ record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
   @Override
   public Optional<Leader> leader() {
     return deciding().leader();
+  }
+
+  @Override
+  public Optional<Leader> lastSeenLeader() {
+    return QuietElection.lastSeenLeader(deciding());
+  }
+
+  @Override
+  public Registration overhear(Consumer<? super ElectionEvent> listener) {
+    return subscribe(listener);
   }
 
   @Override
@@ -71,5 +82,10 @@ record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
   @Override
   public Registration subscribe(Consumer<? super ElectionEvent> listener) {
     return fake.subscribe(listener);
+  }
+
+  @Override
+  public void yieldLeadership() {
+    fake.yieldLeadership();
   }
 }

@@ -3,6 +3,7 @@ package io.election.framework;
 import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.Leadership;
+import io.election.api.internal.QuietElection;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobStore;
 import io.election.api.lease.LeaseException;
@@ -54,7 +55,12 @@ final class StoredMark {
     NameLock onDemand = NameLock.onDemand(election);
     boolean follows = onDemand == null || onDemand.runs().needsName();
     long token =
-        own.or(() -> follows ? election.leader().map(Leader::term) : Optional.empty()).orElse(0L);
+        own.or(
+                () ->
+                    follows
+                        ? QuietElection.lastSeenLeader(election).map(Leader::term)
+                        : Optional.empty())
+            .orElse(0L);
     if (token == latest.token()) {
       latest = new Seen(token, latest.isOwn() || own.isPresent(), latest.sinceNanos());
     } else if (token > latest.token() || own.isPresent() || onDemand != null) {

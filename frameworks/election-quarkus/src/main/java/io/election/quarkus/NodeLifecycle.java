@@ -3,6 +3,7 @@ package io.election.quarkus;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
 import io.election.api.log.LogQueue;
+import io.election.framework.Candidacy;
 import io.election.framework.internal.ObserverEvents;
 import io.election.member.metrics.Instruments;
 import io.election.member.runtime.MemberRuntime;
@@ -107,7 +108,8 @@ class NodeLifecycle {
             application,
             work -> Arc.container().getExecutorService().execute(work),
             failures);
-    beans.election(written).subscribe(observers);
+    Candidacy.relay(
+        beans.election(written), observers, observers.followsLeader(Candidacy::readsEvents));
   }
 
   /** While HTTP still answers: the new leader may need this node's vote. */

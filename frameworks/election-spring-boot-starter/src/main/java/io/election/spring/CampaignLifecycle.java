@@ -1,13 +1,20 @@
 package io.election.spring;
 
 import io.election.api.Election;
+import io.election.api.LeaderChanged;
 import io.election.api.Registration;
 import io.election.framework.Candidacy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ApplicationListenerMethodAdapter;
+import org.springframework.context.event.GenericApplicationListenerAdapter;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.ResolvableType;
 
 /**
  * Starts last and stops first, so the application campaigns only while all of it runs. It also
@@ -42,17 +49,37 @@ final class CampaignLifecycle implements SmartLifecycle, AutoCloseable {
   public void start() {
     if (publishing == null && election != null) {
       // Not earlier: Spring registers the @EventListener methods after it has made all beans.
-      publishing = Candidacy.relay(election, events::publishEvent);
-      if (Candidacy.isIdle(election)
-          && events instanceof AbstractApplicationContext context
-          && List.copyOf(context.getApplicationListeners()).stream()
-              .anyMatch(ForeseenWork::readsEvents)) {
+      List<ApplicationListener<?>> listeners = listenersOf(events);
+      publishing = Candidacy.relay(election, events::publishEvent, followsLeader(events));
+      if (Candidacy.isIdle(election) && listeners.stream().anyMatch(ForeseenWork::readsEvents)) {
         Candidacy.use(election);
       }
     }
     holder.start();
     methods.warnOfIgnoredWaits(holder.application());
     isRunning = true;
+  }
+
+  private static List<ApplicationListener<?>> listenersOf(@Nullable Object context) {
+    return context instanceof AbstractApplicationContext known
+        ? List.copyOf(known.getApplicationListeners())
+        : List.of();
+  }
+
+  /** Returns whether a listener hears changes of the leader. A parent gets the events too. */
+  private static boolean followsLeader(@Nullable Object context) {
+    return listenersOf(context).stream().anyMatch(CampaignLifecycle::hearsLeader)
+        || (context instanceof ApplicationContext child && followsLeader(child.getParent()));
+  }
+
+  /** Many listeners of Spring itself accept every event, but none of those is a method. */
+  private static boolean hearsLeader(ApplicationListener<?> listener) {
+    ResolvableType change =
+        ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, LeaderChanged.class);
+    return listener instanceof ApplicationListenerMethodAdapter method
+        ? method.supportsEventType(change)
+        : new GenericApplicationListenerAdapter(listener).supportsEventType(change)
+            && ForeseenWork.readsEvents(listener);
   }
 
   @Override

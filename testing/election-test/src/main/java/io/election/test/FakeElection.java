@@ -178,6 +178,11 @@ public class FakeElection implements Election, ElectionControl, ElectionMonitor,
    * @throws IllegalArgumentException if that is this node or none of the cluster
    */
   public void leaderIs(int otherNodeId) {
+    leaderIs(otherNodeId, Standing.address(otherNodeId));
+  }
+
+  /** The same, with the {@linkplain Leader#address address} that the other node shows. */
+  public void leaderIs(int otherNodeId, String address) {
     if (otherNodeId == nodeId || otherNodeId < 1 || otherNodeId > nodes) {
       throw new IllegalArgumentException(
           String.format(
@@ -186,7 +191,7 @@ public class FakeElection implements Election, ElectionControl, ElectionMonitor,
     if (standing.leads()) {
       revoke(LossReason.HIGHER_TERM);
     }
-    listeners.tell(standing.follow(otherNodeId));
+    listeners.tell(standing.follow(otherNodeId, address));
   }
 
   /** Nobody leads from now on: the way back to the beginning, between two tests. */
@@ -280,6 +285,14 @@ public class FakeElection implements Election, ElectionControl, ElectionMonitor,
   @Override
   public Registration subscribe(Consumer<? super ElectionEvent> listener) {
     return standing.hasStopped() ? () -> {} : listeners.subscribe(listener);
+  }
+
+  /** Ends a leadership before it returns. Nobody leads until the test chooses a leader. */
+  @Override
+  public void yieldLeadership() {
+    if (isLeader()) {
+      revoke(LossReason.RESIGNED);
+    }
   }
 
   /** Completes at once: the other node leads as soon as this one has given leadership up. */

@@ -73,6 +73,12 @@ public class FakeElections implements Elections, ReenterableElections, TestKit.L
     return entered;
   }
 
+  /** Returns the same fake as {@link #election}, so the test decides what a watcher sees. */
+  @Override
+  public FakeElection watch(String name) {
+    return election(ElectionName.check(name));
+  }
+
   /**
    * Nobody holds this name from now on. Its exclusive tasks run, and with {@code
    * election.campaign=on-demand} its guarded methods and jobs take turns, as in production.

@@ -35,6 +35,7 @@ final class Standing {
   // Guarded by this.
   private long term;
   private @Nullable Integer leaderId;
+  private String leaderAddress = "";
   private Instant leaderSince = Instant.now();
   private Duration lease = Duration.ZERO;
   private Leadership lastLeadership = new FakeLeadership(0);
@@ -56,6 +57,7 @@ final class Standing {
     refuseIf(leads(), "this node leads in term " + term + " already; revoke that first");
     advanceTo(newTerm);
     know(nodeId, FakeElection.LEASE);
+    leaderAddress = address(nodeId);
     lastLeadership = new FakeLeadership(newTerm);
     notifyAll();
     return List.of(
@@ -71,10 +73,11 @@ final class Standing {
         leaderChanged("this node stepped down, " + reason));
   }
 
-  synchronized ElectionEvent follow(int otherNodeId) {
+  synchronized ElectionEvent follow(int otherNodeId, String address) {
     refuseIf(stopped, "this node has stopped");
     advanceTo(term + 1);
     know(otherNodeId, Duration.ZERO);
+    leaderAddress = address;
     return leaderChanged("its heartbeat was heard");
   }
 
@@ -180,10 +183,10 @@ final class Standing {
 
   private Optional<Leader> knownLeader() {
     return Optional.ofNullable(leaderId)
-        .map(id -> new Leader(String.valueOf(id), address(id), term, leaderSince));
+        .map(id -> new Leader(String.valueOf(id), leaderAddress, term, leaderSince));
   }
 
-  private static String address(int id) {
+  static String address(int id) {
     return "127.0.0.1:" + (PORT_BEFORE_THE_FIRST + id);
   }
 

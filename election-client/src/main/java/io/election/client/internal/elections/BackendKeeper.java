@@ -18,8 +18,10 @@ import io.election.tasks.LeadershipView.Glance;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -66,7 +68,23 @@ public final class BackendKeeper extends LeaseKeeper {
     this.backend = backend;
     this.pollNanos = session.pollNanos();
     backend.onChange(() -> execute(this::look));
-    session.onRefusal(demanded::refused);
+    session.onRefusal(this::refused);
+  }
+
+  /** K18: a candidate learns the holders from the read that has refused it. */
+  private void refused(Set<String> names, long askedNanos) {
+    demanded.refused(names, askedNanos);
+    Map<String, Optional<Leader>> holders = backend.lastSeen(names);
+    for (String name : names) {
+      LeasedElection election = entered(name).orElse(null);
+      if (election != null) {
+        election.known.refused(askedNanos);
+        Optional<Leader> holder = holders.get(name);
+        if (holder != null && (election.isEntered || election.isFollowed())) {
+          election.heardOf(holder, askedNanos);
+        }
+      }
+    }
   }
 
   @Override
@@ -102,6 +120,11 @@ public final class BackendKeeper extends LeaseKeeper {
   @Override
   Optional<Leader> holder(String name) throws LeaseException {
     return backend.observe(name);
+  }
+
+  @Override
+  Map<String, Optional<Leader>> holdersOf(List<String> names) throws LeaseException {
+    return backend.observeSeveral(names);
   }
 
   @Override
@@ -188,9 +211,6 @@ public final class BackendKeeper extends LeaseKeeper {
     if (hasAnswers) {
       hasAnswers = false;
       elections().forEach(LeasedElection::renewed);
-    }
-    if (!calls.isEmpty()) {
-      elections().forEach(LeasedElection::observe);
     }
     return wakeUp;
   }

@@ -81,8 +81,24 @@ public final class ClientElections implements LeaseControl {
     return keeper.enter(name, () -> new LeasedElection(name, client, keeper, threads));
   }
 
-  /** See {@link io.election.api.internal.WatchableElections#watch}. */
-  public LeasedElection watch(String name) {
+  /** See {@link io.election.api.Elections#watch}. */
+  public Election watch(String name) {
+    LeasedElection election = withoutEntry(name);
+    election.leader();
+    return election.watched;
+  }
+
+  @Override
+  public Election show(String name) {
+    LeasedElection election = withoutEntry(name);
+    // The status of a replica on a backend always has the leader. A cluster shows that itself.
+    if (keeper instanceof BackendKeeper) {
+      election.keepObserving();
+    }
+    return election;
+  }
+
+  private LeasedElection withoutEntry(String name) {
     return keeper.watch(
         ElectionName.check(name), () -> new LeasedElection(name, client, keeper, threads));
   }
@@ -132,16 +148,13 @@ public final class ClientElections implements LeaseControl {
 
   @Override
   public boolean leads(String name) {
-    return entered(name).filter(LeasedElection::isLeader).isPresent() || keeper.keepsForWork(name);
+    return keeper.entered(name).filter(LeasedElection::isLeader).isPresent()
+        || keeper.keepsForWork(name);
   }
 
   @Override
   public void resign(String name) {
-    entered(name).ifPresent(keeper::resign);
-  }
-
-  private Optional<LeasedElection> entered(String name) {
-    return keeper.elections().stream().filter(each -> each.name().equals(name)).findAny();
+    keeper.entered(name).ifPresent(keeper::resign);
   }
 
   /** See {@link io.election.api.Elections#leave}. */

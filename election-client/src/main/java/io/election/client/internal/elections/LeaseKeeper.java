@@ -50,8 +50,6 @@ abstract class LeaseKeeper {
 
   private static final Duration REPAIR_INTERVAL = Duration.ofMillis(100);
 
-  private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
-
   /** Limits the log of a client that enters thousands of elections. */
   private static final int MOST_ANNOUNCED = 20;
 
@@ -63,6 +61,8 @@ abstract class LeaseKeeper {
   final Executor asking;
 
   final PartitionGroups partitions = new PartitionGroups(this);
+
+  final FollowedNames followed = new FollowedNames(this);
 
   final DemandedNames demanded;
 
@@ -143,6 +143,13 @@ abstract class LeaseKeeper {
   /** Like {@link #leaderOf}, but tells a failure from a free name. */
   abstract Optional<Leader> holder(String name) throws LeaseException;
 
+  /**
+   * Reads the first name, and as many of the others as the server gives with it. Blocks.
+   *
+   * @return the holder of each name that was read; empty for a free one
+   */
+  abstract Map<String, Optional<Leader>> holdersOf(List<String> names) throws LeaseException;
+
   /** The holders of the names that begin with a prefix. Blocks. */
   abstract HolderList holders(String prefix) throws LeaseException;
 
@@ -205,8 +212,7 @@ abstract class LeaseKeeper {
   }
 
   final void logLeader(String name, Leader leader, boolean isObserved) {
-    // A lookup can see this client's own lease before the grant arrives, or after the loss.
-    if ((isObserved || announced.contains(name)) && !leader.id().equals(client.name())) {
+    if (isObserved || announced.contains(name)) {
       say(
           Level.INFO,
           "the leader of "
@@ -302,6 +308,7 @@ abstract class LeaseKeeper {
                 LeasedElection election =
                     Objects.requireNonNullElseGet(watched.remove(name), fresh);
                 election.leaderCalls().entered();
+                election.known.campaigns();
                 return election;
               },
               clock.getAsLong());
@@ -326,6 +333,7 @@ abstract class LeaseKeeper {
         now -> {
           if (isNeeded && !isClosing && watched.remove(name, election)) {
             election.forgetOther();
+            election.known.campaigns();
             participation.enter(name, () -> election, now);
           } else if (!isNeeded
               && !election.isEntered
@@ -353,10 +361,14 @@ abstract class LeaseKeeper {
 
   final LeasedElection find(String name, Supplier<LeasedElection> fresh) {
     synchronized (session) {
-      return participation.elections().stream()
-          .filter(entered -> entered.name().equals(name))
-          .findAny()
-          .orElseGet(() -> watched.computeIfAbsent(name, first -> fresh.get()));
+      return entered(name).orElseGet(() -> watched.computeIfAbsent(name, first -> fresh.get()));
+    }
+  }
+
+  /** See {@link ClientStates#entered}. */
+  final Optional<LeasedElection> entered(String name) {
+    synchronized (session) {
+      return participation.entered(name);
     }
   }
 
@@ -377,6 +389,11 @@ abstract class LeaseKeeper {
   /** See {@link ClientStates#resign}. */
   final void resign(LeasedElection election) {
     step(now -> participation.resign(election.name(), election, now));
+  }
+
+  /** See {@link ClientStates#yieldLeadership}. */
+  final void yieldLeadership(LeasedElection election) {
+    step(now -> participation.yieldLeadership(election.name(), election, now));
   }
 
   /** See {@link ClientStates#close}. */
@@ -459,7 +476,10 @@ abstract class LeaseKeeper {
     }
     leader.ifPresent(
         holder -> step(now -> participation.sawHolder(election.name(), holder.term(), now)));
-    execute(() -> election.heardOf(leader.orElse(null)));
+    // This look-up cannot tell a free name from a failure, which must not end a followed leader.
+    if (leader.isPresent() || !election.isFollowed()) {
+      execute(() -> election.heardOf(leader, askedNanos));
+    }
   }
 
   /**
@@ -498,6 +518,7 @@ abstract class LeaseKeeper {
     elections().forEach(this::tellMissedChange);
     if (isQuiet) {
       partitions.forgetRequests();
+      followed.forgetRequest();
       nextRiskNanos = clock.getAsLong();
       needsRepair = false;
     }
@@ -531,10 +552,7 @@ abstract class LeaseKeeper {
       isSilent = participation.isSilent();
     }
     long wakeUp = Math.min(exchange(isSilent), listAtNanos);
-    for (LeasedElection election : pollsWatched ? watched() : List.<LeasedElection>of()) {
-      election.observe();
-      wakeUp = Math.min(wakeUp, clock.getAsLong() + WATCH_INTERVAL.toNanos());
-    }
+    wakeUp = Math.min(wakeUp, followed.turn());
     // The session may have found that a lease is over, and may have more to say after that.
     boolean hasChanged = advance();
     warn();

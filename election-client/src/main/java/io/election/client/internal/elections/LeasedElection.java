@@ -13,6 +13,7 @@ import io.election.api.LeadershipLost;
 import io.election.api.LossReason;
 import io.election.api.Registration;
 import io.election.api.Role;
+import io.election.api.internal.QuietElection;
 import io.election.api.named.Client;
 import io.election.api.named.Numbered;
 import io.election.tasks.ApplicationThreads;
@@ -31,6 +32,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +43,13 @@ import org.jspecify.annotations.Nullable;
  * without {@code public} are for the keeper's thread.
  */
 public final class LeasedElection
-    implements Election, LeadershipView, LeaderCalls.Awaited, GivesWay {
+    implements Election, LeadershipView, LeaderCalls.Awaited, GivesWay, QuietElection {
 
   /** For so long it is good enough to know who else leads. */
   private static final long KNOWLEDGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** The same election for {@link io.election.api.Elections#watch}. */
+  final Election watched = new WatchedElection(this);
 
   /** Null until its name is asked for on demand. */
   volatile DemandedNames.@Nullable Demanded demanded;
@@ -51,12 +57,15 @@ public final class LeasedElection
   /** Whether the client campaigns all the time. */
   volatile boolean isEntered;
 
-  /** Whether a framework shows it, so that it must not be forgotten. */
+  /** Whether it is watched or shown, so that it must not be forgotten. */
   volatile boolean isWatched;
 
   /** The latest token that has ended for another reason than its expiry. */
   volatile long givenUpToken = Numbered.NONE;
 
+  final KnownLeader known;
+
+  private final AtomicInteger subscribers = new AtomicInteger();
   private final String name;
   private final Client client;
   private final LeaseKeeper keeper;
@@ -70,8 +79,8 @@ public final class LeasedElection
   private volatile boolean isPartition;
   private volatile boolean hasOffered;
   private volatile Runnable onAcquired = () -> {};
-  private volatile @Nullable Leader other;
-  private volatile long lookedUpNanos = System.nanoTime() - KNOWLEDGE_NANOS;
+  private volatile boolean isAsked;
+  private volatile long lookedUpNanos = Long.MIN_VALUE;
   private volatile @Nullable Leader self;
   private long lastSequence;
   private long toldToken = Numbered.NONE;
@@ -82,6 +91,7 @@ public final class LeasedElection
     this.name = name;
     this.client = client;
     this.keeper = keeper;
+    this.known = new KnownLeader(client, this::otherChanged);
     this.work =
         new ApplicationWork(
             name,
@@ -121,18 +131,30 @@ public final class LeasedElection
     return LeadershipView.super.leadership();
   }
 
-  /** Who else leads is asked in the background, when somebody wants to know it. */
   @Override
   public Optional<Leader> leader() {
+    keeper.followed.expire(this, keeper.clock.getAsLong());
+    if (!isAsked) {
+      isAsked = true;
+      keeper.followed.add(this);
+    }
+    return asOwnLeader().or(() -> Optional.ofNullable(hasEnded ? null : known.shown()));
+  }
+
+  @Override
+  public Optional<Leader> lastSeenLeader() {
     Optional<Leader> own = asOwnLeader();
     if (own.isPresent()) {
       return own;
     }
-    if (System.nanoTime() - lookedUpNanos >= KNOWLEDGE_NANOS && keeper.follows(this)) {
-      lookedUpNanos = System.nanoTime();
+    long now = keeper.clock.getAsLong();
+    if (!isFollowed()
+        && now >= Math.max(lookedUpNanos, known.confirmedNanos()) + KNOWLEDGE_NANOS
+        && keeper.follows(this)) {
+      lookedUpNanos = now;
       keeper.lookUp(this);
     }
-    return Optional.ofNullable(other);
+    return Optional.ofNullable(known.lastSeen());
   }
 
   /** This client, if it leads. For any thread. */
@@ -141,9 +163,9 @@ public final class LeasedElection
     if (!glance.leads()) {
       return Optional.empty();
     }
-    Leader known = self;
+    Leader told = self;
     return Optional.of(
-        known != null && known.term() == glance.term() ? known : asLeader(glance.term()));
+        told != null && told.term() == glance.term() ? told : asLeader(glance.term()));
   }
 
   /** Sets what runs on the keeper's thread when a leadership begins. */
@@ -184,13 +206,12 @@ public final class LeasedElection
   /** From now on it knows who leads before anybody asks. For any thread. */
   public void keepObserving() {
     isObserved = true;
+    keeper.followed.add(this);
   }
 
-  /** Looks who leads, if that is to be known at all times. */
-  void observe() {
-    if (isObserved) {
-      leader();
-    }
+  /** K18: whether the client keeps the leader up to date. For any thread. */
+  boolean isFollowed() {
+    return isAsked || subscribers.get() > 0 || (isObserved && (isEntered || keeper.pollsWatched));
   }
 
   private Leader asLeader(long token) {
@@ -211,17 +232,46 @@ public final class LeasedElection
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
     // O5: a task or a message listener needs a lasting leader.
     Optional.ofNullable(nameLock()).ifPresent(NameLock::keepName);
+    return runWhileHeld(task, onFailure);
+  }
+
+  /** Runs a task in each leadership, and leaves a lock as it is. */
+  Registration runWhileHeld(LeaderTask task, OnFailure onFailure) {
     return work.runAsLeader(task, onFailure);
   }
 
   @Override
+  public void yieldLeadership() {
+    // A lock ends with its work.
+    if (isEntered) {
+      keeper.yieldLeadership(this);
+    }
+  }
+
+  @Override
   public @Nullable NameLock nameLock() {
-    DemandedNames.Demanded known = demanded;
-    return known == null ? null : known.lock;
+    DemandedNames.Demanded present = demanded;
+    return present == null ? null : present.lock;
   }
 
   @Override
   public Registration subscribe(Consumer<? super ElectionEvent> listener) {
+    // The first event must not name a leader that was seen long ago.
+    keeper.followed.expire(this, keeper.clock.getAsLong());
+    Registration subscription = work.subscribe(listener);
+    subscribers.incrementAndGet();
+    keeper.followed.add(this);
+    AtomicBoolean isOpen = new AtomicBoolean(true);
+    return () -> {
+      subscription.close();
+      if (isOpen.getAndSet(false)) {
+        subscribers.decrementAndGet();
+      }
+    };
+  }
+
+  @Override
+  public Registration overhear(Consumer<? super ElectionEvent> listener) {
     return work.subscribe(listener);
   }
 
@@ -239,7 +289,7 @@ public final class LeasedElection
     Leader leader = asLeader(token);
     hasOffered = false;
     self = leader;
-    other = null;
+    known.led(token, keeper.clock.getAsLong());
     isWarned = false;
     onAcquired.run();
     work.changed(leaderChanged(leader, token, "this client was elected"));
@@ -299,7 +349,9 @@ public final class LeasedElection
 
   /** The holder that was seen before a demand may be long gone. For any thread. */
   void forgetOther() {
-    other = null;
+    if (!isFollowed()) {
+      known.clear();
+    }
   }
 
   /**
@@ -325,25 +377,19 @@ public final class LeasedElection
     return glance.leaseUntilNanos();
   }
 
-  /** This is who leads, as whoever grants the leases said; null if nobody does. */
-  void heardOf(@Nullable Leader leader) {
-    Leader before = other;
-    if (self != null || termOf(before) == termOf(leader) || !keeper.follows(this)) {
-      return;
+  /** Takes in the server's answer to a request that was sent at this time. */
+  void heardOf(Optional<Leader> holder, long askedNanos) {
+    if (self == null && keeper.follows(this)) {
+      known.heard(holder.orElse(null), askedNanos, keeper.clock.getAsLong());
     }
-    other = leader;
+  }
+
+  /** Another thread than the keeper's calls it only when a leader expires. */
+  private void otherChanged(@Nullable Leader leader, long term, String reason) {
     if (leader != null && NameLock.onDemand(this) == null) {
       keeper.logLeader(name, leader, isObserved);
     }
-    work.changed(
-        leader == null
-            ? leaderChanged(null, termOf(before), "nobody leads")
-            : leaderChanged(leader, leader.term(), "this client was told so"));
-  }
-
-  /** No two leaders of a name have the same. */
-  private static long termOf(@Nullable Leader leader) {
-    return leader == null ? Numbered.NONE : leader.term();
+    work.changed(leaderChanged(leader, term, reason));
   }
 
   private LeaderChanged leaderChanged(@Nullable Leader leader, long term, String reason) {

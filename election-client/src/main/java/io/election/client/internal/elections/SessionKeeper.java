@@ -18,7 +18,9 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -117,6 +119,21 @@ public final class SessionKeeper extends LeaseKeeper {
     // A name comes first among those that begin with it.
     NamedResponse.Elections page = browse(new Browse(name, "", 1));
     return Optional.ofNullable(HolderList.of(List.of(page), Instant.now()).holders().get(name));
+  }
+
+  /** Reads the first name alone, since a page can only begin after a name, and then one page. */
+  @Override
+  Map<String, Optional<Leader>> holdersOf(List<String> names) throws LeaseException {
+    String first = names.get(0);
+    Map<String, Optional<Leader>> holders = new HashMap<>();
+    Browse alone = new Browse(first, "", 1);
+    holders.putAll(HolderList.among(List.of(first), alone, browse(alone), Instant.now()));
+    List<String> later = names.stream().filter(name -> name.compareTo(first) > 0).sorted().toList();
+    if (!later.isEmpty() && !holders.isEmpty()) {
+      Browse next = HolderList.pageAfter(first, later);
+      holders.putAll(HolderList.among(later, next, browse(next), Instant.now()));
+    }
+    return holders;
   }
 
   @Override
@@ -265,7 +282,10 @@ public final class SessionKeeper extends LeaseKeeper {
     }
     advance();
     if (!(response instanceof NamedResponse.Refused)) {
-      elections().forEach(LeasedElection::renewed);
+      for (LeasedElection election : elections()) {
+        election.renewed();
+        election.known.refused(sent.sentAtNanos());
+      }
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.election.framework.internal;
 
 import io.election.api.ElectionEvent;
+import io.election.api.LeaderChanged;
+import io.election.api.Role;
 import io.election.engine.loop.Container;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -11,15 +13,18 @@ import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.inject.Named;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +66,22 @@ public final class ObserverEvents implements Consumer<ElectionEvent> {
     this.container = container;
     this.executor = executor;
     this.failures = failures;
+  }
+
+  /**
+   * Returns whether the application observes {@link LeaderChanged} in this election.
+   *
+   * @param readsEvents judges the class of an observer of {@code Object}, which may be a library's
+   */
+  public boolean followsLeader(Predicate<Class<?>> readsEvents) {
+    LeaderChanged sample =
+        new LeaderChanged(1, Optional.empty(), 0, Role.FOLLOWER, "", Instant.EPOCH);
+    return resolve(sample).values().stream()
+        .flatMap(List::stream)
+        .anyMatch(
+            each ->
+                !each.getObservedType().equals(Object.class)
+                    || readsEvents.test(each.getBeanClass()));
   }
 
   @Override

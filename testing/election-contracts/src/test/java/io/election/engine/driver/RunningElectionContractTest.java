@@ -150,7 +150,7 @@ class RunningElectionContractTest extends ElectionContract {
     public void close() {}
   }
 
-  private static final class NoStore implements ElectionStore {
+  static final class NoStore implements ElectionStore {
     @Override
     public Optional<PersistentState> load() {
       return Optional.empty();

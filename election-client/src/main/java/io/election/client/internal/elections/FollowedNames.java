@@ -1,0 +1,133 @@
+package io.election.client.internal.elections;
+
+import io.election.api.Leader;
+import io.election.api.lease.LeaseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps the leaders up to date that the application follows (rules K18, K19). All names of a client
+ * share one look-up at a time and ten in a second, and the name that has waited longest goes first.
+ * For the keeper's thread, unless a method says otherwise.
+ */
+final class FollowedNames {
+
+  /** A little above a candidate's default poll, which then makes look-ups needless. */
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1100);
+
+  private static final long SPACING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long SPACING_AFTER_FAILURE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Outlasts one failed look-up, also with the shortest ttl. */
+  private static final long SHORTEST_LIFE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final LeaseKeeper keeper;
+
+  /** Each election, with the time of its latest look-up. */
+  private final Map<LeasedElection, Long> tried = new ConcurrentHashMap<>();
+
+  private volatile long answeredNanos = Long.MIN_VALUE;
+  private volatile boolean hasNews;
+  private long nextTurnNanos = Long.MAX_VALUE;
+  private long notBeforeNanos = Long.MIN_VALUE;
+  private boolean isAsking;
+
+  FollowedNames(LeaseKeeper keeper) {
+    this.keeper = keeper;
+  }
+
+  /** Follows an election whenever it {@linkplain LeasedElection#isFollowed asks}. Any thread. */
+  void add(LeasedElection election) {
+    tried.putIfAbsent(election, Long.MIN_VALUE);
+    hasNews = true;
+    keeper.wake();
+  }
+
+  /** Forgets the leader of an election if that is unconfirmed for too long. For any thread. */
+  void expire(LeasedElection election, long nowNanos) {
+    long beforeNanos = nowNanos - Math.max(SHORTEST_LIFE_NANOS, keeper.leaseNanos());
+    election.known.expire(beforeNanos, election.isFollowed() && answeredNanos >= beforeNanos);
+  }
+
+  /** No answer to an earlier look-up will come (rule S5). */
+  void forgetRequest() {
+    isAsking = false;
+    hasNews = true;
+  }
+
+  /** Does what is due, and returns when the next turn is. */
+  long turn() {
+    long now = keeper.clock.getAsLong();
+    if (hasNews) {
+      hasNews = false;
+      nextTurnNanos = Long.MIN_VALUE;
+    }
+    if (now >= Math.max(nextTurnNanos, notBeforeNanos)) {
+      tried.keySet().removeIf(LeasedElection::hasEnded);
+      List<LeasedElection> followed =
+          tried.keySet().stream().filter(LeasedElection::isFollowed).toList();
+      followed.forEach(election -> expire(election, now));
+      nextTurnNanos = tried.isEmpty() ? Long.MAX_VALUE : now + INTERVAL_NANOS;
+      notBeforeNanos = now + SPACING_NANOS;
+      if (!isAsking) {
+        askIfDue(followed, now);
+      }
+    }
+    return Math.max(nextTurnNanos, notBeforeNanos);
+  }
+
+  private void askIfDue(List<LeasedElection> followed, long now) {
+    List<LeasedElection> waiting = new ArrayList<>(followed);
+    waiting.removeIf(election -> !keeper.follows(election));
+    waiting.sort(Comparator.comparingLong(this::lookedNanos).thenComparing(LeasedElection::name));
+    long dueNanos =
+        waiting.isEmpty() ? nextTurnNanos : lookedNanos(waiting.get(0)) + INTERVAL_NANOS;
+    if (dueNanos > now) {
+      nextTurnNanos = dueNanos;
+      return;
+    }
+    isAsking = true;
+    keeper.request(() -> outcome(waiting, now), noThread -> answered(waiting, Map.of(), now));
+  }
+
+  private long lookedNanos(LeasedElection election) {
+    return Math.max(tried.getOrDefault(election, Long.MIN_VALUE), election.known.confirmedNanos());
+  }
+
+  /** Blocks, on another thread. */
+  private Runnable outcome(List<LeasedElection> waiting, long askedNanos) {
+    try {
+      Map<String, Optional<Leader>> holders =
+          keeper.holdersOf(waiting.stream().map(LeasedElection::name).toList());
+      return () -> answered(waiting, holders, askedNanos);
+    } catch (LeaseException | RuntimeException failure) {
+      // The requests for leases report the cause.
+      return () -> answered(waiting, Map.of(), askedNanos);
+    }
+  }
+
+  private void answered(
+      List<LeasedElection> asked, Map<String, Optional<Leader>> holders, long askedNanos) {
+    isAsking = false;
+    hasNews = true;
+    for (LeasedElection election : asked) {
+      if (holders.containsKey(election.name())) {
+        election.heardOf(Objects.requireNonNull(holders.get(election.name())), askedNanos);
+      }
+    }
+    LeasedElection first = asked.get(0);
+    tried.replace(first, askedNanos);
+    if (holders.containsKey(first.name())) {
+      answeredNanos = askedNanos;
+    } else {
+      first.known.failed();
+      notBeforeNanos = askedNanos + SPACING_AFTER_FAILURE_NANOS;
+    }
+  }
+}
