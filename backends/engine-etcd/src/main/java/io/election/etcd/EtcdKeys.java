@@ -71,8 +71,13 @@ record EtcdKeys(ByteString leader, ByteString wanted) {
 
   /** Whether this key of a preference names the owner, or is a reservation that admits it. */
   static boolean names(KeyValue wanted, Owner owner) {
+    return names(wanted, owner, false);
+  }
+
+  /** The same for a name whose target may be any replica, though a reservation still holds. */
+  static boolean names(KeyValue wanted, Owner owner, boolean isAnyWanted) {
     String value = wanted.getValue().toStringUtf8();
-    String target = Reservations.target(value);
+    String target = isAnyWanted ? owner.name() : Reservations.target(value);
     return Reservations.isIn(value)
         ? Reservations.isMarked(owner.instance())
             && (target.isEmpty() || target.equals(owner.name()))

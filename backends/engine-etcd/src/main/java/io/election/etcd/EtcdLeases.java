@@ -9,6 +9,7 @@ import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.lease.Renewal;
 import io.election.api.lease.TokenFloor;
+import io.election.client.lease.internal.OrderedReleases;
 import io.election.client.lease.internal.Outages;
 import io.election.client.lease.internal.Reservations;
 import io.election.etcd.EtcdBatches.Seen;
@@ -49,6 +50,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
   private final EtcdBatches batches;
   private final EtcdHoldings holdings;
   private final EtcdRestores restores;
+  private final OrderedReleases releases = new OrderedReleases();
   private final Outages outages;
   private final Reservations reservations;
   private final EtcdMarks marks;
@@ -122,9 +124,16 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
           } else if (leader != null) {
             restores.saw(EtcdKeys.token(leader));
             heldByOthers.put(name, outages.count());
+            releases.taken(name);
             return;
           }
-          if (wanted == null ? !isKeptForItsHolder(name) : EtcdKeys.names(wanted, owner)) {
+          boolean isReleased =
+              leader == null
+                  && wanted != null
+                  && releases.admits(name, wanted.getValue().toStringUtf8());
+          if (wanted == null
+              ? !isKeptForItsHolder(name)
+              : EtcdKeys.names(wanted, owner, isReleased)) {
             free.put(name, seen);
           }
         });
@@ -173,6 +182,7 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
                 marks.taken(grant, revision);
                 compaction.taken(revision);
                 heldByOthers.remove(name);
+                releases.taken(name);
                 restores.saw(grant.token());
                 grants.add(grant);
               }
@@ -216,7 +226,14 @@ public final class EtcdLeases implements LeaseBackend, LeaderMarks {
 
   @Override
   public Map<Grant, Renewal> renew(Collection<Grant> grants) throws LeaseException {
-    return holdings.renew(grants);
+    Map<Grant, Renewal> renewals = holdings.renew(grants);
+    renewals.forEach(
+        (grant, renewal) -> {
+          if (renewal == Renewal.WANTED_ELSEWHERE) {
+            releases.askedFor(grant.name());
+          }
+        });
+    return renewals;
   }
 
   @Override

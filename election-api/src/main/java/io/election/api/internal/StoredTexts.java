@@ -13,6 +13,9 @@ public final class StoredTexts {
   /** Begins the successor of a lease that is reserved for such owners (rule J14). */
   public static final String RESERVED_FOR_MARKED = "(keeps job records)";
 
+  /** The successor of a lease that any replica but its holder may take (rule G18). */
+  public static final String RELEASED = "(released)";
+
   /** Begins the id of a lease that overlapping runs share. A successor may declare no overlap. */
   public static final String SHARED_RUN = "shared-";
 

@@ -16,6 +16,7 @@ import io.election.api.lease.TokenFloor;
 import io.election.client.lease.LeaseRecords.Stored;
 import io.election.client.lease.LeaseRecords.WriteResults;
 import io.election.client.lease.Sighting.Moment;
+import io.election.client.lease.internal.OrderedReleases;
 import io.election.client.lease.internal.Outages;
 import io.election.client.lease.internal.Reservations;
 import java.time.Duration;
@@ -52,6 +53,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
   private volatile long unstoredFloor = TokenFloor.NONE;
 
   private final Sightings sightings = new Sightings();
+  private final OrderedReleases releases = new OrderedReleases();
   private final Outages outages;
   private final SessionRenewals sessions;
   private final Reservations reservations;
@@ -94,6 +96,9 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     List<Stored> repairs = new ArrayList<>();
     seen.forEach(
         (name, sighting) -> {
+          if (sighting.isHeld()) {
+            releases.taken(name);
+          }
           if (isFree(sighting, owner, now)) {
             free.put(name, sighting);
           } else {
@@ -128,6 +133,7 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
       LeaseRecord record = write.record();
       if (results.written().contains(record.name())) {
         sightings.granted(record, moment());
+        releases.taken(record.name());
         refused.remove(record.name());
         grants.add(new Grant(record.name(), owner, ttl, record.token()));
       }
@@ -192,10 +198,14 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
     boolean isOffered =
         record != null
             && (owner.equals(record.holder())
-                || (record.holder() == null && record.isWantedBy(owner)));
+                || (record.holder() == null && isWanted(record, owner)));
     return isOffered
         ? sighting.doubt().isOver(nowNanos)
         : hasExpired(sighting, sighting.ttl(), nowNanos);
+  }
+
+  private boolean isWanted(LeaseRecord free, Owner owner) {
+    return free.isWantedBy(owner) || releases.admits(free.name(), free.wanted());
   }
 
   private boolean hasExpired(Sighting sighting, Duration time, long nowNanos) {
@@ -244,9 +254,11 @@ public final class RecordBackend implements LeaseBackend, LeaderMarks {
           (touched.contains(grant.name()) ? held : update.written).get(grant.name());
       if (record == null || !record.isHeldBy(grant)) {
         renewals.put(grant, Renewal.LOST);
+      } else if (record.isWantedBy(grant.owner())) {
+        renewals.put(grant, Renewal.RENEWED);
       } else {
-        renewals.put(
-            grant, record.isWantedBy(grant.owner()) ? Renewal.RENEWED : Renewal.WANTED_ELSEWHERE);
+        releases.askedFor(grant.name());
+        renewals.put(grant, Renewal.WANTED_ELSEWHERE);
       }
     }
     if (!update.failed.isEmpty()) {

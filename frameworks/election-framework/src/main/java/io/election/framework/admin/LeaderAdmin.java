@@ -11,6 +11,7 @@ import io.election.api.admin.AdminException;
 import io.election.api.admin.AdminException.Kind;
 import io.election.api.admin.Overview;
 import io.election.api.internal.LeaseControl;
+import io.election.api.internal.StoredTexts;
 import io.election.api.internal.WatchableElections;
 import io.election.api.lease.LeaseException;
 import io.election.client.LeasedElections;
@@ -31,9 +32,6 @@ public record LeaderAdmin(
     Supplier<Engine> engine,
     Supplier<Elections> client,
     @Nullable OwnNode node) {
-
-  /** A transfer to a replica that does not exist frees the name, on every released version. */
-  private static final String NOBODY = "(released)";
 
   /** The member in this process. */
   public record OwnNode(ElectionControl control, ElectionMonitor monitor) {}
@@ -110,7 +108,7 @@ public record LeaderAdmin(
             "on the engine raft only the holder can drain and release a name; ask replica "
                 + holder.id());
       }
-      transfer(name, NOBODY);
+      transfer(name, StoredTexts.RELEASED);
     } catch (LeaseException failure) {
       throw unconfirmed(failure);
     }
