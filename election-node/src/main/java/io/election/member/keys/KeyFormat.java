@@ -3,6 +3,7 @@ package io.election.member.keys;
 import io.election.api.DurationFormat;
 import io.election.api.Member;
 import io.election.api.file.TextFile;
+import io.election.api.named.Client;
 import io.election.api.named.NamedRequest;
 import io.election.api.transport.ClusterId;
 import io.election.api.transport.HeartbeatResponse;
@@ -81,6 +82,14 @@ public final class KeyFormat {
         ttl.toMillis() >= NamedRequest.SHORTEST_TTL_MILLIS,
         "write 1s or more; in less, a leader that only pauses would be replaced all the time");
     return ttl;
+  }
+
+  /** Takes any one line, since only the application reads it. */
+  public static String clientAddress(String text) {
+    require(
+        text.length() <= Client.LONGEST && text.chars().noneMatch(Character::isISOControl),
+        "write one line of at most " + Client.LONGEST + " characters, like 10.0.0.7:8080");
+    return text;
   }
 
   static List<String> addresses(String text) {

@@ -59,6 +59,7 @@ final class KeyTable {
                   entry("election.client.urls", ""),
                   entry("election.client.ttl", "5s"),
                   entry("election.client.name", ""),
+                  entry("election.client.address", ""),
                   entry("election.client.user", ""),
                   entry("election.client.password", ""),
                   entry("election.client.password-file", ""),

@@ -50,8 +50,10 @@ public final class MemberElections {
     Duration drainTimeout = keys.drainTimeout();
     Optional<String> name =
         keys.optional("election.client.name", text -> new Client(text, "").name());
+    Optional<String> address = keys.optional("election.client.address", KeyFormat::clientAddress);
     return builder -> {
       name.ifPresent(builder::name);
+      address.ifPresent(builder::address);
       ElectionClient opened =
           builder.ttl(ttl).drainTimeout(drainTimeout).container(container).open();
       opened.observePartitions(metrics::showPartitions);

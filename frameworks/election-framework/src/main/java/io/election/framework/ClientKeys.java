@@ -46,6 +46,7 @@ public final class ClientKeys {
   private final Settings settings;
   private final Duration ttl;
   private final Optional<String> name;
+  private final Optional<String> address;
   private final double maxClockDrift;
   private final Duration drainTimeout;
   private final long tokenFloor;
@@ -56,6 +57,7 @@ public final class ClientKeys {
     this.settings = settings;
     this.ttl = settings.value("election.client.ttl", KeyFormat::clientTtl);
     this.name = settings.optional("election.client.name", given -> new Client(given, "").name());
+    this.address = settings.optional("election.client.address", KeyFormat::clientAddress);
     this.maxClockDrift = settings.maxClockDrift();
     this.drainTimeout = settings.drainTimeout();
     this.jobStore = JobStoreChoice.of(settings);
@@ -101,6 +103,7 @@ public final class ClientKeys {
   public ElectionClient open(
       ElectionClient.Builder builder, NodeAccess access, Container container) {
     name.ifPresent(builder::name);
+    address.ifPresent(builder::address);
     return builder.access(access).ttl(ttl).drainTimeout(drainTimeout).container(container).open();
   }
 
@@ -122,6 +125,7 @@ public final class ClientKeys {
             .tokenFloor(tokenFloor)
             .container(container);
     name.ifPresent(builder::name);
+    address.ifPresent(builder::address);
     if (!mayKeepJobs || jobStore == JobStoreChoice.NONE) {
       builder.withoutJobStore();
     }

@@ -330,6 +330,12 @@ public interface ElectionKeys {
      */
     ConfigValue name();
 
+    /**
+     * The address that others see for this holder in {@code Leader.address()}; by default none, or
+     * that of a member. It does not apply to the members' own election.
+     */
+    ConfigValue address();
+
     /** The user who logs in at the nodes, with the role {@code elect}. */
     ConfigValue user();
 

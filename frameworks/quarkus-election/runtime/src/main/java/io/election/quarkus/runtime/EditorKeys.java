@@ -156,6 +156,8 @@ interface EditorKeys {
 
     Optional<String> name();
 
+    Optional<String> address();
+
     Optional<String> user();
 
     Optional<String> password();
