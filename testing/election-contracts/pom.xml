@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>election.contracts</module.name>
+    <slow.tests>*FollowersTest</slow.tests>
   </properties>
 
   <dependencies>

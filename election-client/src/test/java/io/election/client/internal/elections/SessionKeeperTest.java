@@ -411,7 +411,10 @@ class SessionKeeperTest {
     assertThat(billing.leader()).isEmpty();
     exchange();
 
-    assertThat(billing.leader()).contains(other);
+    assertThat(billing.leader())
+        .get()
+        .extracting(Leader::id, Leader::address, Leader::term)
+        .containsExactly("other", "there:1", 9L);
     assertThat(told(LeaderChanged.class)).last().extracting(LeaderChanged::term).isEqualTo(9L);
   }
 

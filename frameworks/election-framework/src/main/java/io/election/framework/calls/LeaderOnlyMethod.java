@@ -7,6 +7,7 @@ import io.election.api.LeaderOnly.OnFollower;
 import io.election.api.NotLeaderException;
 import io.election.api.NotLeaderException.Reason;
 import io.election.api.WaitAtMost;
+import io.election.api.internal.QuietElection;
 import io.election.api.log.QueuedLogger;
 import io.election.member.keys.StartRefusedException;
 import io.election.tasks.AsyncCall;
@@ -202,8 +203,7 @@ public final class LeaderOnlyMethod {
 
   /** A lookup may show this replica's own grant a moment before the grant arrives. */
   private boolean knowsLeader() {
-    return election
-        .leader()
+    return QuietElection.lastSeenLeader(election)
         .filter(leader -> leader.since().isBefore(Instant.now().minusMillis(250)))
         .isPresent();
   }
