@@ -3,6 +3,7 @@ package io.election.layers.calls;
 import static io.election.layers.calls.Call.NEVER;
 
 import io.election.api.NotLeaderException;
+import io.election.api.NotLeaderException.Reason;
 import io.election.api.lease.JobRecord;
 import io.election.api.lease.JobRecord.Outcome;
 import io.election.layers.calls.Call.Role;
@@ -154,24 +155,29 @@ final class Checker {
       return false;
     }
     boolean sharesHold = call.isInner() || call.isInTransaction;
-    // O7: sibling Unis have one Mutiny context, and so one hold.
-    boolean sharesContext = call.role == Role.SIBLING && combination.shape() == Shape.UNI;
-    boolean hasLostHold =
-        history.freedAt != NEVER || ((sharesHold || sharesContext) && history.outageAt != NEVER);
+    boolean hasLostHold = history.freedAt != NEVER || (sharesHold && history.outageAt != NEVER);
     boolean isServed = history.stopAt == NEVER || history.servesDuringStop || sharesHold;
     return switch (call.role) {
       case OUTER, SUBJECT, FIRING, RETRY -> true;
-      // A void @Async sibling waits for the subject, and the hold may be lost by then.
+      // Any other inner sibling begins at once, and so before its lease can end.
       case SIBLING ->
-          combination.shape() == Shape.VOID_ASYNC
-              ? history.isUndisturbed()
-              : call.isInner() || (isServed && !hasLostHold);
+          (call.isInner() && combination.shape() != Shape.VOID_ASYNC)
+              || (isServed && !hasLostLease(call));
       // Cancelled work still holds the name.
       case CONTINUATION ->
           isServed && !hasLostHold && (call.isInner() || combination.end() != End.CANCELLED);
       case RIVAL -> combination.beside() == Beside.PATIENT_RIVAL && history.stopAt == NEVER;
       case CROWD, EARLIER, NEXT, PROBE -> false;
     };
+  }
+
+  /**
+   * Returns whether the case has taken the lease from a waiting call, and the call has heard so.
+   */
+  private boolean hasLostLease(Call call) {
+    return Math.min(history.outageAt, history.freedAt) <= call.answeredAt
+        && call.heard instanceof NotLeaderException refusal
+        && refusal.reason() == Reason.LEASE_LOST;
   }
 
   /** An inner call is never refused by its own hold, and neither is a commit. */
