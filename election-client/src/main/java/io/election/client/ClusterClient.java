@@ -79,6 +79,13 @@ public final class ClusterClient {
         replies.add(new Unanswered(failed.failure()));
       }
     }
+    if (replies.stream().allMatch(Unanswered.class::isInstance)) {
+      // Each silent node delays the next one, and so does a busy machine.
+      result.given().stream()
+          .filter(url -> !result.outcomes().containsKey(url))
+          .map(url -> new NodeException(url, NodeException.Problem.NO_ANSWER, "not asked in time"))
+          .forEach(unasked -> replies.add(new Unanswered(unasked)));
+    }
     return new Survey(List.copyOf(replies));
   }
 

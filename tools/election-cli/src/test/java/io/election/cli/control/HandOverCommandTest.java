@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -85,19 +87,21 @@ class HandOverCommandTest {
     assertThat(leader.orders()).containsExactly("/election/resign {}");
   }
 
+  /** They are more than a search can reach on any machine. */
   @Test
   void everySilentNodeIsNamed() throws Exception {
-    try (ServerSocket one = silentSocket();
-        ServerSocket two = silentSocket();
-        ServerSocket three = silentSocket()) {
-      String[] urls =
-          Stream.of(one, two, three)
-              .map(socket -> "http://127.0.0.1:" + socket.getLocalPort())
-              .toArray(String[]::new);
+    try (ServerSocket silent = silentSocket()) {
+      List<String> urls =
+          IntStream.range(10, 40)
+              .mapToObj(node -> "http://127.0.0.1:" + silent.getLocalPort() + "/node-" + node)
+              .toList();
 
-      Ran ran = Ran.election("resign", "--url", urls[0], "--url", urls[1], "--url", urls[2]);
+      Ran ran =
+          Ran.election(
+              Stream.concat(Stream.of("resign"), urls.stream().map(url -> "--url=" + url))
+                  .toArray(String[]::new));
 
-      assertThat(ran.exitCode()).isEqualTo(5);
+      assertThat(ran.exitCode()).as(ran.err()).isEqualTo(5);
       assertThat(ran.err()).contains(urls);
     }
   }
