@@ -7,6 +7,7 @@ import io.election.api.JobOptions;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
 import io.election.api.admin.ElectionAdmin;
+import io.election.layers.HangingRunContract;
 import io.election.layers.JobBackend;
 import io.election.layers.JobContract;
 import io.election.layers.JobWork;
@@ -151,8 +152,12 @@ class CdiJobContractTest extends JobContract {
     return true;
   }
 
-  @Override
-  protected String overdueJobs() {
+  @Test
+  void hangingRunOutlastsAnOutageIsReportedAndHasNoRunBesideIt() throws Exception {
+    HangingRunContract.check(bean(JobBackend.class), bean(JobWork.class), this::overdueJobs);
+  }
+
+  private String overdueJobs() {
     return (String)
         application
             .select(HealthCheck.class, Readiness.Literal.INSTANCE)

@@ -3,6 +3,7 @@ package org.acme;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
 import io.election.layers.DemandedJobContract;
+import io.election.layers.HangingRunContract;
 import io.election.layers.JobBackend;
 import io.election.layers.JobWork;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,6 +11,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -69,8 +71,12 @@ class SpringJobContractTest extends DemandedJobContract {
     return application.getBean(type);
   }
 
-  @Override
-  protected String overdueJobs() {
+  @Test
+  void hangingRunOutlastsAnOutageIsReportedAndHasNoRunBesideIt() throws Exception {
+    HangingRunContract.check(bean(JobBackend.class), bean(JobWork.class), this::overdueJobs);
+  }
+
+  private String overdueJobs() {
     return (String)
         bean(HealthIndicator.class).health().getDetails().getOrDefault("overdueJobs", "");
   }

@@ -9,6 +9,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A database that can never work fails the start, or else turns health down. */
 class UnusableDatabaseTest {
+
+  /** A start waits so long for the database's first answer. */
+  private static final Duration START_WAIT = Duration.ofSeconds(2);
 
   @RegisterExtension final Contexts contexts = new Contexts();
 
@@ -68,31 +72,34 @@ class UnusableDatabaseTest {
   }
 
   @Test
-  void unsupportedDatabaseFailsTheStart() {
-    // On a busy machine, a start may stop waiting for the answer.
-    await(
-        "a start is refused",
-        () -> {
-          try {
-            contexts.start(List.of(Contexts.Real.class, Unsupported.class)).close();
-            return false;
-          } catch (RuntimeException refused) {
-            assertThat(refused).hasStackTraceContaining("cannot start: the database is SQLite");
-            return true;
-          }
-        });
+  void unsupportedDatabaseFailsTheStartUnlessThatHasWaitedInVain() {
+    long began = System.nanoTime();
+    ConfigurableApplicationContext context;
+    try {
+      context = contexts.start(List.of(Contexts.Real.class, Unsupported.class));
+    } catch (RuntimeException refused) {
+      assertThat(refused).hasStackTraceContaining("cannot start: the database is SQLite");
+      return;
+    }
+    // A busy machine can only make it longer.
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(START_WAIT);
+    awaitDown(context.getBean(ElectionMonitor.class));
   }
 
   @Test
   void silentDatabaseLetsTheApplicationStartAndIsJudgedLater() {
     ConfigurableApplicationContext context =
-        contexts.start(List.of(Contexts.Real.class, SilentAtFirst.class), "election.client.ttl=1s");
+        contexts.start(List.of(Contexts.Real.class, SilentAtFirst.class));
     ElectionMonitor monitor = context.getBean(ElectionMonitor.class);
     await("the outage is reported", () -> monitor.status().impediment() != null);
     assertThat(ElectionHealth.of(monitor).isUp()).isTrue();
 
     assertThat(context.getBean(SilentAtFirst.class).answers.complete(null)).isTrue();
 
+    awaitDown(monitor);
+  }
+
+  private static void awaitDown(ElectionMonitor monitor) {
     await(
         "health is down",
         () ->

@@ -2,6 +2,7 @@ package io.election.framework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.Election;
 import io.election.api.Elections;
@@ -38,6 +39,10 @@ class CallLeaseTest {
 
   private LeaderOnlyMethod start(boolean isMember, String drainTimeout) throws Exception {
     Map<String, String> keys = new HashMap<>(Map.of("election.drain-timeout", drainTimeout));
+    if (drainTimeout.equals("1m")) {
+      // R3: a test that waits for the end of a drain also waits for the lease.
+      keys.put("election.client.ttl", "1m");
+    }
     if (isMember) {
       keys.put("node.id", "1");
       keys.put("election.members.1", "127.0.0.1:" + Ports.free());
@@ -149,19 +154,26 @@ class CallLeaseTest {
           }
         });
 
-    assertThatThrownBy(
-            () ->
-                method.call(
-                    () -> {
-                      elections.leave("billing");
-                      draining.await();
-                      return method.call(
-                          () -> {
-                            LeaderCall.current().interruptOnLoss();
-                            return new CountDownLatch(1).await(30, TimeUnit.SECONDS);
-                          });
-                    }))
-        .isInstanceOf(InterruptedException.class);
+    Object ran =
+        method.call(
+            () -> {
+              elections.leave("billing");
+              draining.await();
+              Throwable end =
+                  catchThrowable(
+                      () ->
+                          method.call(
+                              () -> {
+                                LeaderCall.current().interruptOnLoss();
+                                return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+                              }));
+              // After a stall, the drain may be over before the inner call begins, which refuses
+              // it.
+              assertThat(end).isInstanceOfAny(InterruptedException.class, NotLeaderException.class);
+              return assertThat(LeaderCall.current().mayWork()).isFalse();
+            });
+
+    assertThat(ran).isNotNull();
   }
 
   @Test

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(120)
 public abstract class JobContract {
-  /** The application's configuration. */
+  /** The application's configuration. Only {@link HangingRunContract} needs the short ttl. */
   public static final Map<String, String> KEYS =
       Map.of(
           "election.engine",
@@ -48,9 +48,6 @@ public abstract class JobContract {
 
   /** Returns the bean of this type, as the application would inject it. */
   protected abstract <T> T bean(Class<T> type);
-
-  /** Returns the detail {@code overdueJobs} of the health check; empty if it has none. */
-  protected abstract String overdueJobs();
 
   /** Reads the metric of missed firings for the method of {@link JobWork} with this name. */
   protected abstract long missedFirings(String method);
@@ -170,37 +167,6 @@ public abstract class JobContract {
 
     edit(SECOND, record -> record.withRun(record.claim(), null));
     awaitRun(SECOND);
-  }
-
-  /** Rules J9 and J11 to J13. */
-  @Test
-  public void hangingRunOutlastsAnOutageIsReportedAndHasNoRunBesideIt() throws Exception {
-    JobBackend backend = bean(JobBackend.class);
-    CompletableFuture<LeaderCall> begun = new CompletableFuture<>();
-    CompletableFuture<Void> end = new CompletableFuture<>();
-    bean(JobWork.class)
-        .inNextRun(
-            () -> {
-              begun.complete(LeaderCall.current());
-              end.join();
-            });
-    try {
-      LeaderCall run = begun.get();
-      runs(SECOND).clear();
-
-      backend.cut(true);
-      await(() -> !run.mayWork());
-      backend.cut(false);
-      await(run::mayWork);
-      await(() -> overdueJobs().contains("#" + SECOND));
-
-      assertThat(runs(SECOND)).isEmpty();
-    } finally {
-      backend.cut(false);
-      end.complete(null);
-    }
-    awaitRun(SECOND);
-    await(() -> !overdueJobs().contains("#" + SECOND));
   }
 
   /** Rules J10 and J13. */

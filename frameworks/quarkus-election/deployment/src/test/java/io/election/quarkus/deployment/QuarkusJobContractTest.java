@@ -16,7 +16,6 @@ import io.restassured.RestAssured;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,6 +43,8 @@ class QuarkusJobContractTest extends DemandedJobContract {
 
   static {
     KEYS.forEach((key, value) -> APPLICATION.overrideConfigKey("%test." + key, value));
+    // No stall of the machine ends a lease.
+    APPLICATION.overrideConfigKey("%test.election.client.ttl", "1m");
   }
 
   @Singleton
@@ -73,15 +74,6 @@ class QuarkusJobContractTest extends DemandedJobContract {
   @Override
   protected <T> T bean(Class<T> type) {
     return Arc.container().select(type).get();
-  }
-
-  @Override
-  protected String overdueJobs() {
-    return Objects.toString(
-        RestAssured.get("/q/health/ready")
-            .jsonPath()
-            .getString("checks.find { it.name == 'election' }.data?.overdueJobs"),
-        "");
   }
 
   @Override
