@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * the rules of a scheduled {@link LeaderOnly} method, and runs on the framework's threads.
  *
  * <pre>{@code
- * scheduler.job("bill-" + tenant).cron("0 0 2 * * ?").schedule(() -> billing.bill(tenant));
+ * scheduler.job("bill-" + tenant).cron("0 0 5 * * ?").schedule(() -> billing.bill(tenant));
  * }</pre>
  *
  * <p>Tasks are not stored, so every replica has to schedule and cancel the same jobs. Safe for use

@@ -22,7 +22,7 @@ public class TenantReports {
       @Value("${shop.tenants}") List<String> tenants) {
     this.database = database;
     for (String tenant : tenants) {
-      scheduler.job("report-" + tenant).cron("0 0 2 * * *").schedule(() -> report(tenant));
+      scheduler.job("report-" + tenant).cron("0 0 5 * * *").schedule(() -> report(tenant));
     }
   }
 

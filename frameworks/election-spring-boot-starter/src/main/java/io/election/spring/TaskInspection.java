@@ -1,6 +1,7 @@
 package io.election.spring;
 
 import io.election.api.internal.LibraryMismatch;
+import io.election.framework.jobs.ZonedCron;
 import io.election.tasks.schedule.JobSchedule;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +122,7 @@ final class TaskInspection {
   static JobSchedule.Cron cron(CronExpression cron, ZoneId zone, Instant owedFrom) {
     return new JobSchedule.Cron(
         "cron " + cron + " " + (zone.normalized().equals(ZoneOffset.UTC) ? "UTC" : zone),
-        after -> Optional.ofNullable(cron.next(after.atZone(zone))).map(ZonedDateTime::toInstant),
+        new ZonedCron(zone, after -> Optional.ofNullable(cron.next(after))),
         owedFrom);
   }
 

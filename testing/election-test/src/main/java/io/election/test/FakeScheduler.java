@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * FakeScheduler scheduler = new FakeScheduler();
- * scheduler.job("report-acme").cron("0 0 2 * * *").schedule(() -> {});
+ * scheduler.job("report-acme").cron("0 0 5 * * *").schedule(() -> {});
  * scheduler.fire("report-acme", midnight);
  * }</pre>
  *

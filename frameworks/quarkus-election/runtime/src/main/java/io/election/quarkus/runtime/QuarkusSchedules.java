@@ -2,6 +2,7 @@ package io.election.quarkus.runtime;
 
 import com.cronutils.model.CronType;
 import com.cronutils.model.time.ExecutionTime;
+import io.election.framework.jobs.ZonedCron;
 import io.election.tasks.schedule.JobSchedule;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.common.runtime.CronParser;
@@ -42,10 +43,7 @@ final class QuarkusSchedules {
     ExecutionTime times = ExecutionTime.forCron(new CronParser(type).parse(cron));
     return new JobSchedule.Cron(
         cron + " " + zone,
-        after ->
-            times
-                .nextExecution(after.truncatedTo(ChronoUnit.SECONDS).atZone(zone))
-                .map(Instant::from),
+        new ZonedCron(zone, after -> times.nextExecution(after.truncatedTo(ChronoUnit.SECONDS))),
         Instant.MAX,
         maxDelay);
   }
