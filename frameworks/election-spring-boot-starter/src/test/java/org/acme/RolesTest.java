@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,6 +43,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Profile;
 import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.quartz.QuartzJobBean;
@@ -97,16 +100,19 @@ class RolesTest {
     }
   }
 
-  private ConfigurableApplicationContext replica(Class<?> bean, String name, String key) {
+  private ConfigurableApplicationContext replica(Class<?> bean, String name, String... keys) {
     return contexts.start(
         List.of(
             Contexts.Real.class, LifecycleTest.Database.class, Runs.class, Scheduling.class, bean),
-        "url=" + url,
-        "election.engine=jdbc",
-        "spring.application.name=shop",
-        "election.schedule.max-clock-skew=1ms",
-        "election.client.name=" + name,
-        key);
+        Stream.concat(
+                Stream.of(
+                    "url=" + url,
+                    "election.engine=jdbc",
+                    "spring.application.name=shop",
+                    "election.schedule.max-clock-skew=1ms",
+                    "election.client.name=" + name),
+                Stream.of(keys))
+            .toArray(String[]::new));
   }
 
   private static Map<String, Object> health(ConfigurableApplicationContext replica) {
@@ -139,6 +145,35 @@ class RolesTest {
 
     await("the idle replica shows the leader", () -> "worker".equals(health(web).get("leader")));
     assertThat(web.getBean(Runs.class).jobs).isEmpty();
+  }
+
+  @Test
+  void migrationContainerLeavesOwedFiringsToTheReplicas() {
+    String yearly = "cron=0 0 0 1 1 *";
+    String id = "shop/" + Jobs.class.getName() + "#invoices";
+    ConfigurableApplicationContext old = replica(Shop.class, "old", yearly);
+    JdbcTemplate database = new JdbcTemplate(new DriverManagerDataSource(url));
+    await("the job is stored", () -> isStored(old, id));
+    old.close();
+    assertThat(
+            database.update(
+                "UPDATE election_job SET run_requested = TRUE, version = version + 1 WHERE name = ?",
+                id))
+        .isOne();
+
+    ConfigurableApplicationContext migration =
+        replica(Shop.class, "migration", yearly, "election.campaign=never");
+    Runs ofMigration = migration.getBean(Runs.class);
+    await("it knows the job", () -> isStored(migration, id));
+    ConfigurableApplicationContext worker = replica(Shop.class, "new", yearly);
+
+    await("the firing runs", () -> worker.getBean(Runs.class).jobs.contains("invoices"));
+    assertThat(ofMigration.jobs).isEmpty();
+  }
+
+  private static boolean isStored(ConfigurableApplicationContext replica, String id) {
+    return replica.getBean(ElectionAdmin.class).overview().jobs().stream()
+        .anyMatch(job -> job.id().equals(id) && job.record() != null);
   }
 
   @Test
