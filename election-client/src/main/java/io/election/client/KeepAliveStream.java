@@ -4,6 +4,7 @@ import io.election.api.json.JsonValue;
 import io.election.api.named.NamedRequest.KeepAlive;
 import io.election.api.named.NamedResponse;
 import io.election.client.internal.http.SessionJson;
+import io.election.client.internal.http.StandIn;
 import io.election.client.internal.http.TextSocket;
 import io.election.client.named.Polls;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,12 +72,18 @@ final class KeepAliveStream implements AutoCloseable {
   /**
    * Sends the keep-alive, and opens the stream first if need be.
    *
+   * @param standIn is asked only for a new stream
    * @param waitEndNanos until when the leader may hold the answer back, by {@link System#nanoTime}
    * @return null if the keep-alive has to be sent as a request
    * @throws NodeException if the leader is silent
    */
   @Nullable Answer exchange(
-      URI url, NodeAccess access, KeepAlive keepAlive, long waitEndNanos, Duration patience)
+      URI url,
+      Supplier<@Nullable StandIn> standIn,
+      NodeAccess access,
+      KeepAlive keepAlive,
+      long waitEndNanos,
+      Duration patience)
       throws NodeException {
     TextSocket used = socket();
     boolean isNew = used == null;
@@ -88,6 +96,7 @@ final class KeepAliveStream implements AutoCloseable {
         used =
             TextSocket.open(
                 url,
+                standIn.get(),
                 SessionJson.streamPath(keepAlive),
                 access.authorizationAt(url),
                 access::sockets,

@@ -1,6 +1,7 @@
 package io.election.client;
 
 import io.election.api.Role;
+import io.election.api.internal.HostAddress;
 import io.election.api.internal.OperatorSignature;
 import io.election.api.json.JsonValue;
 import io.election.api.thread.DaemonThreads;
@@ -10,6 +11,7 @@ import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.internal.http.JacksonTrees;
 import io.election.client.internal.http.NodeJson;
+import io.election.client.internal.http.StandIn;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +74,9 @@ public final class NodeClient {
   /** Whether another connection to the URL may reach another node. */
   private final boolean mayBeBalancer;
 
+  /** Replaces the host name in all but streams; null if that is looked up. */
+  private final @Nullable StandIn standIn;
+
   record Answer(int httpStatus, byte[] body, @Nullable Long uptimeNanos) {
 
     boolean isDone() {
@@ -94,6 +100,16 @@ public final class NodeClient {
    *     leader takes is then sent on another one
    */
   NodeClient(URI url, NodeAccess access, Duration timeout, boolean mayBeBalancer) {
+    this(url, access, timeout, mayBeBalancer, null);
+  }
+
+  NodeClient(
+      URI url,
+      NodeAccess access,
+      Duration timeout,
+      boolean mayBeBalancer,
+      @Nullable StandIn standIn) {
+    this.standIn = standIn;
     this.mayBeBalancer = mayBeBalancer;
     this.url = url;
     this.access = access;
@@ -585,13 +601,17 @@ public final class NodeClient {
   }
 
   private HttpURLConnection connect(String path, Duration patience) throws IOException {
+    URI base = standIn == null ? url : HostAddress.at(standIn.address(), url);
     // A node is asked directly: a proxy meant for the Internet does not know it.
     HttpURLConnection connection =
-        (HttpURLConnection) URI.create(url + path).toURL().openConnection(Proxy.NO_PROXY);
+        (HttpURLConnection) URI.create(base + path).toURL().openConnection(Proxy.NO_PROXY);
     connection.setConnectTimeout((int) patience.toMillis());
     connection.setReadTimeout((int) patience.toMillis());
     connection.setInstanceFollowRedirects(false);
     access.applyTo(connection, url);
+    if (standIn != null && connection instanceof HttpsURLConnection https) {
+      https.setSSLSocketFactory(standIn.naming(access.sockets()));
+    }
     connection.setRequestProperty("Accept", "application/json, application/problem+json");
     return connection;
   }

@@ -1,11 +1,15 @@
 package io.election.client;
 
+import io.election.api.internal.HostAddress;
+import io.election.api.internal.HostAddress.BlockingResolver;
 import io.election.api.thread.DaemonThreads;
 import io.election.api.transport.Loopback;
 import io.election.client.NodeException.Problem;
 import io.election.client.finder.LeaderFinder;
 import io.election.client.finder.LeaderSearch;
 import io.election.client.finder.LeaderSearch.Attempt;
+import io.election.client.internal.http.StandIn;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,6 +21,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +41,9 @@ final class SearchDriver {
 
   private static final long IDLE_SECONDS = 5;
 
+  /** An attempt is overdue after a fifth of the patience, and a look-up may take half of that. */
+  private static final int LOOKUPS_IN_PATIENCE = 10;
+
   /** Guarded by itself, like its searches and all that they collect. */
   private final LeaderFinder finder;
 
@@ -48,6 +56,7 @@ final class SearchDriver {
 
   private final boolean readsLists;
   private final ListedMembers listed;
+  private final KnownHosts hosts;
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           0,
@@ -94,6 +103,18 @@ final class SearchDriver {
    * @param listAccess as whom the list of members is read now and then; null if it is not
    */
   SearchDriver(List<URI> given, Duration patience, @Nullable NodeAccess listAccess) {
+    this(given, patience, listAccess, InetAddress::getAllByName);
+  }
+
+  SearchDriver(
+      List<URI> given,
+      Duration patience,
+      @Nullable NodeAccess listAccess,
+      BlockingResolver resolver) {
+    this.hosts =
+        new KnownHosts(
+            host -> HostAddress.of(host, resolver, threads),
+            patience.dividedBy(LOOKUPS_IN_PATIENCE));
     this.access = listAccess == null ? NodeAccess.ANONYMOUS : listAccess;
     this.readsLists = listAccess != null;
     this.listed = new ListedMembers(access);
@@ -160,8 +181,9 @@ final class SearchDriver {
       Failed<T> silence = failed(url, "no answer within " + patience.toMillis() + " ms");
       outcomes.putIfAbsent(url, silence);
       boolean isChecked = readsLists && finder.mayBeStranger(url);
+      boolean isLeader = finder.isLeaderAt(url);
       URI lister = isChecked && access.withholdsLoginAt(url) ? givenFollower() : null;
-      if (!start(url, () -> end(attempt, send(attempt, isChecked, lister)))) {
+      if (!start(url, () -> end(attempt, send(attempt, isLeader, isChecked, lister)))) {
         end(attempt, silence);
       }
     }
@@ -181,13 +203,21 @@ final class SearchDriver {
     /**
      * @param lister is asked for the members first, since they may have changed a moment ago
      */
-    private Outcome<T> send(Attempt attempt, boolean isChecked, @Nullable URI lister) {
+    private Outcome<T> send(
+        Attempt attempt, boolean isLeader, boolean isChecked, @Nullable URI lister) {
       try {
+        hosts.refreshIfDue(System.nanoTime());
+        if (!isLeader) {
+          hosts.lookUp(attempt.url());
+        }
         if (lister != null) {
           readGivenList(lister);
         }
         if (isChecked) {
-          requireCluster(attempt.url());
+          requireCluster(attempt.url(), access);
+        } else if (readsLists && !isLeader && standInFor(attempt.url()) != null) {
+          // K21: the name may have left this address, so it counts as a learned one.
+          requireCluster(attempt.url(), access.onlyAt(List.of()));
         }
         return call.send(attempt);
       } catch (NodeException failure) {
@@ -252,8 +282,10 @@ final class SearchDriver {
    * K9: another cluster may have taken a learned address over, and would grant the same names. A
    * listed member gets the login for this check only if it demands one. A node that refuses to show
    * its status also refuses a session, which is then tried.
+   *
+   * @param first as whom the node is asked first
    */
-  private void requireCluster(URI url) throws NodeException {
+  private void requireCluster(URI url, NodeAccess first) throws NodeException {
     String expectedId;
     synchronized (finder) {
       expectedId = clusterId;
@@ -261,10 +293,11 @@ final class SearchDriver {
     if (expectedId == null) {
       return;
     }
-    NodeReply reply = new NodeClient(url, access, patience).ask();
+    StandIn standIn = standInFor(url);
+    NodeReply reply = new NodeClient(url, first, patience, false, standIn).ask();
     NodeAccess trusted = listed.accessAt(url);
-    if (isLoginRefused(reply) && access.withholdsLoginAt(url) && !trusted.withholdsLoginAt(url)) {
-      reply = new NodeClient(url, trusted, patience).ask();
+    if (isLoginRefused(reply) && first.withholdsLoginAt(url) && !trusted.withholdsLoginAt(url)) {
+      reply = new NodeClient(url, trusted, patience, false, standIn).ask();
     }
     if (reply instanceof NodeReply.Answered node && !expectedId.equals(node.status().clusterId())) {
       throw new NodeException(url, Problem.NO_ANSWER, "the node belongs to another cluster");
@@ -335,10 +368,23 @@ final class SearchDriver {
 
   private NodeClient.@Nullable Status statusAt(URI url, NodeAccess as) {
     try {
-      return new NodeClient(url, as, patience).askForStatus();
+      return new NodeClient(url, as, patience, false, standInFor(url)).askForStatus();
     } catch (NodeException unanswered) {
       return null;
     }
+  }
+
+  /** Returns a client for one request. It may wait briefly for a look-up. */
+  NodeClient clientAt(URI url, NodeAccess as, Duration timeout) {
+    return new NodeClient(url, as, timeout, mayBeBalancer(url), standInFor(url));
+  }
+
+  /**
+   * K21: returns the last good address of a member while look-ups fail or are slow, else null. A
+   * balancer may route by the host name, so it gets none.
+   */
+  @Nullable StandIn standInFor(URI url) {
+    return mayBeBalancer(url) ? null : hosts.standInFor(url);
   }
 
   /** Returns the access for an attempt, whose address has been checked. */
@@ -380,6 +426,9 @@ final class SearchDriver {
         clusterId = status.clusterId();
       }
       finder.learn(members);
+    }
+    if (readsLists && !members.isEmpty()) {
+      hosts.follow(Stream.concat(given().stream(), members.stream()).toList());
     }
   }
 

@@ -47,7 +47,8 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
         && stream.reserve(url, keepAlive)) {
       long waitEndNanos = System.nanoTime() + waitNanos;
       KeepAliveStream.Answer answer =
-          stream.exchange(url, access, keepAlive, waitEndNanos, patience);
+          stream.exchange(
+              url, () -> driver.standInFor(url), access, keepAlive, waitEndNanos, patience);
       if (answer != null) {
         return new Done<>(answer::response, true, answer.membersVersion());
       }
@@ -60,7 +61,8 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
       URI url, NodeAccess access, long waitNanos, Duration patience) throws NodeException {
     String path = SessionJson.path(request);
     NodeClient.Answer answer =
-        new NodeClient(url, access, patience, driver.mayBeBalancer(url))
+        driver
+            .clientAt(url, access, patience)
             .exchange(
                 method(),
                 path,

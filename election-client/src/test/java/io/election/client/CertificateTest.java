@@ -126,13 +126,14 @@ class CertificateTest {
   void sessionStreamTrustsTheNodesThatRequestsTrust() throws Exception {
     URI member = start("node-2");
     NodeAccess ofMember = NodeAccess.ANONYMOUS.withCertificates(read("node-2.crt"), null, null);
-    assertThatThrownBy(() -> TextSocket.open(member, "/", null, ofMember::sockets, 60_000))
+    assertThatThrownBy(() -> TextSocket.open(member, null, "/", null, ofMember::sockets, 60_000))
         .hasMessage("the upgrade was refused");
     server.stop(0);
 
     URI misnamed = start("stranger");
     NodeAccess ofStranger = NodeAccess.ANONYMOUS.withCertificates(read("stranger.crt"), null, null);
-    assertThatThrownBy(() -> TextSocket.open(misnamed, "/", null, ofStranger::sockets, 60_000))
+    assertThatThrownBy(
+            () -> TextSocket.open(misnamed, null, "/", null, ofStranger::sockets, 60_000))
         .isInstanceOf(SSLHandshakeException.class);
   }
 

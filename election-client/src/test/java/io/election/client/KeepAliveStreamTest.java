@@ -149,7 +149,7 @@ class KeepAliveStreamTest {
     long waitEnd = System.nanoTime() + wait.toNanos();
     FutureTask<Answer> call =
         new FutureTask<>(
-            () -> stream.exchange(url, NodeAccess.ANONYMOUS, PLAIN, waitEnd, patience));
+            () -> stream.exchange(url, () -> null, NodeAccess.ANONYMOUS, PLAIN, waitEnd, patience));
     new Thread(call).start();
     return call;
   }

@@ -130,7 +130,12 @@ public final class LeaderFinder {
 
   /** Whether the user did not give this address, and the leader did not just answer there. */
   public boolean mayBeStranger(URI url) {
-    return !given.contains(url) && (leader == null || !leader.url.equals(url));
+    return !given.contains(url) && !isLeaderAt(url);
+  }
+
+  /** Whether the leader has answered at this address, and nothing has spoken against that since. */
+  public boolean isLeaderAt(URI url) {
+    return leader != null && leader.url.equals(url);
   }
 
   /**

@@ -54,10 +54,12 @@ public final class TextSocket implements AutoCloseable {
   /**
    * Connects to a node.
    *
+   * @param standIn null to look the host name up
    * @throws IOException if it does not answer, or does not switch to the WebSocket protocol
    */
   public static TextSocket open(
       URI url,
+      @Nullable StandIn standIn,
       String path,
       @Nullable String login,
       Supplier<SSLSocketFactory> sockets,
@@ -68,7 +70,11 @@ public final class TextSocket implements AutoCloseable {
     int port = url.getPort() >= 0 ? url.getPort() : isTls ? 443 : 80;
     Socket tcp = new Socket(Proxy.NO_PROXY);
     try {
-      tcp.connect(new InetSocketAddress(host, port), timeoutMillis);
+      tcp.connect(
+          standIn == null
+              ? new InetSocketAddress(host, port)
+              : new InetSocketAddress(standIn.address(), port),
+          timeoutMillis);
       tcp.setTcpNoDelay(true);
       tcp.setSoTimeout(timeoutMillis);
       TextSocket opened = new TextSocket(tcp, isTls ? withTls(tcp, host, sockets.get()) : tcp);
@@ -80,8 +86,7 @@ public final class TextSocket implements AutoCloseable {
     }
   }
 
-  private static Socket withTls(Socket tcp, String host, SSLSocketFactory sockets)
-      throws IOException {
+  static Socket withTls(Socket tcp, String host, SSLSocketFactory sockets) throws IOException {
     SSLSocket tls = (SSLSocket) sockets.createSocket(tcp, host, tcp.getPort(), true);
     SSLParameters parameters = tls.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
