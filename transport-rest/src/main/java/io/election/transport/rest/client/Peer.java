@@ -2,6 +2,7 @@ package io.election.transport.rest.client;
 
 import io.election.api.Configuration;
 import io.election.api.Member;
+import io.election.api.internal.HostAddress;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.Incarnation;
 import io.election.api.transport.PeerRequest;
@@ -50,6 +51,7 @@ final class Peer implements AutoCloseable {
 
   private final Vertx vertx;
   private final Member member;
+  private final HostAddress host;
   private final TransportSettings settings;
   private final MemberTls tls;
   private final PeerSignatures signatures;
@@ -74,6 +76,7 @@ final class Peer implements AutoCloseable {
       Function<String, CallGuard> guards) {
     this.vertx = vertx;
     this.member = member;
+    this.host = PeerClient.hostOf(vertx, member);
     this.settings = settings;
     this.tls = tls;
     int id = member.id();
@@ -89,7 +92,7 @@ final class Peer implements AutoCloseable {
   }
 
   private PeerClient connect() {
-    return new PeerClient(vertx, member, settings, tls.to(member, settings));
+    return new PeerClient(vertx, member, host, settings, tls.to(member, settings));
   }
 
   int id() {

@@ -1,6 +1,7 @@
 package io.election.transport.rest.client;
 
 import io.election.api.Member;
+import io.election.api.internal.HostAddress;
 import io.election.api.transport.TransportSettings;
 import io.election.http.access.Endpoints;
 import io.election.transport.rest.security.RequestSignature;
@@ -8,6 +9,7 @@ import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.runtime.config.TlsConfigUtils;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -19,10 +21,14 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.impl.VertxInternal;
+import io.vertx.core.net.SocketAddress;
 import jakarta.ws.rs.core.MediaType;
+import java.net.InetAddress;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -51,10 +57,22 @@ final class PeerClient implements AutoCloseable {
   /** A connection is silent when its request has been unanswered for so many timeouts. */
   private static final int TIMEOUTS_UNTIL_SILENT = 2;
 
+  /** A call waits so many quarters of its timeout for a look-up if it has another address. */
+  private static final int QUARTERS_FOR_A_LOOKUP = 1;
+
+  /** Otherwise it fails just before its timeout, which would hide the cause. */
+  private static final int QUARTERS_FOR_THE_FIRST_LOOKUP = 3;
+
   private final Vertx vertx;
+  private final Member peer;
+  private final HostAddress host;
+  private final long timeoutMillis;
   private final long silenceNanos;
   private final Executor eventLoop;
   private final HttpClient http;
+
+  /** Where the peer has answered; null once a call has failed or a connection has closed. */
+  private volatile @Nullable SocketAddress answeredAt;
 
   /**
    * What a peer answers, an error too.
@@ -66,14 +84,22 @@ final class PeerClient implements AutoCloseable {
 
   /**
    * @param vertx has one event loop, on which the peer is called
+   * @param host see {@link #hostOf}
    * @param tls how TLS is spoken to the peer; empty for plain HTTP
    * @throws IllegalArgumentException if the peer's host cannot stand in a URL
    */
-  PeerClient(Vertx vertx, Member peer, TransportSettings settings, Optional<TlsConfiguration> tls) {
+  PeerClient(
+      Vertx vertx,
+      Member peer,
+      HostAddress host,
+      TransportSettings settings,
+      Optional<TlsConfiguration> tls) {
     this.vertx = vertx;
+    this.peer = peer;
+    this.host = host;
     silenceNanos = TIMEOUTS_UNTIL_SILENT * settings.rpcTimeout().toNanos();
     eventLoop = task -> runOn(vertx, task);
-    long timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
+    timeoutMillis = Math.max(1, settings.rpcTimeout().toMillis());
     URI address = address(peer, tls.isPresent());
     HttpClientOptions options =
         new HttpClientOptions()
@@ -98,8 +124,23 @@ final class PeerClient implements AutoCloseable {
             .with(options)
             .with(pool)
             // Vert.x would log a broken connection on the event loop (rule S3). Its call fails.
-            .withConnectHandler(connection -> connection.exceptionHandler(broken -> {}))
+            .withConnectHandler(
+                connection ->
+                    connection
+                        .exceptionHandler(broken -> {})
+                        .closeHandler(closed -> answeredAt = null))
             .build();
+  }
+
+  /** Looks a host up as Vert.x does. That can block, so it never runs on the caller's thread. */
+  static HostAddress hostOf(Vertx vertx, Member peer) {
+    return new HostAddress(
+        peer.host(),
+        () -> {
+          Promise<InetAddress> address = Promise.promise();
+          vertx.runOnContext(now -> ((VertxInternal) vertx).resolveAddress(peer.host(), address));
+          return address.future().toCompletionStage().toCompletableFuture();
+        });
   }
 
   /**
@@ -157,11 +198,39 @@ final class PeerClient implements AutoCloseable {
     return Uni.createFrom()
         .completionStage(
             () ->
-                http.request(request)
+                withServer(request, result)
+                    .compose(http::request)
                     .compose(opened -> send(opened, signature, body, result))
+                    .onSuccess(answer -> answeredAt = request.getServer())
                     .toCompletionStage())
         // A moment later the connection is free for the next call.
         .emitOn(eventLoop);
+  }
+
+  /** M7: chooses the IP address. The host name stays in the request and in TLS. */
+  private Future<RequestOptions> withServer(RequestOptions request, CompletionStage<?> result) {
+    if (!HostAddress.needsDns(peer.host())) {
+      return Future.succeededFuture(request);
+    }
+    SocketAddress known = answeredAt;
+    result.exceptionally(
+        failure -> {
+          answeredAt = null;
+          return null;
+        });
+    request.setHost(peer.host()).setPort(peer.port());
+    if (known != null) {
+      return Future.succeededFuture(request.setServer(known));
+    }
+    CompletableFuture<HostAddress.Found> lookup = host.lookUp();
+    if (!lookup.isDone()) {
+      int quarters = host.isKnown() ? QUARTERS_FOR_A_LOOKUP : QUARTERS_FOR_THE_FIRST_LOOKUP;
+      vertx.setTimer(
+          Math.max(1, timeoutMillis * quarters / 4), timer -> host.stopWaitingFor(lookup));
+    }
+    return Future.fromCompletionStage(lookup)
+        .map(found -> found.address().getHostAddress())
+        .map(address -> request.setServer(SocketAddress.inetSocketAddress(peer.port(), address)));
   }
 
   private Future<Answer> send(

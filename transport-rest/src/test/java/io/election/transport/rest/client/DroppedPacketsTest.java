@@ -65,6 +65,7 @@ class DroppedPacketsTest {
     return new PeerClient(
         vertx,
         peer,
+        PeerClient.hostOf(vertx, peer),
         new TransportSettings(1, List.of(peer), TIMEOUT, TIMEOUT, none, LastWords.OFF),
         Optional.empty());
   }

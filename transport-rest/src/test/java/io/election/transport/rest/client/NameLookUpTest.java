@@ -1,8 +1,11 @@
 package io.election.transport.rest.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.Member;
+import io.election.api.internal.HostAddress;
+import io.election.api.transport.CallFailure;
 import io.election.api.transport.HeartbeatRequest;
 import io.election.api.transport.LastWords;
 import io.election.api.transport.PeerResponse;
@@ -14,6 +17,7 @@ import io.election.transport.rest.Nodes;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,13 +25,17 @@ import java.net.ConnectException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -123,6 +131,48 @@ class NameLookUpTest {
       }
       assertThat(waiting.toCompletableFuture()).isNotDone();
     }
+  }
+
+  /** Rule M7. The name server never knows this name. */
+  @Test
+  void theLastGoodAddressServesWhileALookUpHangs() throws Exception {
+    List<CompletableFuture<InetAddress>> lookups = new CopyOnWriteArrayList<>();
+    HostAddress host =
+        new HostAddress(
+            "peer.example",
+            () -> {
+              lookups.add(new CompletableFuture<>());
+              return lookups.get(lookups.size() - 1);
+            });
+    Duration timeout = Duration.ofSeconds(2);
+    Vertx vertx = new PeerEventLoop().start();
+    try (LoopbackServer server = LoopbackServer.start()) {
+      Member peer = new Member(2, "peer.example", server.port());
+      TransportSettings settings =
+          new TransportSettings(
+              1, List.of(peer), timeout, timeout, PeerSecurity.NONE, LastWords.OFF);
+      try (PeerClient client = new PeerClient(vertx, peer, host, settings, Optional.empty())) {
+        assertThat(CallFailure.of(catchThrowable(call(client)::join)))
+            .isEqualTo(CallFailure.UNKNOWN_HOST);
+        lookups.get(0).complete(InetAddress.getLoopbackAddress());
+
+        for (int i = 0; i < 3; i++) {
+          CompletableFuture<?> answer = call(client);
+          LoopbackServer.Call heard = server.nextCall();
+          assertThat(heard.head()).containsIgnoringCase("host: " + peer.address());
+          heard.answer(200, "application/json", "{}");
+          answer.join();
+          lookups.get(1).completeExceptionally(new UnknownHostException());
+        }
+        assertThat(lookups).as("a peer that answers needs no look-up").hasSize(2);
+      }
+    } finally {
+      vertx.close().toCompletionStage().toCompletableFuture().join();
+    }
+  }
+
+  private static CompletableFuture<?> call(PeerClient client) {
+    return client.options("/", new CompletableFuture<>()).subscribeAsCompletionStage();
   }
 
   @Test
