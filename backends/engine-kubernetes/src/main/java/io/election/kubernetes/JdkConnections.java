@@ -1,6 +1,9 @@
 package io.election.kubernetes;
 
+import io.election.api.internal.HostAddress;
+import io.election.api.internal.HostAddress.BlockingResolver;
 import io.election.api.thread.DaemonThreads;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpClient;
@@ -15,10 +18,13 @@ import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.http.WebSocketResponse;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ProxySelector;
+import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +35,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects fabric8's logins and certificates to the HTTP client of the JDK. It replaces fabric8's
@@ -43,6 +51,9 @@ final class JdkConnections
   private static final String REPLACED =
       "io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory";
 
+  /** A request waits for a look-up for this part of its time to connect, which is the ttl. */
+  private static final int LOOKUPS_IN_TTL = 20;
+
   /** One thread for each request under way; {@link LeaseRequests} limits those. */
   private final ExecutorService senders =
       Executors.newCachedThreadPool(DaemonThreads.factory("election-kubernetes"));
@@ -53,14 +64,39 @@ final class JdkConnections
 
   private final java.net.http.HttpClient jdk;
 
-  private JdkConnections(Settings settings, java.net.http.HttpClient.Builder jdk) {
+  /** Null if the API server has no host name, or a proxy looks it up. */
+  private final @Nullable HostAddress host;
+
+  private final Duration lookupPatience;
+
+  private JdkConnections(
+      Settings settings, java.net.http.HttpClient.Builder jdk, @Nullable String host) {
     super(settings, new AtomicBoolean());
     this.jdk = jdk.executor(steps).build();
+    this.host = host == null ? null : HostAddress.of(host, settings.resolver, senders);
+    this.lookupPatience = this.jdk.connectTimeout().orElse(Duration.ZERO).dividedBy(LOOKUPS_IN_TTL);
   }
 
   /** Makes these connections, whatever is on the class path. */
   static HttpClient.Factory factory() {
-    return Settings::new;
+    return factory(InetAddress::getAllByName);
+  }
+
+  static HttpClient.Factory factory(BlockingResolver resolver) {
+    return new HttpClient.Factory() {
+      @Override
+      public Settings newBuilder() {
+        return new Settings(this, resolver, null);
+      }
+
+      @Override
+      public Settings newBuilder(Config cluster) {
+        Settings settings =
+            new Settings(this, resolver, URI.create(cluster.getMasterUrl()).getHost());
+        HttpClientUtils.applyCommonConfiguration(cluster, settings, this);
+        return settings;
+      }
+    };
   }
 
   /** An application with another HTTP client for fabric8, such as that of Quarkus, keeps it. */
@@ -75,9 +111,28 @@ final class JdkConnections
     return CompletableFuture.supplyAsync(() -> send(request, consumer), senders);
   }
 
+  /**
+   * K21: the JDK's client looks the name up for each request, even if it has a connection. So the
+   * last good address replaces the name while look-ups fail or are slow.
+   */
   private HttpResponse<AsyncBody> send(
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-    java.net.http.HttpRequest.Builder built = java.net.http.HttpRequest.newBuilder(request.uri());
+    InetAddress standIn = host == null ? null : host.standIn(lookupPatience);
+    if (standIn != null) {
+      HttpResponse<AsyncBody> response =
+          send(request, HostAddress.at(standIn, request.uri()), consumer);
+      if (String.valueOf(response.header("Content-Type")).contains("json")) {
+        return response;
+      }
+      // A gateway that routes by the host name has answered, and its 404 says nothing of a Lease.
+      response.body().cancel();
+    }
+    return send(request, request.uri(), consumer);
+  }
+
+  private HttpResponse<AsyncBody> send(
+      StandardHttpRequest request, URI url, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+    java.net.http.HttpRequest.Builder built = java.net.http.HttpRequest.newBuilder(url);
     request.headers().forEach((name, values) -> values.forEach(value -> built.header(name, value)));
     if (request.getTimeout() != null) {
       built.timeout(request.getTimeout());
@@ -126,13 +181,18 @@ final class JdkConnections
   static final class Settings
       extends StandardHttpClientBuilder<JdkConnections, HttpClient.Factory, Settings> {
 
-    private Settings() {
-      super(factory());
+    private final BlockingResolver resolver;
+    private final @Nullable String host;
+
+    private Settings(HttpClient.Factory factory, BlockingResolver resolver, @Nullable String host) {
+      super(factory);
+      this.resolver = resolver;
+      this.host = host;
     }
 
     @Override
     protected Settings newInstance(HttpClient.Factory factory) {
-      return new Settings();
+      return new Settings(factory, resolver, host);
     }
 
     @Override
@@ -143,11 +203,18 @@ final class JdkConnections
               .followRedirects(java.net.http.HttpClient.Redirect.NORMAL);
       Optional.ofNullable(connectTimeout).ifPresent(jdk::connectTimeout);
       Optional.ofNullable(sslContext).ifPresent(jdk::sslContext);
+      boolean isDirect = proxyType == ProxyType.DIRECT || proxyAddress == null;
+      String name = isDirect && HostAddress.needsDns(host) ? host : null;
+      SSLParameters tls = new SSLParameters();
       if (tlsVersions != null) {
-        String[] names = Stream.of(tlsVersions).map(TlsVersion::javaName).toArray(String[]::new);
-        jdk.sslParameters(new SSLParameters(null, names));
+        tls.setProtocols(Stream.of(tlsVersions).map(TlsVersion::javaName).toArray(String[]::new));
       }
-      if (proxyType == ProxyType.DIRECT || proxyAddress == null) {
+      if (name != null) {
+        // At an IP address, the JDK announces this name and checks the certificate by it.
+        tls.setServerNames(List.of(new SNIHostName(name.replaceFirst("\\.$", ""))));
+      }
+      jdk.sslParameters(tls);
+      if (isDirect) {
         jdk.proxy(java.net.http.HttpClient.Builder.NO_PROXY);
       } else if (proxyType == ProxyType.HTTP) {
         jdk.proxy(ProxySelector.of(proxyAddress));
@@ -157,7 +224,7 @@ final class JdkConnections
             "the HTTP client of the JDK cannot use a SOCKS proxy; replace"
                 + " kubernetes-httpclient-jdk with kubernetes-httpclient-vertx");
       }
-      return new JdkConnections(this, jdk);
+      return new JdkConnections(this, jdk, name);
     }
   }
 
