@@ -9,6 +9,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Deadline;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,7 +40,10 @@ final class EtcdConnection implements Etcd {
   /** More requests than these need time for their number alone. */
   private static final int FEW_REQUESTS = 4;
 
+  private static final int LOOKUPS_IN_PATIENCE = 8;
+
   private final EtcdCluster cluster;
+  private final EtcdHosts hosts;
   private final Supplier<@Nullable SSLContext> tls;
   private final Duration patience;
 
@@ -68,7 +72,18 @@ final class EtcdConnection implements Etcd {
    * @param patience the longest that a call waits for etcd
    */
   EtcdConnection(EtcdCluster cluster, Supplier<@Nullable SSLContext> tls, Duration patience) {
+    this(
+        cluster,
+        new EtcdHosts(
+            cluster.members(), InetAddress::getAllByName, patience.dividedBy(LOOKUPS_IN_PATIENCE)),
+        tls,
+        patience);
+  }
+
+  EtcdConnection(
+      EtcdCluster cluster, EtcdHosts hosts, Supplier<@Nullable SSLContext> tls, Duration patience) {
     this.cluster = cluster;
+    this.hosts = hosts;
     this.tls = tls;
     this.patience = patience;
     this.attempts = new int[cluster.members().size()];
@@ -226,6 +241,7 @@ final class EtcdConnection implements Etcd {
           new EtcdMember(
               cluster,
               cluster.members().get(current),
+              hosts,
               tls,
               threads,
               twice.compareTo(SHORTEST_STEP_TIMEOUT) > 0 ? twice : SHORTEST_STEP_TIMEOUT,

@@ -67,10 +67,12 @@ final class EtcdMember {
   private static final int LONGEST_ANSWER_BYTES = 64 << 20;
 
   private final Duration stepTimeout;
+  private final EtcdHosts hosts;
   private final CompletableFuture<ManagedChannel> channel;
   private final CompletableFuture<Channel> ready;
   private final AtomicBoolean isWatching = new AtomicBoolean();
   private volatile @Nullable EtcdVersion version;
+  private volatile boolean isAtStandIn;
 
   /**
    * Begins to connect.
@@ -82,18 +84,20 @@ final class EtcdMember {
   EtcdMember(
       EtcdCluster cluster,
       URI address,
+      EtcdHosts hosts,
       Supplier<@Nullable SSLContext> tls,
       EtcdThreads threads,
       Duration stepTimeout,
       int attempt) {
     this.stepTimeout = stepTimeout;
+    this.hosts = hosts;
     this.channel =
         CompletableFuture.supplyAsync(
             () -> open(address, tls, threads, attempt), threads.blocking());
     this.ready = channel.thenCompose(open -> logIn(open, cluster)).thenCompose(this::askVersion);
   }
 
-  private static ManagedChannel open(
+  private ManagedChannel open(
       URI address, Supplier<@Nullable SSLContext> tls, EtcdThreads threads, int attempt) {
     registerMissingProviders();
     NettyChannelBuilder builder =
@@ -130,7 +134,13 @@ final class EtcdMember {
   }
 
   /** gRPC refuses to look up a host name with an underscore, which Docker Compose gives out. */
-  private static NettyChannelBuilder builder(URI address, int attempt) {
+  private NettyChannelBuilder builder(URI address, int attempt) {
+    InetAddress standIn = hosts.standInFor(address);
+    if (standIn != null) {
+      isAtStandIn = true;
+      return NettyChannelBuilder.forAddress(new InetSocketAddress(standIn, address.getPort()))
+          .overrideAuthority(address.getHost() + ":" + address.getPort());
+    }
     if (address.getHost() != null) {
       return NettyChannelBuilder.forAddress(address.getHost(), address.getPort());
     }
@@ -188,6 +198,7 @@ final class EtcdMember {
         .handle(
             (status, failure) -> {
               if (failure == null) {
+                hosts.answered(status.getHeader().getClusterId(), isAtStandIn);
                 version = EtcdVersion.parse(status.getVersion()).orElse(null);
               } else if (EtcdFailure.of(failure).isSilence()) {
                 throw new CompletionException(failure);

@@ -1,0 +1,57 @@
+package io.election.etcd;
+
+import io.election.api.internal.HostAddress;
+import io.election.api.internal.HostAddress.BlockingResolver;
+import io.election.api.thread.DaemonThreads;
+import io.grpc.Status;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last good addresses of etcd's members (rule K21). One late answer costs the connection, and
+ * the next one must not depend on DNS. Safe for use by any thread.
+ */
+final class EtcdHosts {
+
+  private final Map<String, HostAddress> hosts = new HashMap<>();
+  private final Duration patience;
+  private volatile @Nullable Long clusterId;
+
+  /**
+   * @param patience the longest wait for a look-up if an earlier one has succeeded
+   */
+  EtcdHosts(List<URI> members, BlockingResolver resolver, Duration patience) {
+    this.patience = patience;
+    Executor threads = task -> DaemonThreads.named("election-etcd-look-up", task).start();
+    members.stream()
+        .map(URI::getHost)
+        .filter(HostAddress::needsDns)
+        .forEach(host -> hosts.put(host, HostAddress.of(host, resolver, threads)));
+  }
+
+  /** Returns null if the name is to be used. Looks all members up, since any may be the next. */
+  @Nullable InetAddress standInFor(URI member) {
+    hosts.values().forEach(HostAddress::lookUp);
+    HostAddress host = hosts.get(member.getHost());
+    return host == null ? null : host.standIn(patience);
+  }
+
+  /** Refuses another cluster that has taken over an old address: it would grant the same names. */
+  void answered(long cluster, boolean isAtStandIn) {
+    Long known = clusterId;
+    if (!isAtStandIn || known == null) {
+      clusterId = cluster;
+    } else if (known != cluster) {
+      throw Status.UNAVAILABLE
+          .withCause(new UnknownHostException("its last address belongs to another cluster"))
+          .asRuntimeException();
+    }
+  }
+}
