@@ -1,19 +1,15 @@
 package io.election.client;
 
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
+import io.election.api.internal.ConnectionFault;
 import java.net.URI;
-import java.net.UnknownHostException;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
-import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 
-/** Says for people why a node did not answer, whichever HTTP client asked it. */
+/** Adds to a {@link ConnectionFault} what only a client knows: its URL, patience and advice. */
 final class ConnectionFailure {
+
+  static final String NO_TLS = "no TLS connection: ";
 
   private ConnectionFailure() {}
 
@@ -22,26 +18,23 @@ final class ConnectionFailure {
    * @param patience how long was waited at most
    */
   static String inWords(Throwable failure, URI url, NodeAccess access, Duration patience) {
-    if (has(UnknownHostException.class, failure)
-        || has(UnresolvedAddressException.class, failure)) {
-      return "unknown host";
-    }
-    if (has(SocketTimeoutException.class, failure) || has(HttpTimeoutException.class, failure)) {
-      return "no answer within " + patience.toMillis() + " ms";
-    }
-    if (has(ConnectException.class, failure)) {
-      return "connection refused";
-    }
-    if (has(CertPathBuilderException.class, failure)) {
-      return access.untrusted("its certificate is not signed by a trusted authority");
-    }
-    String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-    if (has(SSLException.class, failure)) {
-      return message.contains("unrecognized SSL message")
-          ? "no TLS connection: it speaks plain HTTP there; ask it at http://"
-              + url.getRawAuthority()
-          : access.untrusted(message);
-    }
+    ConnectionFault fault = ConnectionFault.of(failure);
+    String cause = fault.describe(failure);
+    return switch (fault) {
+      case UNKNOWN_HOST, SLOW_DNS, NO_ROUTE, NO_CONNECTION, REFUSED -> cause;
+      case SILENCE -> silence(patience);
+      case UNTRUSTED_CERTIFICATE -> access.untrusted(cause);
+      case NO_TLS -> NO_TLS + cause + "; ask it at http://" + url.getRawAuthority();
+      case EXPIRED_CERTIFICATE, OTHER_HOST, OWN_CERTIFICATE, OTHER_TLS -> NO_TLS + cause;
+      case OTHER -> withGuess(Objects.requireNonNullElse(failure.getMessage(), cause), url);
+    };
+  }
+
+  static String silence(Duration patience) {
+    return ConnectionFault.SILENCE.words() + " within " + patience.toMillis() + " ms";
+  }
+
+  private static String withGuess(String message, URI url) {
     // In TLS 1.3, a server refuses a certificate when the client is already sending its request.
     if ("https".equals(url.getScheme()) && isCutOff(message)) {
       return message + ": the node has just stopped, or it refuses this client's certificate";
@@ -64,10 +57,5 @@ final class ConnectionFailure {
             "received no bytes",
             "Invalid status line")
         .anyMatch(message::contains);
-  }
-
-  private static boolean has(Class<? extends Throwable> kind, Throwable failure) {
-    return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
-        .anyMatch(kind::isInstance);
   }
 }

@@ -88,8 +88,7 @@ final class EventReader implements AutoCloseable {
           Problem.NO_ANSWER,
           ConnectionFailure.inWords(cause, url, access, NodeAccess.CONNECT_TIMEOUT));
     } catch (TimeoutException exception) {
-      throw new NodeException(
-          url, Problem.NO_ANSWER, "no answer within " + patience.toMillis() + " ms");
+      throw new NodeException(url, Problem.NO_ANSWER, ConnectionFailure.silence(patience));
     } finally {
       // Of no effect on an answer that has come.
       asked.cancel(true);

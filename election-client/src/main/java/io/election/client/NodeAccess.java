@@ -289,7 +289,7 @@ public final class NodeAccess {
 
   /** Why TLS came to nothing, and what to look at. */
   String untrusted(String reason) {
-    return "no TLS connection: " + reason + trustAdvice;
+    return ConnectionFailure.NO_TLS + reason + trustAdvice;
   }
 
   /** Returns the factory that requests over https use. */

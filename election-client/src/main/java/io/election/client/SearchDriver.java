@@ -1,5 +1,6 @@
 package io.election.client;
 
+import io.election.api.internal.ConnectionFault;
 import io.election.api.internal.HostAddress;
 import io.election.api.internal.HostAddress.BlockingResolver;
 import io.election.api.thread.DaemonThreads;
@@ -13,10 +14,12 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +51,7 @@ final class SearchDriver {
   private final LeaderFinder finder;
 
   private final Map<URI, Integer> calls = new HashMap<>();
+  private final LastingFailures lasting = new LastingFailures();
   private @Nullable String clusterId;
   private final Duration patience;
 
@@ -142,6 +146,10 @@ final class SearchDriver {
     private final Call<T> call;
     private final Consumer<T> discard;
     private final Map<URI, Outcome<T>> outcomes = new LinkedHashMap<>();
+
+    /** The addresses at which no attempt has ended yet. */
+    private final Set<URI> unheard = new HashSet<>();
+
     private @Nullable T answer;
     private int refusalsOfLeader;
     private boolean hasEnded;
@@ -168,6 +176,12 @@ final class SearchDriver {
       } finally {
         hasEnded = true;
       }
+      unheard.stream()
+          .filter(hosts::awaitsDns)
+          .forEach(url -> outcomes.put(url, failed(url, ConnectionFault.SLOW_DNS.words())));
+      if (readsLists) {
+        lasting.settle(outcomes);
+      }
       Map<URI, Outcome<T>> ordered = new LinkedHashMap<>();
       finder.given().stream()
           .filter(outcomes::containsKey)
@@ -178,8 +192,10 @@ final class SearchDriver {
 
     private void begin(Attempt attempt) {
       URI url = attempt.url();
-      Failed<T> silence = failed(url, "no answer within " + patience.toMillis() + " ms");
-      outcomes.putIfAbsent(url, silence);
+      Failed<T> silence = failed(url, ConnectionFailure.silence(patience));
+      if (outcomes.putIfAbsent(url, silence) == null) {
+        unheard.add(url);
+      }
       boolean isChecked = readsLists && finder.mayBeStranger(url);
       boolean isLeader = finder.isLeaderAt(url);
       URI lister = isChecked && access.withholdsLoginAt(url) ? givenFollower() : null;
@@ -247,6 +263,7 @@ final class SearchDriver {
 
     private void take(Attempt attempt, Outcome<T> outcome, long now) {
       outcomes.put(attempt.url(), outcome);
+      unheard.remove(attempt.url());
       if (outcome instanceof Done<T> done) {
         answer = done.value();
         if (done.isOfLeader()) {

@@ -1,20 +1,26 @@
 package io.election.client;
 
 import io.election.api.Role;
+import io.election.api.internal.ConnectionFault;
+import io.election.api.internal.HostAddress;
 import io.election.api.thread.DaemonThreads;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.internal.http.NodeJson;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,17 +46,18 @@ public record Survey(List<NodeReply> replies) {
   public static Survey of(List<URI> urls, NodeAccess access) throws InterruptedException {
     ExecutorService threads =
         Executors.newFixedThreadPool(urls.size(), DaemonThreads.factory("ask"));
+    Set<URI> resolving = ConcurrentHashMap.newKeySet();
     try {
       List<Future<NodeReply>> asked =
           threads.invokeAll(
               urls.stream()
-                  .<Callable<NodeReply>>map(url -> NodeClient.of(url, access)::ask)
+                  .<Callable<NodeReply>>map(url -> () -> ask(url, access, resolving))
                   .toList(),
               LONGEST_WAIT.toMillis(),
               TimeUnit.MILLISECONDS);
       List<NodeReply> replies = new ArrayList<>();
       for (int i = 0; i < urls.size(); i++) {
-        replies.add(reply(urls.get(i), asked.get(i)));
+        replies.add(reply(urls.get(i), asked.get(i), resolving.contains(urls.get(i))));
       }
       return new Survey(List.copyOf(replies));
     } finally {
@@ -58,11 +65,27 @@ public record Survey(List<NodeReply> replies) {
     }
   }
 
-  private static NodeReply reply(URI url, Future<NodeReply> asked) throws InterruptedException {
+  /** Looks the host up first, so that a slow name server is not taken for a silent node. */
+  private static NodeReply ask(URI url, NodeAccess access, Set<URI> resolving) {
+    if (HostAddress.needsDns(url.getHost())) {
+      resolving.add(url);
+      try {
+        InetAddress.getAllByName(url.getHost());
+      } catch (UnknownHostException unknown) {
+        // The request may still find a kept connection, and otherwise names this cause itself.
+      }
+      resolving.remove(url);
+    }
+    return NodeClient.of(url, access).ask();
+  }
+
+  private static NodeReply reply(URI url, Future<NodeReply> asked, boolean awaitsDns)
+      throws InterruptedException {
     try {
       return asked.get();
     } catch (CancellationException exception) {
-      return new Unanswered(new NodeException(url, Problem.NO_ANSWER, "no answer"));
+      ConnectionFault fault = awaitsDns ? ConnectionFault.SLOW_DNS : ConnectionFault.SILENCE;
+      return new Unanswered(new NodeException(url, Problem.NO_ANSWER, fault.words()));
     } catch (ExecutionException exception) {
       return new Unanswered(
           new NodeException(url, Problem.NO_ANSWER, String.valueOf(exception.getCause())));

@@ -7,6 +7,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.election.api.internal.ConnectionFault;
 import io.election.api.lease.LeaseException;
 import io.election.api.log.QueuedLogger;
 import io.fabric8.kubernetes.client.Config;
@@ -304,7 +305,11 @@ final class LeaseRequests implements AutoCloseable {
             failure);
       }
     }
-    return new LeaseException("Kubernetes does not answer", failure);
+    boolean isOfDns =
+        failure != null && ConnectionFault.of(failure) == ConnectionFault.UNKNOWN_HOST;
+    return new LeaseException(
+        "Kubernetes does not answer" + (isOfDns ? ": " + ConnectionFault.UNKNOWN_HOST.words() : ""),
+        failure);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.election.api.transport;
 
+import io.election.api.internal.ConnectionFault;
 import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.net.UnknownHostException;
@@ -39,9 +40,18 @@ public enum CallFailure {
     for (CallFailure kind : values()) {
       if (Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
           .anyMatch(kind.exception::isInstance)) {
-        return kind;
+        return kind == CONNECTION_REFUSED ? ofConnectException(failure) : kind;
       }
     }
     return OTHER;
+  }
+
+  /** Libraries also throw it for dropped packets and for a missing route. */
+  private static CallFailure ofConnectException(Throwable failure) {
+    ConnectionFault fault = ConnectionFault.of(failure);
+    if (fault == ConnectionFault.NO_CONNECTION) {
+      return TIMEOUT;
+    }
+    return fault == ConnectionFault.NO_ROUTE ? OTHER : CONNECTION_REFUSED;
   }
 }

@@ -1,6 +1,7 @@
 package io.election.member.peer;
 
 import io.election.api.Member;
+import io.election.api.internal.ConnectionFault;
 import io.election.api.transport.CallFailure;
 import io.election.api.transport.PeerResponse;
 import io.election.api.transport.Refusal;
@@ -44,15 +45,18 @@ public record CallOutcome(Kind kind, @Nullable String trouble, @Nullable String 
     List<Throwable> causes =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
     Throwable root = causes.get(causes.size() - 1);
+    ConnectionFault fault = ConnectionFault.of(failure);
+    String cause =
+        fault.describe(failure)
+            + (fault == ConnectionFault.NO_TLS ? "; all members need TLS, or none" : "");
     return switch (CallFailure.of(failure)) {
       case NOT_SENT -> new CallOutcome(Kind.CIRCUIT_OPEN, null, null);
       case TIMEOUT -> new CallOutcome(Kind.TIMEOUT, "no answer in time", null);
-      case UNKNOWN_HOST -> new CallOutcome(Kind.ERROR, "its host name cannot be looked up", null);
-      case CONNECTION_REFUSED -> new CallOutcome(Kind.ERROR, "connection refused", null);
+      case UNKNOWN_HOST, CONNECTION_REFUSED, OTHER -> new CallOutcome(Kind.ERROR, cause, null);
       case TLS ->
           new CallOutcome(
               Kind.ERROR,
-              "no TLS connection: " + message(root),
+              "no TLS connection: " + cause,
               // The next round replaces a connection that broke during the handshake.
               causes.stream().anyMatch(ClosedChannelException.class::isInstance)
                       || root.getMessage() == null
@@ -62,7 +66,7 @@ public record CallOutcome(Kind kind, @Nullable String trouble, @Nullable String 
                       + " at "
                       + peer.address()
                       + ": "
-                      + message(root));
+                      + cause);
       case UNUSABLE_RESPONSE -> {
         String reason =
             message(
@@ -72,18 +76,11 @@ public record CallOutcome(Kind kind, @Nullable String trouble, @Nullable String 
                     .orElseThrow());
         yield new CallOutcome(Kind.ERROR, reason, reason);
       }
-      case OTHER -> new CallOutcome(Kind.ERROR, message(root), null);
     };
   }
 
   private static String message(Throwable cause) {
-    String text = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
-    // Netty follows the first text with the bytes in hex; the others are the JDK's.
-    return Stream.of(
-                "not an SSL/TLS record", "Unrecognized record version", "Unrecognized SSL message")
-            .anyMatch(text::contains)
-        ? "it answers without TLS; all members need TLS, or none"
-        : line(text);
+    return line(Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName()));
   }
 
   /** Some messages quote what the peer sent. */

@@ -3,6 +3,7 @@ package io.election.member.runtime;
 import io.election.api.ElectionStatus;
 import io.election.api.ElectionStatus.MemberStatus;
 import io.election.api.Member;
+import io.election.api.internal.ConnectionFault;
 import io.election.api.transport.PeerTransport;
 import io.election.member.peer.CallOutcome;
 import java.time.Duration;
@@ -138,10 +139,11 @@ final class PeerComparison {
           warnings.add(
               String.format(
                   Locale.ROOT,
-                  "node %d cannot call node %d, so it would not get its vote at the next election: %s; check the network, secrets and certificates between them",
+                  "node %d cannot call node %d, so it would not get its vote at the next election: %s; %s",
                   self.id(),
                   member.id(),
-                  peer.trouble));
+                  peer.trouble,
+                  adviceOn(peer.trouble)));
         }
       }
     }
@@ -149,6 +151,11 @@ final class PeerComparison {
       warnings.add(alike.get(0) < others.get(0) ? differ(alike, others) : differ(others, alike));
     }
     return warnings;
+  }
+
+  private static String adviceOn(String trouble) {
+    String advice = ConnectionFault.namedIn(trouble).advice();
+    return advice.isEmpty() ? "check the network, secrets and certificates between them" : advice;
   }
 
   private static boolean mayLead(Member member) {

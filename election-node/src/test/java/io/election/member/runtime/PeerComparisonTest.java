@@ -112,6 +112,19 @@ class PeerComparisonTest {
     assertThat(warningsAfter(3)).isEmpty();
   }
 
+  /** Netty's timeout of a connection is a {@code ConnectException}. */
+  @Test
+  void droppedPacketsAreNoRefusal() {
+    answers.put(
+        "host-3", CompletableFuture.failedStage(new ConnectException("connection timed out")));
+
+    assertThat(warningsAfter(3))
+        .singleElement()
+        .asString()
+        .contains("no answer in time", "firewall")
+        .doesNotContain("refused", "secrets");
+  }
+
   @Test
   void voterThatOnlyTheLeaderReachesIsReportedAfterThreeCalls() {
     answers.put("host-3", REFUSES);

@@ -1,6 +1,7 @@
 package io.election.transport.stream;
 
 import io.election.api.Member;
+import io.election.api.internal.HostAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -60,6 +61,7 @@ final class PeerLink {
   private int lastNumber;
   private int failedAttempts;
   private long usedNanos;
+  private long resolvingSinceNanos;
   private long pausedUntilNanos;
 
   PeerLink(Dialer dialer, Member peer) {
@@ -160,6 +162,7 @@ final class PeerLink {
     try {
       reactor.lookUp(() -> resolve(attempt, turn));
       isResolving = true;
+      resolvingSinceNanos = nowNanos;
     } catch (OutOfMemoryError noThread) {
       reactor.execute(() -> lost(attempt, new IOException(noThread)));
     }
@@ -280,7 +283,13 @@ final class PeerLink {
       }
     }
     if (isAnyOverdue) {
-      fail(call -> call.deadlineNanos <= nowNanos, () -> new TimeoutException("no answer in time"));
+      boolean awaitsDns = awaitsDns(nowNanos);
+      fail(
+          call -> call.deadlineNanos <= nowNanos,
+          () ->
+              awaitsDns
+                  ? new UnknownHostException(peer.host() + ": no name server has answered in time")
+                  : new TimeoutException("no answer in time"));
     }
     if (isUnheard && !isSilent && current != null) {
       isSilent = true;
@@ -288,6 +297,14 @@ final class PeerLink {
       ping(current);
     }
     return nextNanos;
+  }
+
+  /** Whether a slow look-up, and not the peer, is why there is no connection. */
+  private boolean awaitsDns(long nowNanos) {
+    return isResolving
+        && current == null
+        && nowNanos - resolvingSinceNanos > timeoutNanos / 2
+        && HostAddress.needsDns(peer.host());
   }
 
   /**

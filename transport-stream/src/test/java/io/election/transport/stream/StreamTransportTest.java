@@ -136,6 +136,20 @@ class StreamTransportTest {
     slowLookUp.complete(true);
   }
 
+  /** Rule E5. */
+  @Test
+  void aCallThatTimesOutDuringALookUpNamesDns() {
+    CompletableFuture<InetAddress[]> hanging = new CompletableFuture<>();
+    one.resolver = host -> hanging.join();
+    one.timeout = Duration.ofMillis(100);
+    one.start();
+
+    Throwable failure = catchThrowable(one.call(new Member(2, "two", two.port))::join);
+    hanging.complete(new InetAddress[] {InetAddress.getLoopbackAddress()});
+
+    assertThat(CallFailure.of(failure)).isEqualTo(CallFailure.UNKNOWN_HOST);
+  }
+
   @Test
   void aLookUpThatGetsNoThreadFailsOnlyItsOwnCall() {
     InheritableThreadLocal<Boolean> noThreads =

@@ -1,5 +1,6 @@
 package io.election.cli.output;
 
+import io.election.api.internal.ConnectionFault;
 import io.election.client.NodeException;
 import io.election.client.NodeException.Problem;
 import io.election.client.NodeReply;
@@ -54,7 +55,22 @@ public final class CommandFailure extends RuntimeException {
       throw of(refusal.get());
     }
     throw new CommandFailure(
-        ExitCode.NO_ANSWER, "no node answered at " + reasons(survey) + "; " + WAY_OUT);
+        ExitCode.NO_ANSWER, "no node answered at " + reasons(survey) + advice(survey));
+  }
+
+  private static String advice(Survey survey) {
+    return survey.replies().stream()
+        .map(reply -> advice(((Unanswered) reply).reason()))
+        .filter(advice -> !advice.isEmpty())
+        .distinct()
+        .map(advice -> "; " + advice)
+        .collect(Collectors.joining());
+  }
+
+  /** A node that fails at TLS is running, so another cluster is no remedy. */
+  private static String advice(String reason) {
+    String advice = ConnectionFault.namedIn(reason).advice();
+    return advice.isEmpty() && !reason.contains("TLS") ? WAY_OUT : advice;
   }
 
   /** Returns the first node's refusal of the login, if any refused it. */
