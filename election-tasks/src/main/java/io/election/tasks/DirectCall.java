@@ -65,7 +65,9 @@ public final class DirectCall {
     GuardedCall inner = CallNesting.beginInner(election, description);
     boolean followsSibling = false;
     try {
-      if (inner == null) {
+      if (inner == null && !lock.container.admitsLock()) {
+        request.answer.complete(request.denied(lock.left(description)));
+      } else if (inner == null) {
         lock.container.checkTransaction(lock.name, description);
         followsSibling = lock.add(request, context);
         Objects.requireNonNull(request.hold).keepForTransaction();

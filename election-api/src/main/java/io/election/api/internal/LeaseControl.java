@@ -42,4 +42,7 @@ public interface LeaseControl {
    * @return completes when that close has drained all other leaderships
    */
   CompletableFuture<?> keepLocksUntil(CompletableFuture<?> served);
+
+  /** Returns how long such a close grants locks at most. */
+  long lockNanos();
 }

@@ -50,6 +50,14 @@ public interface Container {
   }
 
   /**
+   * Notes that the calling thread asks for a lock, and returns false if a stop refuses it that. It
+   * is not called for an inner call.
+   */
+  default boolean admitsLock() {
+    return true;
+  }
+
+  /**
    * Warns if the calling thread's transaction defeats the lock that it is about to ask for. It is
    * not called for an inner call, and an exception fails the call.
    *

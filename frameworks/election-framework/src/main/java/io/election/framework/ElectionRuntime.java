@@ -402,11 +402,9 @@ public final class ElectionRuntime {
     return elections.usesLocks() ? otherWork.ended() : CompletableFuture.completedFuture(null);
   }
 
-  /**
-   * Returns whether a {@link #stop} would now wait for {@linkplain Builder#otherWork other work}.
-   */
-  public boolean awaitsOtherWork() {
-    return !otherWorkEnded().isDone();
+  /** Returns how much longer a stop that has begun grants locks at most. */
+  public synchronized Duration lockTimeLeft() {
+    return drain == null ? Duration.ZERO : drain.lockTimeLeft();
   }
 
   /**

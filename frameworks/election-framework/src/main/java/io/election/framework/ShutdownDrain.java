@@ -27,6 +27,7 @@ final class ShutdownDrain {
   private final CompletableFuture<Void> served = new CompletableFuture<>();
   private final long sinceNanos = System.nanoTime();
   private final CompletableFuture<?> leadershipsEnded;
+  private final long lockNanos;
   private final Thread closing;
 
   /**
@@ -51,6 +52,7 @@ final class ShutdownDrain {
             .map(each -> each.begin("the application's scheduler and server"))
             .toList();
     if (keepsLocks && participant.elections().get() instanceof WatchableElections client) {
+      lockNanos = client.leaseControl().lockNanos();
       // A running job may still need locks.
       leadershipsEnded =
           client
@@ -58,6 +60,7 @@ final class ShutdownDrain {
               .keepLocksUntil(
                   served.thenCompose(now -> otherWork.get()).thenCompose(now -> workEnded()));
     } else {
+      lockNanos = 0;
       leadershipsEnded = CompletableFuture.completedFuture(null);
     }
     closing = DaemonThreads.named("election-stop", () -> close(participant, afterDrain));
@@ -96,6 +99,11 @@ final class ShutdownDrain {
       // The drain reports the calls.
       finish();
     }
+  }
+
+  /** Returns how much longer it grants locks at most. */
+  Duration lockTimeLeft() {
+    return Duration.ofNanos(Math.max(0, lockNanos - (System.nanoTime() - sinceNanos)));
   }
 
   /** Returns whether the second phase is still to come. */

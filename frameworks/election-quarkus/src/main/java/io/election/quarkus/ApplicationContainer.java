@@ -76,6 +76,11 @@ class ApplicationContainer implements Container {
   }
 
   @Override
+  public boolean admitsLock() {
+    return extension.get().admitsLock();
+  }
+
+  @Override
   public void checkTransaction(String lock, String call) {
     outer.checkIsolation(lock, call, extension.get().transactionIsolation());
   }

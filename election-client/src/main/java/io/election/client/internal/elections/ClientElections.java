@@ -194,7 +194,8 @@ public final class ClientElections implements LeaseControl {
   }
 
   /** O10: the lease of the last lock ends within the drain timeout, if that is long enough. */
-  private long lockNanos() {
+  @Override
+  public long lockNanos() {
     long drainNanos = TimeUnit.NANOSECONDS.convert(drainTimeout);
     return Math.max(drainNanos - keeper.leaseNanos(), Math.min(drainNanos, keeper.leaseNanos()));
   }

@@ -205,14 +205,14 @@ public class ElectionBeans {
     return application.existing().filter(ElectionRuntime::keepsLocks).isPresent();
   }
 
-  /** O10: notes a firing that is no job, but may take locks. Its end must complete the result. */
+  /** O10: keeps the locks for a firing that is no job, until the result is completed. */
   public CompletableFuture<Void> beginPlainFiring() {
     return plainFirings.begin();
   }
 
-  /** Returns whether {@link #stop} would now wait for such a firing. */
-  public boolean awaitsPlainFiring() {
-    return application.existing().filter(ElectionRuntime::awaitsOtherWork).isPresent();
+  /** See {@link ElectionRuntime#lockTimeLeft}. */
+  public Duration lockTimeLeft() {
+    return application.existing().map(ElectionRuntime::lockTimeLeft).orElse(Duration.ZERO);
   }
 
   /** Drains all work and releases all leases. A member's node keeps running. */

@@ -27,6 +27,9 @@ public interface ExtensionSupport {
   /** Returns the calling thread's context of Vert.x, or else the pool of workers. */
   Executor callersContext();
 
+  /** Notes that the calling thread asks for a lock, and returns false if a stop refuses it that. */
+  boolean admitsLock();
+
   /** Returns the JDBC isolation level of the calling thread's transaction; 0 if it is unknown. */
   int transactionIsolation();
 

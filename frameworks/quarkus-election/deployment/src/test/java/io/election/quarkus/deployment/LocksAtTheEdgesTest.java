@@ -10,7 +10,6 @@ import io.election.layers.WaitingWork;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
-import io.quarkus.scheduler.SchedulerPaused;
 import io.quarkus.test.QuarkusUnitTest;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -43,7 +42,7 @@ class LocksAtTheEdgesTest {
           .setAfterUndeployListener(
               () ->
                   assertThat(System.clearProperty(DONE))
-                      .isEqualTo("0 task observer 1 2 3 4 5 6 7 8 9"));
+                      .isEqualTo("0 task 1 2 3 4 5 6 7 8 9 observer"));
 
   static {
     OnDemandContract.KEYS.forEach(
@@ -53,7 +52,7 @@ class LocksAtTheEdgesTest {
   @Singleton
   static class Work extends WaitingWork {
     final CountDownLatch begun = new CountDownLatch(1);
-    private final CountDownLatch lastPhase = new CountDownLatch(1);
+    final CountDownLatch lastPhase = new CountDownLatch(1);
 
     @Inject Elections elections;
 
@@ -74,10 +73,6 @@ class LocksAtTheEdgesTest {
     void stop(@Observes ShutdownEvent event) {
       elections.runExclusively("farewell", () -> note("observer"));
     }
-
-    void paused(@Observes SchedulerPaused event) {
-      lastPhase.countDown();
-    }
   }
 
   private static synchronized void note(String step) {
@@ -87,7 +82,7 @@ class LocksAtTheEdgesTest {
   @Inject Work work;
 
   @Test
-  void stopDrainsTasksAndThenGrantsLocksToObserversAndAScheduledMethod() throws Exception {
+  void stopDrainsTasksAndThenGrantsLocksToAScheduledMethodAndObservers() throws Exception {
     CountDownLatch leads = new CountDownLatch(1);
     work.injected.runAsLeader(
         leadership -> {
@@ -96,6 +91,7 @@ class LocksAtTheEdgesTest {
             new CountDownLatch(1).await();
           } finally {
             note("task");
+            work.lastPhase.countDown();
           }
         });
 

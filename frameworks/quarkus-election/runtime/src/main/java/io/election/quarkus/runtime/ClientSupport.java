@@ -60,6 +60,11 @@ record ClientSupport(
   }
 
   @Override
+  public boolean admitsLock() {
+    return PlainFirings.admitsLock();
+  }
+
+  @Override
   public int transactionIsolation() {
     return isolation.ofThisThread();
   }

@@ -6,7 +6,10 @@ import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.Diagnostics;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.RunIdentity;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.SkippedExecution;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
@@ -16,7 +19,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import java.lang.reflect.Proxy;
 import java.util.Collections;
@@ -42,9 +48,11 @@ public class JobInvokers {
   private final UnrecordedCalls unrecorded = new UnrecordedCalls();
 
   private final ElectionBeans beans;
+  private final PlainFirings plain;
 
   JobInvokers(ElectionBeans beans) {
     this.beans = beans;
+    this.plain = new PlainFirings(beans);
   }
 
   /** A proxy also passes on the methods that a later Quarkus adds. */
@@ -102,18 +110,29 @@ public class JobInvokers {
         Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run())));
   }
 
-  /** O10: a stop grants locks until a firing that is no job has ended. */
   private CompletionStage<Void> runPlain(ScheduledInvoker method, ScheduledExecution execution)
       throws Exception {
-    CompletableFuture<Void> end = beans.beginPlainFiring();
     try (CallScope watched = CallScope.enter(unrecorded)) {
-      CompletionStage<Void> result = method.invoke(execution);
-      result.whenComplete((nothing, failure) -> end.complete(null));
-      return result;
-    } catch (Exception | Error failure) {
-      end.complete(null);
-      throw failure;
+      return plain.run(
+          String.valueOf(execution.getTrigger().getMethodDescription()),
+          () -> method.invoke(execution));
     }
+  }
+
+  /** O10: first of all, since any observer may close what a firing writes to. */
+  void stop(
+      @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(Integer.MIN_VALUE)
+          ShutdownEvent shutdown,
+      @Any Instance<Scheduler> schedulers) {
+    plain.close(
+        () -> {
+          // The composite scheduler throws if one of its parts has no job.
+          schedulers.stream()
+              .filter(each -> !each.implementation().equals(Scheduled.AUTO) && each.isRunning())
+              .forEach(Scheduler::pause);
+          // In dev mode and tests, the drain has not begun yet.
+          beans.stopAllButLocks();
+        });
   }
 
   private static CompletionStage<Void> run(

@@ -16,7 +16,6 @@ import io.election.tasks.schedule.JobSchedule;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.spi.JobInstrumenter;
 import jakarta.annotation.Priority;
@@ -95,15 +94,6 @@ public class QuarkusSchedulerHost implements SchedulerHost {
     if (hasStarted && guards != null && scheduler != null && whyOff().isEmpty()) {
       guards.start();
       scheduler.start();
-    }
-  }
-
-  /** A firing that began while the stop waits for another one would lose its locks halfway. */
-  void endFirings(
-      @Observes @Priority(ElectionBeans.END_OF_LOCKS - 1) ShutdownEvent shutdown,
-      Instance<Scheduler> ofQuarkus) {
-    if (beans.awaitsPlainFiring()) {
-      ofQuarkus.get().pause();
     }
   }
 
