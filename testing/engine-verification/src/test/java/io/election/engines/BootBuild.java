@@ -61,6 +61,8 @@ final class BootBuild {
     RELEASED,
     /** A database, all backends, and {@code FullHeap} as its job. */
     HEAP,
+    /** Like {@link #WEB}, with the class of the guide on forwarding. */
+    FORWARDING,
     /** Its build runs the starter's own tests. */
     TESTS
   }
@@ -136,6 +138,12 @@ final class BootBuild {
       copy(
           TESTS_OF_STARTER.resolveSibling("resources/META-INF/spring.binders"),
           project.resolve("src/test/resources/META-INF"));
+    } else if (variant.kind() == Kind.FORWARDING) {
+      String guide =
+          Files.readString(OutsideBuild.ROOT.resolve("docs/howto/forward-to-the-leader.md"));
+      Files.writeString(
+          project.resolve("src/main/java/org/acme/Tickets.java"),
+          guide.replaceFirst("(?s).*?```java\n(.*?)```.*", "$1"));
     } else {
       copy(SOURCES.resolve(job), project.resolve("src/main/java/org/acme"));
       copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources"));
@@ -187,7 +195,7 @@ final class BootBuild {
     }
     artifacts.addAll(
         switch (variant.kind()) {
-          case BASELINE, WEB, AOT, MEMBER ->
+          case BASELINE, WEB, AOT, MEMBER, FORWARDING ->
               List.of(starter + (isBoot3 ? "-web" : "-webmvc"), starter + "-actuator");
           case WORKLOAD ->
               List.of(
