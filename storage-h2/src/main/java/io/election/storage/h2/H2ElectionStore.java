@@ -10,6 +10,7 @@ import io.election.api.store.internal.BuiltInStore;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * One row in a database of its own, over one connection. After a failure the connection is dropped
  * and the next call opens the database anew, as H2 gives a database up that it could not write.
  *
- * <p>A database of schema 1 is only read. The first save replaces it as a whole.
+ * <p>A database of schema 1 is only read. The first save replaces it as a whole. So does a save
+ * that finds the open file deleted or changed by somebody else (rule T11).
  */
 final class H2ElectionStore implements ElectionStore {
 
@@ -27,6 +29,7 @@ final class H2ElectionStore implements ElectionStore {
   private final SaveCount saveCount;
 
   private @Nullable Connection connection;
+  private @Nullable FileStamp stamp;
   private long saves;
 
   private H2ElectionStore(StoreLocation location, NodeDirectory directory, String fileSystem) {
@@ -67,14 +70,17 @@ final class H2ElectionStore implements ElectionStore {
 
   @Override
   public void save(PersistentState state) throws StoreException {
-    RecordTable table = earlierTable().isPresent() ? null : table();
+    boolean isLost = stamp != null && !stamp.fits(database.path());
+    RecordTable table = isLost || earlierTable().isPresent() ? null : table();
     long count = saves + 1;
     try {
       RecordRow row = new RecordRow(ElectionRecord.encode(location, state), count);
       if (table == null) {
+        disconnect();
         database.replaceBy(row);
       } else {
         table.write(row);
+        stamp = Objects.requireNonNull(stamp).renewed(database.path());
       }
       saveCount.write(count);
       saves = count;
@@ -118,6 +124,7 @@ final class H2ElectionStore implements ElectionStore {
         table.sync();
         finishInterruptedSave(finishedSaves);
       }
+      stamp = FileStamp.of(database.path());
       ready = true;
       return opened;
     } catch (SQLException | RuntimeException e) {
@@ -160,6 +167,7 @@ final class H2ElectionStore implements ElectionStore {
     if (connection != null) {
       DatabaseFile.closeQuietly(connection);
       connection = null;
+      stamp = null;
     }
   }
 
