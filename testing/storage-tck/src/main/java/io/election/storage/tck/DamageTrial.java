@@ -8,12 +8,7 @@ import io.election.api.store.PersistentState;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreException.Problem;
 import io.election.api.store.StoreLocation;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 
 /**
@@ -30,64 +25,55 @@ final class DamageTrial {
 
   private static final long SEED = 20_260_101;
 
+  /** Puts a damaged record where a store will look for it. */
+  @FunctionalInterface
+  interface Placement {
+    StoreLocation put(byte[] damagedRecord) throws Exception;
+  }
+
   private final ElectionStoreFactory factory;
-  private final Path workplace;
-  private final Map<String, byte[]> files;
-  private final String recordName;
+  private final byte[] record;
+  private final Placement placement;
   private final PersistentState saved;
 
   /**
-   * @param files what the node's directory held, by name
-   * @param recordName the file of them to damage
+   * @param record the undamaged record
    * @param saved the state that was saved last
    */
   DamageTrial(
-      ElectionStoreFactory factory,
-      Path workplace,
-      Map<String, byte[]> files,
-      String recordName,
-      PersistentState saved) {
+      ElectionStoreFactory factory, byte[] record, Placement placement, PersistentState saved) {
     this.factory = factory;
-    this.workplace = workplace;
-    this.files = files;
-    this.recordName = recordName;
+    this.record = record;
+    this.placement = placement;
     this.saved = saved;
   }
 
   int recordLength() {
-    return record().length;
+    return record.length;
   }
 
-  void truncate(int length) throws IOException {
-    open(Arrays.copyOf(record(), length), "cut to " + length + " of " + recordLength() + " bytes");
+  void truncate(int length) throws Exception {
+    open(Arrays.copyOf(record, length), "cut to " + length + " of " + recordLength() + " bytes");
   }
 
-  void flipBits() throws IOException {
+  void flipBits() throws Exception {
     Random random = new Random(SEED);
     int flips = recordLength() <= SMALL ? recordLength() : FLIPS_OF_A_LARGE_ONE;
     for (int flip = 0; flip < flips; flip++) {
       int position = (int) ((long) flip * recordLength() / flips);
       int bit = random.nextInt(Byte.SIZE);
-      byte[] flipped = record().clone();
+      byte[] flipped = record.clone();
       flipped[position] ^= (byte) (1 << bit);
       open(flipped, "bit " + bit + " of byte " + position + " flipped, seed " + SEED);
     }
   }
 
-  private byte[] record() {
-    return Objects.requireNonNull(files.get(recordName), recordName);
-  }
-
-  private void open(byte[] damagedRecord, String damage) throws IOException {
-    Path directory = Files.createTempDirectory(workplace, "damaged");
-    for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      Files.write(directory.resolve(file.getKey()), file.getValue());
-    }
-    Files.write(directory.resolve(recordName), damagedRecord);
-    try (ElectionStore store = factory.open(new StoreLocation("local", 2, directory))) {
-      assertThat(store.load()).as(damage).contains(saved);
+  private void open(byte[] damagedRecord, String damage) throws Exception {
+    String duty = "a damaged record must be refused as DAMAGED, or show the last state; " + damage;
+    try (ElectionStore store = factory.open(placement.put(damagedRecord))) {
+      assertThat(store.load()).as(duty).contains(saved);
     } catch (StoreException e) {
-      assertThat(e.problem()).as(damage + ": " + e.getMessage()).isEqualTo(Problem.DAMAGED);
+      assertThat(e.problem()).as("%s: %s", duty, e.getMessage()).isEqualTo(Problem.DAMAGED);
     }
   }
 }

@@ -72,7 +72,10 @@ public final class DiskActivity {
   /** Fails unless the action forces something, and each file after the last write to it. */
   static void assertEveryWriteIsForced(Path directory, Action action) throws Exception {
     List<Operation> operations = during(directory, action);
-    assertThat(operations).extracting(Operation::kind).contains(Kind.FORCE);
+    assertThat(operations)
+        .as("save must force what it wrote; see syncsInJava()")
+        .extracting(Operation::kind)
+        .contains(Kind.FORCE);
     for (Operation operation : operations) {
       if (operation.kind() == Kind.WRITE) {
         assertThat(operations.lastIndexOf(new Operation(Kind.FORCE, operation.file())))

@@ -1,6 +1,10 @@
 package io.election.storage.tck;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.election.api.store.ElectionRecord;
 import io.election.api.store.ElectionStore;
@@ -20,9 +24,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * What every {@link ElectionStore} does. To test a store of your own, depend on this module with
@@ -41,10 +49,11 @@ import org.junit.jupiter.api.condition.OS;
  *   <li>{@link #failWrites}: how are writes made to fail?
  * </ul>
  *
- * <p>Writes and forces are watched from outside, by the JDK's flight recorder, so durability needs
- * no hook. A store that keeps its records elsewhere than in files of {@link
- * StoreLocation#directory()} overrides the tests that look at files, and proves the same in its own
- * way.
+ * <p>Override {@link #factorySettings()} if the factory needs keys, {@link #syncsInJava()} if
+ * native code or a server syncs for the store, and {@link #hasRecordFile()} and {@link #writeText}
+ * if a server keeps the record. Each test uses a new directory; empty any other place before it.
+ *
+ * <p>A store may refuse a record in {@code open} or in {@code load}.
  */
 public abstract class ElectionStoreContract extends StoreTrial {
 
@@ -78,15 +87,44 @@ public abstract class ElectionStoreContract extends StoreTrial {
   /** Makes writes in the directory, which a store has open, fail before anything is changed. */
   protected abstract Fault failWrites(Path directory) throws IOException;
 
+  /** What {@link ElectionStoreFactory#configure} gets, in every process; by default nothing. */
+  @Override
+  protected Map<String, String> factorySettings() {
+    return Map.of();
+  }
+
+  /**
+   * Whether the record is in a file of the node's directory; true by default. If not, {@link
+   * #recordFile} is never called, and the tests damage the record through {@link #writeText}.
+   */
+  @Override
+  protected boolean hasRecordFile() {
+    return true;
+  }
+
+  /** Replaces the text of {@link ElectionRecord} that a store without a record file has saved. */
+  protected void writeText(StoreLocation location, String text) throws Exception {
+    throw new AssertionError("the test of a store without a record file must override writeText");
+  }
+
+  /**
+   * Whether Java code of this process syncs the record, which the JDK's flight recorder can watch;
+   * by default the same as {@link #hasRecordFile()}. If not, the tests of syncs are left out. The
+   * others still show that a save survives a kill, but not that it survives a power cut.
+   */
+  protected boolean syncsInJava() {
+    return hasRecordFile();
+  }
+
   // What is saved is what is loaded.
 
   @Test
   void aNewStoreIsEmpty() throws Exception {
     try (ElectionStore store = open()) {
-      assertThat(store.load()).isEmpty();
+      assertThat(store.load()).as("a store must be empty until its first save").isEmpty();
     }
     try (ElectionStore store = open()) {
-      assertThat(store.load()).isEmpty();
+      assertThat(store.load()).as("a store must be empty until its first save").isEmpty();
     }
   }
 
@@ -141,26 +179,26 @@ public abstract class ElectionStoreContract extends StoreTrial {
 
   @Test
   void hasRecordTellsWhetherOneWasSavedAndChangesNothing() throws Exception {
-    assertThat(factory().hasRecord(location)).isFalse();
-    assertThat(location.directory()).doesNotExist();
+    assertHasRecord(false);
+    assertThat(location.directory()).as("hasRecord must make no directory").doesNotExist();
 
     open().close();
     Map<String, byte[]> neverSaved = files();
-    assertThat(factory().hasRecord(location)).isFalse();
-    assertThat(files()).containsExactlyEntriesOf(neverSaved);
+    assertHasRecord(false);
+    assertThat(files()).as("hasRecord must change no file").containsExactlyEntriesOf(neverSaved);
 
     saveAndClose(OLD);
     Map<String, byte[]> saved = files();
-    assertThat(factory().hasRecord(location)).isTrue();
-    assertThat(files()).containsExactlyEntriesOf(saved);
+    assertHasRecord(true);
+    assertThat(files()).as("hasRecord must change no file").containsExactlyEntriesOf(saved);
   }
 
   @Test
   void hasRecordAnswersBesideAnOpenStore() throws Exception {
     try (ElectionStore store = open()) {
       store.save(OLD);
-      assertThat(factory().hasRecord(location)).isTrue();
-      assertThat(sayOfAnotherProcess()).startsWith("IN_USE");
+      assertHasRecord(true);
+      assertAnotherProcessIsRefused();
     }
   }
 
@@ -169,7 +207,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
   @Test
   void anEmptiedRecordIsRefused() throws Exception {
     saveAndClose(OLD);
-    Files.write(recordFile(location.directory()), new byte[0]);
+    overwrite(new byte[0]);
     assertRefused(Problem.DAMAGED);
     assertRefused(Problem.DAMAGED);
   }
@@ -177,10 +215,9 @@ public abstract class ElectionStoreContract extends StoreTrial {
   @Test
   void aRecordOfOtherBytesIsRefused() throws Exception {
     saveAndClose(OLD);
-    Path record = recordFile(location.directory());
-    byte[] noise = new byte[(int) Files.size(record)];
+    byte[] noise = new byte[recordOf(OLD).length];
     new Random(1).nextBytes(noise);
-    Files.write(record, noise);
+    overwrite(noise);
     assertRefused(Problem.DAMAGED);
   }
 
@@ -236,7 +273,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
   void aRecordOfAnEarlierVersionIsReadAndReplacedByTheNextSave() throws Exception {
     saveAndClose(OLD);
     writeOlderFormat(location);
-    assertThat(factory().hasRecord(location)).isTrue();
+    assertHasRecord(true);
     try (ElectionStore store = open()) {
       assertThat(store.load()).isPresent();
       store.save(NEW);
@@ -264,7 +301,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
     try (ElectionStore store = open()) {
       store.save(OLD);
       assertRefused(Problem.IN_USE);
-      assertThat(sayOfAnotherProcess()).startsWith("IN_USE " + location.directory());
+      assertAnotherProcessIsRefused();
       store.save(NEW);
       assertThat(store.load()).contains(NEW);
     }
@@ -273,7 +310,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
 
   @Test
   void aStoreOfAnotherProcessIsRefusedUntilThatProcessIsKilled() throws Exception {
-    try (OtherProcess other = OtherProcess.openAndSave(factory().getClass(), location, 41)) {
+    try (OtherProcess other = saveInAnotherProcess(41)) {
       assertThat(other.readLine()).isEqualTo(OtherProcess.SAVED);
       assertRefused(Problem.IN_USE);
     }
@@ -295,27 +332,43 @@ public abstract class ElectionStoreContract extends StoreTrial {
 
   // Nothing is said to be saved that is not on the disk (rule T1).
 
-  @Test
-  void whatSaveWroteIsForcedBeforeItReturns() throws Exception {
-    try (ElectionStore store = open()) {
-      DiskActivity.assertEveryWriteIsForced(location.directory(), () -> store.save(OLD));
-      DiskActivity.assertEveryWriteIsForced(location.directory(), () -> store.save(NEW));
-    }
+  @TestFactory
+  Stream<DynamicTest> whatSaveWroteIsForcedBeforeItReturns() {
+    return ifSyncsInJava(
+        () -> {
+          try (ElectionStore store = open()) {
+            DiskActivity.assertEveryWriteIsForced(location.directory(), () -> store.save(OLD));
+            DiskActivity.assertEveryWriteIsForced(location.directory(), () -> store.save(NEW));
+          }
+        });
   }
 
-  @Test
-  void whatAKilledProcessMayHaveLeftUnsyncedIsForcedBeforeItIsLoaded() throws Exception {
-    saveAndClose(OLD);
-    List<Operation> operations = DiskActivity.during(location.directory(), () -> assertLoads(OLD));
-    assertThat(operations).extracting(Operation::kind).contains(Kind.FORCE);
+  @TestFactory
+  Stream<DynamicTest> whatAKilledProcessMayHaveLeftUnsyncedIsForcedBeforeItIsLoaded() {
+    return ifSyncsInJava(
+        () -> {
+          saveAndClose(OLD);
+          List<Operation> operations =
+              DiskActivity.during(location.directory(), () -> assertLoads(OLD));
+          assertThat(operations)
+              .as("open or load must force the record; see syncsInJava()")
+              .extracting(Operation::kind)
+              .contains(Kind.FORCE);
+        });
   }
 
-  @Test
+  @TestFactory
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot sync a directory there")
-  void theDirectoryOfANewRecordIsForced() throws Exception {
-    Files.createDirectories(location.directory());
-    List<Operation> operations = DiskActivity.during(location.directory(), () -> saveAndClose(OLD));
-    assertThat(operations).contains(new Operation(Kind.FORCE, ""));
+  Stream<DynamicTest> theDirectoryOfANewRecordIsForced() {
+    return ifSyncsInJava(
+        () -> {
+          Files.createDirectories(location.directory());
+          List<Operation> operations =
+              DiskActivity.during(location.directory(), () -> saveAndClose(OLD));
+          assertThat(operations)
+              .as("the first save must force the directory; see syncsInJava()")
+              .contains(new Operation(Kind.FORCE, ""));
+        });
   }
 
   @Test
@@ -323,6 +376,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
   void aNewDirectoryIsForcedIntoItsParent() throws Exception {
     List<Operation> operations = DiskActivity.during(temporary, () -> open().close());
     assertThat(operations)
+        .as("open must make the directory durably, as NodeDirectory.open does")
         .contains(new Operation(Kind.FORCE, ""), new Operation(Kind.FORCE, "data"));
   }
 
@@ -332,7 +386,9 @@ public abstract class ElectionStoreContract extends StoreTrial {
     List<String> names = List.copyOf(files().keySet());
     leaveInterruptedSave(location);
     assertLoads(OLD);
-    assertThat(files().keySet()).containsExactlyElementsOf(names);
+    assertThat(files().keySet())
+        .as("open or load must remove what an interrupted save has left")
+        .containsExactlyElementsOf(names);
     saveAndClose(NEW);
     assertLoads(NEW);
   }
@@ -344,7 +400,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
     ElectionStore store = open();
     store.save(OLD);
     Fault fault = failWrites(location.directory());
-    assertFails(() -> store.save(NEW), Problem.UNAVAILABLE);
+    assertSaveFails(store, NEW);
     store.close();
     fault.repair();
     assertLoads(OLD);
@@ -355,13 +411,49 @@ public abstract class ElectionStoreContract extends StoreTrial {
     try (ElectionStore store = open()) {
       store.save(OLD);
       Fault fault = failWrites(location.directory());
-      assertFails(() -> store.save(NEW), Problem.UNAVAILABLE);
-      assertFails(() -> store.save(NEW), Problem.UNAVAILABLE);
+      assertSaveFails(store, NEW);
+      assertSaveFails(store, NEW);
       fault.repair();
       store.save(NEW);
       assertThat(store.load()).contains(NEW);
     }
     assertLoads(NEW);
+  }
+
+  /** A node tests its store by saving the unchanged record (rule T11). */
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be replaced there")
+  void aSaveFailsIfARestartWouldNotFindTheState() throws Exception {
+    assertSaveIsFoundAfter("emptied", older -> overwrite(new byte[0]));
+    assertSaveIsFoundAfter("overwritten", this::overwrite);
+    if (hasRecordFile()) {
+      assertSaveIsFoundAfter("deleted", older -> Files.delete(recordFile(location.directory())));
+      assertSaveIsFoundAfter(
+          "replaced",
+          older -> {
+            Files.delete(recordFile(location.directory()));
+            overwrite(older);
+          });
+    }
+  }
+
+  private void assertSaveIsFoundAfter(String name, Mishap mishap) throws Exception {
+    location = new StoreLocation("local", 2, temporary.resolve(name));
+    try (ElectionStore store = open()) {
+      store.save(OLD);
+      byte[] older = recordOf(OLD);
+      store.save(NEW);
+      mishap.happen(older);
+      // A node repeats a save that has failed.
+      if (fails(store) && fails(store)) {
+        // The next round finds a sound record, also where it is not in the new directory.
+        overwrite(older);
+        return;
+      }
+    }
+    assertThatCode(() -> assertLoads(NEW))
+        .as("after the record was %s under an open store, save must fail or write it anew", name)
+        .doesNotThrowAnyException();
   }
 
   @Test
@@ -403,7 +495,67 @@ public abstract class ElectionStoreContract extends StoreTrial {
   }
 
   private DamageTrial trial() throws IOException {
-    String record = location.directory().relativize(recordFile(location.directory())).toString();
-    return new DamageTrial(factory(), temporary, files(), record, NEW);
+    if (!hasRecordFile()) {
+      return new DamageTrial(
+          configuredFactory(),
+          recordOf(NEW),
+          damaged -> {
+            overwrite(damaged);
+            return location;
+          },
+          NEW);
+    }
+    Map<String, byte[]> files = files();
+    Path name = location.directory().relativize(recordFile(location.directory()));
+    return new DamageTrial(
+        configuredFactory(),
+        recordOf(NEW),
+        damaged -> {
+          Path copy = Files.createTempDirectory(temporary, "damaged");
+          for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            Files.write(copy.resolve(file.getKey()), file.getValue());
+          }
+          Files.write(copy.resolve(name.toString()), damaged);
+          return new StoreLocation("local", 2, copy);
+        },
+        NEW);
+  }
+
+  /** Returns the bytes in which the store keeps this state, which it has saved last. */
+  private byte[] recordOf(PersistentState state) throws IOException {
+    return hasRecordFile()
+        ? Files.readAllBytes(recordFile(location.directory()))
+        : ElectionRecord.encode(location, state).getBytes(ISO_8859_1);
+  }
+
+  private void overwrite(byte[] record) throws Exception {
+    if (hasRecordFile()) {
+      Files.write(recordFile(location.directory()), record);
+    } else {
+      // Some databases take no NUL in a text.
+      writeText(location, new String(record, ISO_8859_1).replace('\0', '?'));
+    }
+  }
+
+  private static boolean fails(ElectionStore store) {
+    return catchThrowableOfType(StoreException.class, () -> store.save(NEW)) != null;
+  }
+
+  private void assertHasRecord(boolean isSaved) {
+    assertThat(configuredFactory().hasRecord(location))
+        .as("hasRecord must tell whether a save has returned")
+        .isEqualTo(isSaved);
+  }
+
+  /** A test with nothing to watch would count as passed, so none is generated. */
+  private Stream<DynamicTest> ifSyncsInJava(Executable test) {
+    return syncsInJava()
+        ? Stream.of(dynamicTest("as the flight recorder shows", test))
+        : Stream.empty();
+  }
+
+  /** Something that happens to the record of an open store. */
+  private interface Mishap {
+    void happen(byte[] olderRecord) throws Exception;
   }
 }

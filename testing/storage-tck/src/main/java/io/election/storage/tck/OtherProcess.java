@@ -6,12 +6,14 @@ import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
+import io.election.storage.tck.internal.ChildFactory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
 /** Opens a store in a process of its own and keeps it open until that process is killed. */
@@ -29,7 +31,10 @@ final class OtherProcess implements AutoCloseable {
 
   /** Starts a process that opens the store, saves the term and says so, or says why it cannot. */
   static OtherProcess openAndSave(
-      Class<? extends ElectionStoreFactory> factory, StoreLocation location, long term)
+      Class<? extends ElectionStoreFactory> factory,
+      Map<String, String> settings,
+      StoreLocation location,
+      long term)
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -44,7 +49,9 @@ final class OtherProcess implements AutoCloseable {
             location.directory().toString(),
             String.valueOf(term)));
     return new OtherProcess(
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+        ChildFactory.withSettings(new ProcessBuilder(command), settings)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start());
   }
 
   /** The next line it prints; null when it has ended. */
@@ -61,11 +68,7 @@ final class OtherProcess implements AutoCloseable {
 
   /** The other process: factory class, cluster id, node id, directory, term. */
   public static void main(String[] arguments) throws Exception {
-    ElectionStoreFactory factory =
-        Class.forName(arguments[0])
-            .asSubclass(ElectionStoreFactory.class)
-            .getConstructor()
-            .newInstance();
+    ElectionStoreFactory factory = ChildFactory.make(arguments[0]);
     StoreLocation location =
         new StoreLocation(arguments[1], Integer.parseInt(arguments[2]), Path.of(arguments[3]));
     try {

@@ -1,7 +1,7 @@
 package io.election.storage.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
@@ -29,13 +29,23 @@ abstract class StoreTrial {
   /** How a store is opened. */
   protected abstract ElectionStoreFactory factory();
 
+  protected abstract Map<String, String> factorySettings();
+
+  protected abstract boolean hasRecordFile();
+
   @BeforeEach
   void chooseLocation() {
     location = new StoreLocation("local", 2, temporary.resolve("data/node-2"));
   }
 
+  ElectionStoreFactory configuredFactory() {
+    ElectionStoreFactory factory = factory();
+    factory.configure(factorySettings());
+    return factory;
+  }
+
   ElectionStore open() throws StoreException {
-    return factory().open(location);
+    return configuredFactory().open(location);
   }
 
   void saveAndClose(PersistentState state) throws StoreException {
@@ -46,28 +56,56 @@ abstract class StoreTrial {
 
   void assertLoads(PersistentState state) throws StoreException {
     try (ElectionStore store = open()) {
-      assertThat(store.load()).contains(state);
+      assertThat(store.load())
+          .as("a store that is opened again must load the last state whose save has returned")
+          .contains(state);
     }
   }
 
-  /** Refused on opening, in one line that names the place and says these words. */
+  /** Refused by {@code open} or {@code load}, in one line that says these words. */
   void assertRefused(Problem problem, String... words) {
-    assertFails(() -> open().close(), problem, words);
+    assertFails(
+        "open or load",
+        () -> {
+          try (ElectionStore store = open()) {
+            store.load();
+          }
+        },
+        problem,
+        words);
   }
 
-  void assertFails(ThrowingCallable action, Problem problem, String... words) {
-    StoreException refusal = catchThrowableOfType(StoreException.class, action);
-    assertThat(refusal).as("refused with %s", problem).isNotNull();
-    assertThat(refusal.problem()).as(refusal.getMessage()).isEqualTo(problem);
-    assertThat(refusal.getMessage()).contains(location.directory().toString()).hasLineCount(1);
+  void assertSaveFails(ElectionStore store, PersistentState state) {
+    assertFails("save", () -> store.save(state), Problem.UNAVAILABLE);
+  }
+
+  private void assertFails(
+      String methods, ThrowingCallable action, Problem problem, String... words) {
+    String duty = methods + " must throw a StoreException with the problem " + problem;
+    Throwable thrown = catchThrowable(action);
+    assertThat(thrown).as(duty).isInstanceOf(StoreException.class);
+    String message = thrown.getMessage();
+    assertThat(((StoreException) thrown).problem()).as("%s: %s", duty, message).isEqualTo(problem);
+    assertThat(message).as("a refusal must be one line").hasLineCount(1);
+    if (hasRecordFile()) {
+      assertThat(message)
+          .as("a refusal must name the file or its directory")
+          .contains(location.directory().toString());
+    }
     for (String word : words) {
-      assertThat(refusal.getMessage()).contains(word);
+      assertThat(message).as("a refusal must say what it has found").contains(word);
     }
   }
 
-  String sayOfAnotherProcess() throws Exception {
-    try (OtherProcess other = OtherProcess.openAndSave(factory().getClass(), location, 99)) {
-      return other.readLine();
+  OtherProcess saveInAnotherProcess(long term) throws IOException {
+    return OtherProcess.openAndSave(factory().getClass(), factorySettings(), location, term);
+  }
+
+  void assertAnotherProcessIsRefused() throws IOException {
+    try (OtherProcess other = saveInAnotherProcess(99)) {
+      assertThat(other.readLine())
+          .as("an open store must lock other processes out, as NodeDirectory.open does")
+          .startsWith("IN_USE " + (hasRecordFile() ? location.directory() : ""));
     }
   }
 

@@ -6,6 +6,7 @@ import io.election.api.store.ElectionStore;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.PersistentState;
 import io.election.storage.tck.crash.Command.Outcome;
+import io.election.storage.tck.internal.ChildFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +45,11 @@ public abstract class KillContract {
 
   /** The files of a node's directory that a start or a save may write, rename or delete. */
   protected abstract List<String> files();
+
+  /** What {@link ElectionStoreFactory#configure} gets, in every process; by default nothing. */
+  protected Map<String, String> factorySettings() {
+    return Map.of();
+  }
 
   @Test
   void aKillAtAnySystemCallLeavesWhatWasAcknowledgedOrUnderWay() throws Exception {
@@ -90,10 +96,16 @@ public abstract class KillContract {
   @BeforeEach
   void useADirectory() throws Exception {
     for (int term = 1; term <= STARTS_BEFORE; term++) {
-      try (ElectionStore store = factory().open(SavingProcess.location(used))) {
+      try (ElectionStore store = open(used)) {
         store.save(SavingProcess.stateOf(term));
       }
     }
+  }
+
+  private ElectionStore open(Path directory) throws Exception {
+    ElectionStoreFactory factory = factory();
+    factory.configure(factorySettings());
+    return factory.open(SavingProcess.location(directory));
   }
 
   private Path copyOfUsed() throws Exception {
@@ -107,7 +119,7 @@ public abstract class KillContract {
   }
 
   private PersistentState shown(Path directory) throws Exception {
-    try (ElectionStore store = factory().open(SavingProcess.location(directory))) {
+    try (ElectionStore store = open(directory)) {
       return store.load().orElseThrow();
     }
   }
@@ -124,6 +136,6 @@ public abstract class KillContract {
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(List.of(SavingProcess.class.getName(), factory().getClass().getName()));
     command.add(directory.toString());
-    return Command.run(command);
+    return Command.run(ChildFactory.withSettings(new ProcessBuilder(command), factorySettings()));
   }
 }

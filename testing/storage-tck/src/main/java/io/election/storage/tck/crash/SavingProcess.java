@@ -5,6 +5,7 @@ import io.election.api.store.ElectionStoreFactory;
 import io.election.api.store.PersistentState;
 import io.election.api.store.StoreLocation;
 import io.election.storage.tck.ExampleState;
+import io.election.storage.tck.internal.ChildFactory;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -20,11 +21,7 @@ public final class SavingProcess {
 
   /** Factory class, data directory. */
   public static void main(String[] arguments) throws Exception {
-    ElectionStoreFactory factory =
-        Class.forName(arguments[0])
-            .asSubclass(ElectionStoreFactory.class)
-            .getConstructor()
-            .newInstance();
+    ElectionStoreFactory factory = ChildFactory.make(arguments[0]);
     try (ElectionStore store = factory.open(location(Path.of(arguments[1])))) {
       long term = store.load().map(PersistentState::term).orElse(0L);
       for (int i = 1; i <= SAVES; i++) {
