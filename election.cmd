@@ -18,5 +18,7 @@ rem It says why if it fails, and everything works without it.
 "%election_java%" -jar "%election_jar%" class-data >nul
 
 :run
-"%election_java%" -jar "%election_jar%" %*
+set election_main=-jar "%election_jar%"
+if exist "%~dp0distribution\plugins\" set election_main=--add-opens=java.base/java.lang=ALL-UNNAMED -cp "%election_jar%;%~dp0distribution\plugins\*" io.election.node.Main
+"%election_java%" %election_main% %*
 exit /b %errorlevel%
