@@ -2,6 +2,8 @@
 # What the reader of write-a-store-or-transport.md does with nodes 1 to 3 besides the commands that the page shows.
 
 export ELECTION_WARM_UP=false
+# A node would warn that it ignores this setting of Maven's tests.
+unset QUARKUS_TEST_WAIT_TIME
 # SQLite's driver unpacks a library, which a killed process leaves behind.
 export JDK_JAVA_OPTIONS="$JDK_JAVA_OPTIONS -Dorg.sqlite.tmpdir=/run"
 declare -A processes screens stores
