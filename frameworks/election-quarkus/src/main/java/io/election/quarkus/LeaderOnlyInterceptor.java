@@ -148,9 +148,11 @@ class LeaderOnlyInterceptor {
           .orElseGet(Uni.createFrom()::nullItem);
     }
     try {
-      return Objects.requireNonNull(
-          (Uni<?>) call.proceed(() -> BodyInterceptor.passCall(context)),
-          () -> context.getMethod() + " returned no Uni");
+      return call.<Uni<?>, Exception>proceed(
+          () ->
+              Objects.requireNonNull(
+                  (Uni<?>) BodyInterceptor.passCall(context),
+                  () -> context.getMethod() + " returned no Uni"));
     } catch (Throwable failure) {
       // Whatever goes wrong, the call has to come to its end.
       return Uni.createFrom().failure(failure);
