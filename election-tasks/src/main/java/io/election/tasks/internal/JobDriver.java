@@ -234,6 +234,7 @@ public final class JobDriver {
 
   /** Returns whether the job's replica leads. */
   private boolean review(ScheduledJob job, JobMachine machine, JobMachine.Poll poll) {
+    machine.observeTimer(job.timer.obstacle());
     machine.report();
     machine.reviewNeed();
     calls.enqueue(job, machine, poll);

@@ -23,6 +23,11 @@ public interface JobTimer {
     return false;
   }
 
+  /** Returns why the application keeps this timer from firing at present, if it does. */
+  default Optional<String> obstacle() {
+    return Optional.empty();
+  }
+
   /** Returns a key that is equal for all schedules of one method and bean (rule J17). */
   default Object method() {
     return this;

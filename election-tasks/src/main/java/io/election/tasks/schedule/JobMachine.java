@@ -541,6 +541,11 @@ public final class JobMachine {
 
   // Reports
 
+  /** Takes the reason for which the application keeps the timer from firing. */
+  public void observeTimer(Optional<String> obstacle) {
+    recorded().timerObstacle = obstacle.orElse(null);
+  }
+
   /** J12: reports a change of the reason why the job does not run. To be called at each poll. */
   public void report() {
     if (refusal != null || isClosed || isStopping) {
@@ -601,6 +606,11 @@ public final class JobMachine {
    */
   public Optional<Instant> rest() {
     return recorded().rest(!followsTimer() && refusal == null && problem.isEmpty());
+  }
+
+  /** Returns whether a firing is due, and lacks nothing but a thread of the leader. */
+  public boolean onlyWaits() {
+    return !followsTimer() && refusal == null && recorded().onlyWaits();
   }
 
   /** Returns whether this replica has seen no renewal of a run for its ttl. */

@@ -45,6 +45,9 @@ final class RecordedPolicy {
   /** A write may be tried many times, and its reasons are reported once. */
   private final Set<JobEvent> reported = new HashSet<>();
 
+  /** Why the application keeps the timer from firing. It only explains a problem. */
+  @Nullable String timerObstacle;
+
   private JobState state = new Idle();
 
   /** The request that has no answer yet. It may wait in any state. */
@@ -210,6 +213,8 @@ final class RecordedPolicy {
   private @Nullable String obstacle() {
     if (view.isFailing()) {
       return null;
+    } else if (timerObstacle != null && !isRunning() && runOfOther() == null) {
+      return timerObstacle;
     } else if (leads() && isCurrent() && awaitsSibling()) {
       return "the record of another "
           + (method.isOnDemand() ? "job of its name" : "schedule of its method")
@@ -403,16 +408,22 @@ final class RecordedPolicy {
   /** See {@link JobMachine#rest}. */
   Optional<Instant> rest(boolean isAllowed) {
     JobRecord record = view.record();
-    boolean isQuiet =
-        isAllowed
-            && !isBusy()
-            && isCurrent()
-            && runOfOther() == null
-            && !wantsRead(JobMachine.Poll.NONE)
-            && !(leads() && (awaitsSibling() || unfenced() != null))
-            && !(method.isOnDemand() && onDemand.need(now) != RunLock.Need.NONE);
-    restsUntil = isQuiet && record != null ? nextWork(record) : Instant.MIN;
+    restsUntil = isAllowed && isQuiet() && record != null ? nextWork(record) : Instant.MIN;
     return Optional.of(restsUntil).filter(now.wall()::isBefore);
+  }
+
+  /** See {@link JobMachine#onlyWaits}. */
+  boolean onlyWaits() {
+    return isQuiet() && nextDue().isBefore(now.wall());
+  }
+
+  private boolean isQuiet() {
+    return !isBusy()
+        && isCurrent()
+        && runOfOther() == null
+        && !wantsRead(JobMachine.Poll.NONE)
+        && !(leads() && (awaitsSibling() || unfenced() != null))
+        && !(method.isOnDemand() && onDemand.need(now) != RunLock.Need.NONE);
   }
 
   /** Returns the earliest time at which {@link RecordDrafts#due} may find a firing. */

@@ -4,6 +4,7 @@ import io.election.api.Election;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.jobs.JobGuards;
 import io.election.quarkus.QueuedJbossLogger;
+import io.election.tasks.Diagnostics;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.internal.Firing;
 import io.election.tasks.internal.JobTimer;
@@ -25,6 +26,7 @@ import io.quarkus.scheduler.common.runtime.SkipPredicateInvoker;
 import io.quarkus.scheduler.common.runtime.StatusEmitterInvoker;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 import io.quarkus.scheduler.spi.JobInstrumenter;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Event;
 import java.lang.reflect.Method;
@@ -35,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,12 @@ final class LeaderJob implements JobTimer {
   /** Tells a paused scheduler from a halted one, whose firings stay owed until it is resumed. */
   volatile boolean wasSchedulerPaused;
 
+  /** Follows the scheduler's events, since Quartz may ask its database for a pause. */
+  volatile boolean isPausedAlone;
+
+  /** Whether the last demand found the whole scheduler paused or halted. */
+  private volatile boolean isSchedulerOff;
+
   LeaderJob(
       Shared shared,
       String id,
@@ -98,6 +106,7 @@ final class LeaderJob implements JobTimer {
 
   /** Decides about a firing of the scheduler, on the thread that would run it. */
   boolean runs(ScheduledExecution execution) {
+    isSchedulerOff = false;
     Instant due = execution.getScheduledFireTime();
     if (unwanted.test(execution)) {
       job.skip(due);
@@ -111,15 +120,21 @@ final class LeaderJob implements JobTimer {
     if (!overlaps() && earlier != null && earlier.job().isPresent() && !earlier.hasEnded()) {
       // The record admits the firing, so the earlier run was abandoned, but SKIP still waits for
       // it.
-      invoke(execution, passed -> shared.invokers().pass(passed, claim(firing)));
+      invoke(execution, passed -> claim(firing));
+      return false;
+    }
+    boolean hasNoRecord = job.record().isEmpty();
+    CompletableFuture<Optional<GuardedCall>> claim = claim(firing);
+    if (hasNoRecord && !claim.isDone()) {
+      // A new record may not owe this firing, and the scheduler would log that as an error.
+      invoke(execution, passed -> claim);
       return false;
     }
     return shared
         .invokers()
         .pass(
             execution,
-            claim(firing)
-                .whenComplete((call, failure) -> call.ifPresent(begun -> timersCall = begun)));
+            claim.whenComplete((call, failure) -> call.ifPresent(begun -> timersCall = begun)));
   }
 
   private CompletableFuture<Optional<GuardedCall>> claim(Firing firing) {
@@ -132,6 +147,16 @@ final class LeaderJob implements JobTimer {
   @Override
   public Optional<String> threadsKey() {
     return Optional.of(QuarkusSchedulerHost.THREADS_KEY);
+  }
+
+  @Override
+  public Optional<String> obstacle() {
+    if (isPausedAlone) {
+      return Optional.of("Scheduler.pause holds it on this replica; it runs when it is resumed");
+    }
+    return isSchedulerOff
+        ? Optional.of("the Quarkus scheduler of this replica is paused or halted")
+        : Optional.empty();
   }
 
   @Override
@@ -179,6 +204,7 @@ final class LeaderJob implements JobTimer {
 
   private void dispatch() {
     try {
+      isSchedulerOff = !scheduler.get().isRunning();
       if (!isPaused()) {
         ScheduledInvoker invoker =
             new OffloadingInvoker(
@@ -209,23 +235,43 @@ final class LeaderJob implements JobTimer {
     }
     return invoke(
         new DueExecution(demand.getTrigger(), Instant.now(), firing.due()),
-        execution -> runsOnDemand(firing, execution));
+        execution -> claimOnDemand(firing, execution));
   }
 
   /**
    * Runs the method on this thread with its events and its span, apart from the scheduler's timer.
    */
   private CompletionStage<Void> invoke(
-      ScheduledExecution fired, Predicate<ScheduledExecution> runs) {
+      ScheduledExecution fired,
+      Function<ScheduledExecution, CompletableFuture<Optional<GuardedCall>>> claiming) {
+    ScheduledInvoker invoker =
+        new JobInvokers.Around(
+            method, execution -> runOrSkip(execution, claiming.apply(execution)));
+    if (shared.tracing().isPresent()) {
+      invoker = new InstrumentedInvoker(invoker, shared.tracing().get());
+    }
+    return invokeOrReport(invoker, fired);
+  }
+
+  /** It waits for the claim first, so that a refused firing is skipped and does not fail. */
+  private CompletionStage<Void> runOrSkip(
+      ScheduledExecution fired, CompletableFuture<Optional<GuardedCall>> claim) {
     ScheduledInvoker invoker =
         new SkipPredicateInvoker(
             new StatusEmitterInvoker(
                 method, event(SuccessfulExecution.class), event(FailedExecution.class)),
-            execution -> !runs.test(execution),
+            execution -> !shared.invokers().pass(execution, claim),
             event(SkippedExecution.class));
-    if (shared.tracing().isPresent()) {
-      invoker = new InstrumentedInvoker(invoker, shared.tracing().get());
+    if (claim.isDone()) {
+      return invokeOrReport(invoker, fired);
     }
+    Context loop = Vertx.currentContext();
+    return claim.thenComposeAsync(
+        call -> invokeOrReport(invoker, fired),
+        Diagnostics.inPresentSpan(work -> loop.runOnContext(now -> work.run())));
+  }
+
+  private CompletionStage<Void> invokeOrReport(ScheduledInvoker invoker, ScheduledExecution fired) {
     try {
       return invoker.invoke(fired);
     } catch (Exception failure) {
@@ -234,17 +280,18 @@ final class LeaderJob implements JobTimer {
     }
   }
 
-  private boolean runsOnDemand(Firing firing, ScheduledExecution execution) {
+  private CompletableFuture<Optional<GuardedCall>> claimOnDemand(
+      Firing firing, ScheduledExecution execution) {
     try {
       if (!unwanted.test(execution)) {
-        return shared.invokers().pass(execution, claim(firing));
+        return claim(firing);
       }
       firing.skip();
     } catch (RuntimeException failure) {
       firing.drop();
       report(failure);
     }
-    return false;
+    return CompletableFuture.completedFuture(Optional.empty());
   }
 
   private <T> Event<T> event(Class<T> type) {

@@ -18,6 +18,8 @@ import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.ScheduledJobPaused;
+import io.quarkus.scheduler.ScheduledJobResumed;
 import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.SchedulerPaused;
 import io.quarkus.scheduler.Trigger;
@@ -199,7 +201,10 @@ public class LeaderJobs {
   }
 
   private Optional<LeaderJob> job(ScheduledExecution firing) {
-    Trigger trigger = firing.getTrigger();
+    return job(firing.getTrigger());
+  }
+
+  private Optional<LeaderJob> job(Trigger trigger) {
     return Optional.ofNullable(jobs.get(trigger.getMethodDescription() + " " + trigger.getId()));
   }
 
@@ -209,6 +214,14 @@ public class LeaderJobs {
 
   void paused(@Observes(notifyObserver = Reception.IF_EXISTS) SchedulerPaused event) {
     jobs.values().forEach(job -> job.wasSchedulerPaused = true);
+  }
+
+  void jobPaused(@Observes(notifyObserver = Reception.IF_EXISTS) ScheduledJobPaused event) {
+    job(event.getTrigger()).ifPresent(job -> job.isPausedAlone = true);
+  }
+
+  void jobResumed(@Observes(notifyObserver = Reception.IF_EXISTS) ScheduledJobResumed event) {
+    job(event.getTrigger()).ifPresent(job -> job.isPausedAlone = false);
   }
 
   /** Last of all, so that no catch-up finds the application half started. */
