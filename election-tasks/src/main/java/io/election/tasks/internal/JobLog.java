@@ -17,9 +17,15 @@ final class JobLog {
 
   private final JobPlatform platform;
   private final JobTimer timer;
+  private final ProblemLines problems;
   private long quietUntilNanos;
 
-  JobLog(JobPlatform platform, JobTimer timer) {
+  // The job's present problem is in the log by name, or by count, or it has none.
+  private boolean isNamed;
+  private boolean isCounted;
+
+  JobLog(JobPlatform platform, JobTimer timer, ProblemLines problems) {
+    this.problems = problems;
     this.timer = timer;
     this.platform = platform;
     this.quietUntilNanos = platform.nanos();
@@ -69,13 +75,17 @@ final class JobLog {
       warn.accept(afterFailure(run, spec));
     } else if (event instanceof JobEvent.Queued queue) {
       platform.log(Level.WARNING, describe(queue), null);
+    } else if (event instanceof JobEvent.LacksLeader && !problems.admits(id)) {
+      problems.count(true);
     } else if (event instanceof JobEvent.LacksLeader) {
       warn.accept(
           "does not run until a replica that has it leads "
               + spec.election()
               + "; if another service or role uses that election, give each its own name");
     } else if (event instanceof JobEvent.Problem problem) {
-      problem.text().ifPresentOrElse(warn, () -> info.accept("is on schedule again"));
+      if (isToBeNamed(id, problem.text().isPresent())) {
+        problem.text().ifPresentOrElse(warn, () -> info.accept("is on schedule again"));
+      }
     } else if (event instanceof JobEvent.LeftToUnmarked left) {
       info.accept(
           "does not catch up on "
@@ -103,6 +113,17 @@ final class JobLog {
     } else if (event instanceof JobEvent.Refused refused && refused.isStoreFailing()) {
       warn.accept("could not claim a firing, since the job store fails");
     }
+  }
+
+  /** The end of a problem is told in the same way as its beginning. */
+  private boolean isToBeNamed(String id, boolean hasProblem) {
+    boolean names = !isCounted && (isNamed || problems.admits(id));
+    if (!names && hasProblem != isCounted) {
+      problems.count(hasProblem);
+    }
+    isNamed = names && hasProblem;
+    isCounted = !names && hasProblem;
+    return names;
   }
 
   private static String afterFailure(JobEvent.FailedAttempt run, JobSpec spec) {

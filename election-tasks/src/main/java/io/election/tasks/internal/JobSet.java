@@ -45,6 +45,7 @@ public final class JobSet {
 
   final JobPlatform platform;
   final JobSettings settings;
+  final ProblemLines problems;
   final Function<Election, Optional<JobRecords>> records;
   final Supplier<Optional<FenceStore>> fences;
 
@@ -80,6 +81,7 @@ public final class JobSet {
       Supplier<Optional<FenceStore>> fences) {
     this.platform = platform;
     this.settings = settings;
+    this.problems = new ProblemLines(platform);
     this.records = records;
     this.fences = fences;
     this.startNanos = platform.nanos();
@@ -164,6 +166,7 @@ public final class JobSet {
   }
 
   private long look() {
+    problems.report();
     long now = now();
     inHand = inHand == null ? looks.takeDue(now) : inHand;
     for (; inHand != null; inHand = looks.takeDue(now)) {
@@ -182,7 +185,9 @@ public final class JobSet {
       looks.plan(job, (now / LOOK_NANOS + (isUrgent ? 1 : turns())) * LOOK_NANOS);
     }
     long next = looks.nextTime();
-    return next == Long.MAX_VALUE ? JobPlatform.UNTIL_WOKEN : Math.max(0, next - now());
+    return next == Long.MAX_VALUE
+        ? JobPlatform.UNTIL_WOKEN
+        : Math.max(0, Math.min(next - now(), LOOK_NANOS));
   }
 
   private synchronized int turns() {

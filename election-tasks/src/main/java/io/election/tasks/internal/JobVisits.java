@@ -17,12 +17,21 @@ import java.util.function.BiConsumer;
  * Decides when a driver visits each job. Any job is visited after a change, at its next time, after
  * a jump of the wall clock, and in its turn of the full read. Beyond that, a busy job is visited at
  * each tick, a job that {@linkplain JobMachine#rest rests} not at all, and the others by the {@link
- * JobSweep}. Used by the driver's thread alone.
+ * JobSweep}. In a long queue, most jobs that {@linkplain JobMachine#onlyWaits only wait} rest on
+ * the leader, and have a slower sweep on a follower. Used by the driver's thread alone.
  */
 final class JobVisits {
 
   private static final int TICKS_PER_POLL = 4;
   private static final int POLLS_PER_FULL_READ = 5;
+
+  /** At most two ttls, so a follower sees that a queue moves before a job is overdue (rule J12). */
+  private static final int POLLS_PER_SLOW_SWEEP = 10;
+
+  /** So many jobs stay in the quick sweep, and report in time that their queue has stopped. */
+  private static final int MOST_AWAKE_WAITING = 50;
+
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
   private static final Duration LEAST_JUMP = Duration.ofSeconds(1);
   private static final Instant NEVER = Instant.ofEpochMilli(Long.MAX_VALUE / 2);
 
@@ -34,6 +43,11 @@ final class JobVisits {
   private final Set<ScheduledJob> busy = new LinkedHashSet<>();
   private final Set<ScheduledJob> awake = new LinkedHashSet<>();
   private final JobSweep<ScheduledJob> sweep;
+
+  /** The jobs of the slow sweep. A leader knows its own claims, so it has none. */
+  private final Set<ScheduledJob> waiting = new LinkedHashSet<>();
+
+  private final JobSweep<ScheduledJob> slowSweep;
 
   /** In milliseconds of the wall clock. */
   private final TimeQueue<ScheduledJob> nextTimes = new TimeQueue<>();
@@ -48,6 +62,8 @@ final class JobVisits {
     this.fullRead = fullRead;
     this.tickNanos = runner.pollInterval().toNanos() / TICKS_PER_POLL;
     this.sweep = new JobSweep<>(() -> List.copyOf(awake).iterator(), platform::nanos, tickNanos);
+    this.slowSweep =
+        new JobSweep<>(() -> List.copyOf(waiting).iterator(), platform::nanos, tickNanos);
     this.latest = platform.now();
     this.nextTickNanos = latest.nanos();
   }
@@ -76,14 +92,18 @@ final class JobVisits {
       if (ticks % (TICKS_PER_POLL * POLLS_PER_FULL_READ) == 0) {
         sweep.request(Poll.ALL);
         jobs.takeTurns(fullRead).stream()
-            .filter(job -> !awake.contains(job))
+            .filter(job -> !awake.contains(job) && !waiting.contains(job))
             .forEach(job -> once.accept(job, Poll.ALL));
       } else {
         sweep.request(ticks % TICKS_PER_POLL == 0 ? Poll.ACTIVE : Poll.NONE);
       }
+      if (ticks % (TICKS_PER_POLL * POLLS_PER_SLOW_SWEEP) == 0) {
+        slowSweep.request(Poll.ALL);
+      }
       ticks++;
     }
     sweep.advance(once);
+    slowSweep.advance(once);
     due.forEach(job -> visit.accept(job, Poll.NONE));
   }
 
@@ -95,7 +115,17 @@ final class JobVisits {
       nextTimes.plan(job, next.plusNanos(TimeUnit.MILLISECONDS.toNanos(1) - 1).toEpochMilli());
     }
     keep(busy, job, machine.isBusy());
-    keep(awake, job, rest.isEmpty());
+    boolean waits =
+        rest.isEmpty()
+            && awake.size() - (awake.contains(job) ? 1 : 0) >= MOST_AWAKE_WAITING
+            && machine.onlyWaits()
+            && (!machine.leads() || job.timer.hasFiringQueued());
+    keep(awake, job, rest.isEmpty() && !waits);
+    keep(waiting, job, waits && !machine.leads());
+    if (waits && machine.leads()) {
+      // A firing that is dropped on its way to a claim wakes nobody.
+      nextTimes.plan(job, latest.wall().plus(LONGEST_WAIT).toEpochMilli());
+    }
   }
 
   private static void keep(Set<ScheduledJob> set, ScheduledJob job, boolean belongs) {
@@ -118,6 +148,7 @@ final class JobVisits {
   void forget(ScheduledJob job) {
     busy.remove(job);
     awake.remove(job);
+    waiting.remove(job);
     nextTimes.cancel(job);
   }
 
@@ -127,12 +158,17 @@ final class JobVisits {
     while (nextTimes.nextTime() < Long.MAX_VALUE) {
       nextTimes.takeDue(nextTimes.nextTime());
     }
+    waiting.clear();
     sweep.end();
+    slowSweep.end();
   }
 
   long nanosUntilNext() {
     Instant wall = platform.wall();
-    long nanos = Math.min(nextTickNanos - platform.nanos(), sweep.nanosUntilSlice());
+    long nanos =
+        Math.min(
+            nextTickNanos - platform.nanos(),
+            Math.min(sweep.nanosUntilSlice(), slowSweep.nanosUntilSlice()));
     Instant next = Instant.ofEpochMilli(nextTimes.nextTime());
     return Math.max(
         0, next.isBefore(wall.plusNanos(nanos)) ? Duration.between(wall, next).toNanos() : nanos);

@@ -108,7 +108,7 @@ public final class ScheduledJob implements AutoCloseable {
     this.method = timer.method();
     this.bean = timer.bean();
     this.listener = listener;
-    this.log = new JobLog(set.platform, timer);
+    this.log = new JobLog(set.platform, timer, set.problems);
     this.history = new HistoryRecorder(set.platform, spec.schedule().isFrequent(), this::store);
     this.lock = sibling == null ? new MethodLock() : sibling.lock;
     this.siblings = sibling == null ? new CopyOnWriteArrayList<>() : sibling.siblings;

@@ -13,10 +13,14 @@ import org.junit.jupiter.api.Test;
 class BacklogTest extends JobStage {
 
   private JobReplica tenants(Function<String, JobPlan> plan) {
+    return tenants(60, plan);
+  }
+
+  private JobReplica tenants(int count, Function<String, JobPlan> plan) {
     world.onRun = run -> run.length = 1_000;
     JobReplica replica =
         replica(
-            IntStream.range(0, 60)
+            IntStream.range(0, count)
                 .mapToObj(number -> plan.apply("tenant-" + number))
                 .toArray(JobPlan[]::new));
     replica.freeThreads = 1;
@@ -41,6 +45,24 @@ class BacklogTest extends JobStage {
   }
 
   @Test
+  void longQueueIsSeldomReadAndStillSeenToMoveAndToStop() {
+    for (int replica = 0; replica < 2; replica++) {
+      tenants(2_000, BacklogTest::hourly).timers.forEach(timer -> timer.showsQueue = true);
+    }
+    pass(30_000);
+    int before = store.rowsRead;
+    pass(20_000);
+    assertThat(store.rowsRead - before)
+        .as("rows that two replicas read in 20 s")
+        .isLessThan(13_000);
+    assertThat(overdue()).isEmpty();
+
+    nextRun(10 * MINUTE);
+    pass(22_000);
+    assertThat(overdue()).isNotEmpty();
+  }
+
+  @Test
   void intervalJobsQueueAlike() {
     tenants(name -> JobPlan.rate(name, HOUR));
     pass(2 * MINUTE);
@@ -48,14 +70,21 @@ class BacklogTest extends JobStage {
   }
 
   @Test
-  void queueThatStopsIsOverdue() {
+  void queueThatStopsIsOverdueAndOneLineCountsAllButTenJobs() {
     tenants(BacklogTest::hourly);
     pass(40_000);
     nextRun(10 * MINUTE);
     pass(10_000);
     assertThat(overdue()).isEmpty();
     pass(10_000);
-    assertThat(overdue()).hasSizeGreaterThan(20);
+    assertThat(overdue()).hasSize(10);
+
+    pass(MINUTE);
+    assertThat(world.log).hasSize(12).last().asString().containsPattern("could not run: [12]\\d;");
+
+    pass(12 * MINUTE);
+    assertThat(world.log).filteredOn(line -> line.contains("is on schedule again")).hasSize(10);
+    assertThat(world.log).last().asString().containsPattern("run: 0; .* again: [12]\\d\\.");
   }
 
   @Test

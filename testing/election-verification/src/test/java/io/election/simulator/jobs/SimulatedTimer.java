@@ -24,11 +24,15 @@ final class SimulatedTimer implements JobTimer {
   /** Spring's timer does not fire while a run that it has begun goes on. */
   boolean isStuck;
 
+  /** The timer of a job in code tells that its firing waits for a thread. */
+  boolean showsQueue;
+
   private final JobReplica replica;
   private final SimulatedProcess process;
   private final JobLedger ledger;
   private long due;
   private boolean isDemanded;
+  private boolean isQueued;
   private JobEvent.Started started;
 
   SimulatedTimer(JobReplica replica, JobPlan plan) {
@@ -63,10 +67,21 @@ final class SimulatedTimer implements JobTimer {
   /** Like Spring's, the timer counts on the monotonic clock from one firing to the next. */
   private void arm(long time) {
     due = time;
-    process.later(time - process.millis(), () -> replica.execute(this::fire));
+    process.later(
+        time - process.millis(),
+        () -> {
+          isQueued = true;
+          replica.execute(this::fire);
+        });
+  }
+
+  @Override
+  public boolean hasFiringQueued() {
+    return showsQueue && isQueued;
   }
 
   private void fire(Runnable free) {
+    isQueued = false;
     if (isStuck) {
       free.run();
       return;

@@ -1,0 +1,70 @@
+package io.election.tasks.internal;
+
+import java.lang.System.Logger.Level;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Limits the jobs whose problems the log names, and counts the others in one line a minute. An
+ * overloaded replica would otherwise write two lines for each of thousands of jobs. Safe for use by
+ * any thread.
+ */
+final class ProblemLines {
+
+  private static final int MOST_NAMED = 10;
+  private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final JobPlatform platform;
+
+  // Of the present period, and guarded by this.
+  private final Set<String> named = new HashSet<>();
+  private long beganNanos;
+  private int troubled;
+  private int recovered;
+
+  ProblemLines(JobPlatform platform) {
+    this.platform = platform;
+    this.beganNanos = platform.nanos();
+  }
+
+  /** Returns whether the log may name this job now. */
+  synchronized boolean admits(String id) {
+    beginIfIdle();
+    return named.contains(id) || (named.size() < MOST_NAMED && named.add(id));
+  }
+
+  /** Counts a job that was not admitted, when its problem begins or ends. */
+  synchronized void count(boolean hasProblem) {
+    beginIfIdle();
+    troubled += hasProblem ? 1 : 0;
+    recovered += hasProblem ? 0 : 1;
+  }
+
+  private void beginIfIdle() {
+    report();
+    if (named.isEmpty() && troubled + recovered == 0) {
+      beganNanos = platform.nanos();
+    }
+  }
+
+  /** Writes the counts if their period has ended. */
+  synchronized void report() {
+    if (platform.nanos() - beganNanos < PERIOD_NANOS) {
+      return;
+    }
+    if (troubled + recovered > 0) {
+      platform.log(
+          troubled > 0 ? Level.WARNING : Level.INFO,
+          "further jobs that became overdue or could not run: "
+              + troubled
+              + "; that are on schedule again: "
+              + recovered
+              + ". The overview of jobs names them",
+          null);
+    }
+    named.clear();
+    troubled = 0;
+    recovered = 0;
+  }
+}
