@@ -137,14 +137,25 @@ public final class WorkersTrial {
     SimulatedWorker sick = startSick();
     await("Q9: healthy workers read all partitions", 10 * SECOND, this::areAllRead);
     require(sick.planner.failing().size() == 4, "Q8: %s fail", sick.planner.failing());
-    // This ends within its third rest. A fourth would begin before it could notice its recovery.
-    int unread = secondsWithout(6, this::areAllRead);
-    require(unread <= 15, "Q9: partitions are unread for %d s", unread);
+    long[] failedAt = {group.agenda.now()};
+    sick.fails =
+        partition -> {
+          failedAt[0] = group.agenda.now();
+          return true;
+        };
+    int unread = secondsWithout(7, this::areAllRead);
+    require(unread <= 20, "Q9: partitions are unread for %d s", unread);
+    if (seed % 4 >= 2) {
+      // It recovers around the start of its fourth rest.
+      cluster.run(random.nextLong(MINUTE));
+    }
 
     sick.fails = partition -> false;
+    // A failure after the third rest may begin the fourth, which lasts eight minutes.
+    boolean hasFailedAgain = group.agenda.now() - failedAt[0] < 2 * MINUTE;
     await(
         "Q9: a worker that has recovered has its share",
-        2 * MINUTE,
+        (hasFailedAgain ? 10 : 2) * MINUTE,
         () -> group.isEven(COUNT) && sick.planner.trouble().isEmpty());
   }
 
