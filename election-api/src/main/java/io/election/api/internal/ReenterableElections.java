@@ -11,6 +11,9 @@ public interface ReenterableElections {
    */
   void follow(String name, Consumer<Election> entered);
 
+  /** Ends {@link #follow} for this follower. The name stays as it is. */
+  default void unfollow(String name, Consumer<Election> entered) {}
+
   /**
    * Enters a name, whose election stays this object from now on. Its tasks and listeners still end
    * when the name is left.

@@ -1,10 +1,16 @@
 package io.election.member.metrics;
 
 import io.election.api.Partitions;
+import io.election.api.internal.ClosingGroup;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The meters of one group of partitions in one worker. */
 final class PartitionMeters {
@@ -17,11 +23,9 @@ final class PartitionMeters {
 
   private PartitionMeters() {}
 
-  static void register(MeterRegistry registry, Partitions group) {
-    // The registry would go on reading a closed group of the same name.
-    for (String name : List.of(OWNED, UNOWNED, FAILING, MOVED)) {
-      registry.find(name).tag(GROUP, group.name()).meters().forEach(registry::remove);
-    }
+  static synchronized void register(MeterRegistry registry, Partitions group) {
+    // The registry would go on reading an earlier group of the same name.
+    shown(registry, group).forEach(registry::remove);
     Gauge.builder(OWNED, () -> group.status().owned())
         .description("Partitions that this worker owns")
         .tag(GROUP, group.name())
@@ -39,5 +43,23 @@ final class PartitionMeters {
         .description("Partitions that have come to this worker")
         .tag(GROUP, group.name())
         .register(registry);
+    if (group instanceof ClosingGroup closing) {
+      List<Meter> own = shown(registry, group);
+      closing.closed().thenRun(() -> remove(registry, group, own));
+    }
+  }
+
+  /** Meters of one name are equal, so only identity tells them from those of a later group. */
+  private static synchronized void remove(
+      MeterRegistry registry, Partitions group, List<Meter> own) {
+    Set<Meter> ofGroup = Collections.newSetFromMap(new IdentityHashMap<>());
+    ofGroup.addAll(own);
+    shown(registry, group).stream().filter(ofGroup::contains).forEach(registry::remove);
+  }
+
+  private static List<Meter> shown(MeterRegistry registry, Partitions group) {
+    return Stream.of(OWNED, UNOWNED, FAILING, MOVED)
+        .flatMap(name -> registry.find(name).tag(GROUP, group.name()).meters().stream())
+        .toList();
   }
 }

@@ -7,20 +7,26 @@ import io.election.api.PartitionStatus;
 import io.election.api.PartitionTask;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.ClosingGroup;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class PartitionMetersTest {
 
-  private record Group(String name, PartitionStatus status) implements Partitions {
+  private record Group(String name, PartitionStatus status, CompletableFuture<Void> closed)
+      implements Partitions, ClosingGroup {
 
     Group(String name, int owned, int unowned, long moved) {
-      this(name, new PartitionStatus(1, owned, unowned, moved, Optional.empty()));
+      this(
+          name,
+          new PartitionStatus(1, owned, unowned, moved, Optional.empty()),
+          new CompletableFuture<>());
     }
 
     @Override
@@ -49,7 +55,23 @@ class PartitionMetersTest {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      closed.complete(null);
+    }
+  }
+
+  @Test
+  void closedGroupRemovesOnlyItsOwnMeters() {
+    MeterRegistry registry = new SimpleMeterRegistry();
+    Group earlier = new Group("orders", 0, 0, 0);
+    Group later = new Group("orders", 1, 0, 0);
+    PartitionMeters.register(registry, earlier);
+    PartitionMeters.register(registry, later);
+
+    earlier.close();
+    assertThat(registry.getMeters()).hasSize(4);
+    later.close();
+    assertThat(registry.getMeters()).isEmpty();
   }
 
   @Test

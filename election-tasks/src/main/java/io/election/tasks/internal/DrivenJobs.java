@@ -15,7 +15,7 @@ final class DrivenJobs {
   /** J14: the read of any one of these jobs looks for a leader without records. */
   private record Group(String election, JobTimer.@Nullable Marks marks) {}
 
-  private record Place(String id, Set<ScheduledJob> group) {}
+  private record Place(String id, Group group) {}
 
   private final Map<ScheduledJob, Place> places = new LinkedHashMap<>();
   private final Map<String, List<ScheduledJob>> byId = new HashMap<>();
@@ -23,18 +23,17 @@ final class DrivenJobs {
 
   synchronized void add(ScheduledJob job) {
     remove(job);
-    Set<ScheduledJob> group =
-        groups.computeIfAbsent(
-            new Group(job.spec().election(), job.timer.marks()), key -> new LinkedHashSet<>());
+    Group group = new Group(job.spec().election(), job.timer.marks());
     places.put(job, new Place(job.id(), group));
-    group.add(job);
+    groups.computeIfAbsent(group, key -> new LinkedHashSet<>()).add(job);
     byId.computeIfAbsent(job.id(), id -> new ArrayList<>(1)).add(job);
   }
 
   synchronized void remove(ScheduledJob job) {
     Place place = places.remove(job);
     if (place != null) {
-      place.group().remove(job);
+      groups.computeIfPresent(
+          place.group(), (key, same) -> same.remove(job) && same.isEmpty() ? null : same);
       byId.computeIfPresent(
           place.id(), (id, same) -> same.remove(job) && same.isEmpty() ? null : same);
     }
@@ -54,7 +53,6 @@ final class DrivenJobs {
 
   /** Returns about so many jobs whose turn it is. Each group gets its share, rounded up. */
   synchronized List<ScheduledJob> takeTurns(int most) {
-    groups.values().removeIf(Set::isEmpty);
     List<ScheduledJob> taken = new ArrayList<>();
     for (Set<ScheduledJob> group : groups.values()) {
       long share = ((long) most * group.size() + places.size() - 1) / places.size();

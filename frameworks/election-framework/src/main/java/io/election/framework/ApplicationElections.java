@@ -12,6 +12,7 @@ import io.election.engine.loop.Container;
 import io.election.framework.calls.LeaderOnlyMethod;
 import io.election.framework.calls.LeaderOnlyRules;
 import io.election.framework.fence.ApplicationFences;
+import io.election.framework.internal.WeakValues;
 import io.election.framework.jobs.CodeScheduler;
 import io.election.framework.jobs.JobGuards;
 import io.election.framework.jobs.JobThreadsKey;
@@ -24,18 +25,21 @@ import io.election.tasks.CallStop;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.internal.JobRecords;
 import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,14 +52,20 @@ public final class ApplicationElections {
   private final Supplier<ElectionRuntime.Builder> description;
   private final ApplicationFences fences;
   private final TestEngine testEngine;
+  private final WeakValues<Election> lasting = new WeakValues<>();
+
+  /** Keeps those that stand in annotations. One that only jobs in code have used may be freed. */
   private final Map<String, Election> declared = new ConcurrentHashMap<>();
+
   private final List<JobGuards> jobs = new CopyOnWriteArrayList<>();
   private final List<CodeScheduler> schedulers = new CopyOnWriteArrayList<>();
 
   /** The election of each job that the framework will declare later, by its method. */
   private final Map<String, String> foreseenJobs = new ConcurrentHashMap<>();
 
-  private final Set<Election> guarding = ConcurrentHashMap.newKeySet();
+  /** A call keeps its election in this set. */
+  private final Set<Election> guarding =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   private volatile boolean isStopping;
 
@@ -122,9 +132,14 @@ public final class ApplicationElections {
       return all.election(name);
     }
     Election known = declared.get(name);
-    if (known != null) {
-      return known;
+    if (known == null) {
+      known = lasting.get(name, () -> follow(reenterable, name));
+      declared.put(name, known);
     }
+    return known;
+  }
+
+  private WeakValues.Made<Election> follow(ReenterableElections all, String name) {
     // Evaluating it now would let old and new replicas lead different elections.
     if (name.matches(".*#\\{.*|\\{.*}")) {
       QueuedLogger.create()
@@ -134,14 +149,22 @@ public final class ApplicationElections {
                   + name
                   + "' is taken literally; only ${key} and ${key:default} are expanded");
     }
-    RestartableElection lasting = new RestartableElection(Container.NONE);
+    RestartableElection election = new RestartableElection(Container.NONE);
+    WeakReference<RestartableElection> weak = new WeakReference<>(election);
+    UnaryOperator<Election> shown = UnaryOperator.identity();
     if (all instanceof TestKit.Locks fakes) {
       fences.serveTest();
-      reenterable.follow(name, fake -> lasting.attach(testEngine.steered(fakes, name, fake)));
-    } else {
-      reenterable.follow(name, lasting::attach);
+      shown = fake -> testEngine.steered(fakes, name, fake);
     }
-    return Objects.requireNonNullElse(declared.putIfAbsent(name, lasting), lasting);
+    Consumer<Election> follower = attaching(weak, shown);
+    all.follow(name, follower);
+    return new WeakValues.Made<>(election, () -> all.unfollow(name, follower));
+  }
+
+  private static Consumer<Election> attaching(
+      WeakReference<RestartableElection> weak, UnaryOperator<Election> shown) {
+    return entered ->
+        Optional.ofNullable(weak.get()).ifPresent(own -> own.attach(shown.apply(entered)));
   }
 
   /**
@@ -268,7 +291,11 @@ public final class ApplicationElections {
             guards,
             host,
             name -> {
+              boolean isAnnotated = declared.containsKey(name);
               Election election = host.election(name);
+              if (!isAnnotated) {
+                declared.remove(name);
+              }
               guarding.add(election);
               return new CodeScheduler.Entered(
                   election,

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the job records of one start in the database, while another engine elects. The marks are in
@@ -26,13 +27,16 @@ import java.util.function.Supplier;
  */
 final class DatabaseJobs implements LeaderMarks {
 
+  private record Subscription(String name, StoredMark mark, Registration registration) {}
+
   private final OpenStore opened;
   private final JobRunner runner;
   private final Function<String, Map<String, Election>> elections;
 
   // Guarded by this.
   private final Map<String, StoredMark> marks = new HashMap<>();
-  private final Map<Election, Registration> subscriptions = new HashMap<>();
+  private final Map<Election, Subscription> subscriptions = new HashMap<>();
+  private int keptSubscriptions;
   private boolean isClosed;
 
   /**
@@ -79,16 +83,17 @@ final class DatabaseJobs implements LeaderMarks {
 
   @Override
   public Optional<Duration> sinceUnmarkedLeader(String name) throws LeaseException {
+    forgetLeftNames();
     List<Duration> times = new ArrayList<>();
     for (Map.Entry<String, Election> each : elections.apply(name).entrySet()) {
-      mark(each.getKey(), each.getValue())
+      mark(name, each.getKey(), each.getValue())
           .sinceUnmarkedLeader(each.getValue())
           .ifPresent(times::add);
     }
     return times.stream().min(Duration::compareTo);
   }
 
-  private synchronized StoredMark mark(String id, Election election) {
+  private synchronized StoredMark mark(String name, String id, Election election) {
     StoredMark mark =
         marks.computeIfAbsent(
             JobSpec.storableKey(id),
@@ -96,9 +101,35 @@ final class DatabaseJobs implements LeaderMarks {
     if (!isClosed) {
       // Leaders also change between two reads, and while the database is down.
       subscriptions.computeIfAbsent(
-          election, first -> QuietElection.overhear(first, event -> mark.observe(first)));
+          election,
+          first ->
+              new Subscription(
+                  name, mark, QuietElection.overhear(first, event -> mark.observe(first))));
     }
     return mark;
+  }
+
+  /** It looks only when their number has doubled, since each tenant may have a name. */
+  private void forgetLeftNames() {
+    Map<Election, Subscription> left;
+    synchronized (this) {
+      if (subscriptions.size() <= 2 * keptSubscriptions) {
+        return;
+      }
+      left = new HashMap<>(subscriptions);
+    }
+    // Not under the lock: the elections have their own.
+    left.entrySet()
+        .removeIf(each -> elections.apply(each.getValue().name()).containsValue(each.getKey()));
+    left.values().forEach(each -> each.registration().close());
+    synchronized (this) {
+      subscriptions.keySet().removeAll(left.keySet());
+      marks
+          .values()
+          .retainAll(
+              subscriptions.values().stream().map(Subscription::mark).collect(Collectors.toSet()));
+      keptSubscriptions = subscriptions.size();
+    }
   }
 
   @Override
@@ -108,7 +139,7 @@ final class DatabaseJobs implements LeaderMarks {
 
   private synchronized void close() {
     isClosed = true;
-    subscriptions.values().forEach(Registration::close);
+    subscriptions.values().forEach(each -> each.registration().close());
     opened.close().run();
   }
 }

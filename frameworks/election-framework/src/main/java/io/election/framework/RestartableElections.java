@@ -262,6 +262,19 @@ class RestartableElections implements Elections, ReenterableElections {
   }
 
   @Override
+  public synchronized void unfollow(String name, Consumer<Election> follower) {
+    followers.computeIfPresent(
+        name, (same, all) -> all.remove(follower) && all.isEmpty() ? null : all);
+    forgetIfUnused(name);
+  }
+
+  private void forgetIfUnused(String name) {
+    if (!entered.containsKey(name) && !followers.containsKey(name) && !pinned.containsKey(name)) {
+      demanded.remove(name);
+    }
+  }
+
+  @Override
   public synchronized Election pin(String name) {
     RestartableElection election = declare(name);
     pinned.put(name, election);
@@ -272,6 +285,7 @@ class RestartableElections implements Elections, ReenterableElections {
   public synchronized void leave(String name) {
     List<RestartableElection> left =
         Stream.of(entered.remove(name), watched.remove(name)).filter(Objects::nonNull).toList();
+    forgetIfUnused(name);
     if (!left.isEmpty()) {
       left.forEach(RestartableElection::stopWaiting);
       onChange.run();

@@ -6,6 +6,7 @@ import io.election.api.PartitionStatus;
 import io.election.api.PartitionTask;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.ClosingGroup;
 import io.election.api.named.PartitionGroup;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,16 +14,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A group of partitions that beans hold. Each start joins it again, with the same tasks. */
-final class RestartablePartitions implements Partitions {
+final class RestartablePartitions implements Partitions, ClosingGroup {
 
   private static final PartitionStatus NOT_STARTED =
       new PartitionStatus(0, 0, 0, 0, Optional.empty());
 
   final PartitionGroup group;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final Consumer<RestartablePartitions> whenClosed;
 
   /** Each task with its registration in the latest start. Guarded by this. */
@@ -97,9 +101,15 @@ final class RestartablePartitions implements Partitions {
   }
 
   @Override
+  public CompletionStage<Void> closed() {
+    return closed;
+  }
+
+  @Override
   public void close() {
     // First, so that no start joins it again.
     whenClosed.accept(this);
+    closed.complete(null);
     Partitions present = real;
     if (present != null) {
       present.close();

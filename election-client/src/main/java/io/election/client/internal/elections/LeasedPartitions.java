@@ -5,6 +5,7 @@ import io.election.api.PartitionStatus;
 import io.election.api.PartitionTask;
 import io.election.api.Partitions;
 import io.election.api.Registration;
+import io.election.api.internal.ClosingGroup;
 import io.election.api.named.ElectionName;
 import io.election.api.named.PartitionGroup;
 import io.election.client.internal.http.NodeJson;
@@ -21,6 +22,7 @@ import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -28,9 +30,10 @@ import java.util.stream.IntStream;
  * One group of partitions in a client: carries out what its {@link PartitionPlanner} decides.
  * Methods without {@code public} are for {@link PartitionGroups}.
  */
-final class LeasedPartitions implements Partitions {
+final class LeasedPartitions implements Partitions, ClosingGroup {
 
   final PartitionGroup group;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final LeaseKeeper keeper;
   private final Consumer<CompletableFuture<?>> awaitDrain;
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
@@ -140,6 +143,11 @@ final class LeasedPartitions implements Partitions {
   }
 
   @Override
+  public CompletionStage<Void> closed() {
+    return closed;
+  }
+
+  @Override
   public void close() {
     synchronized (planner) {
       if (isOpen) {
@@ -147,6 +155,7 @@ final class LeasedPartitions implements Partitions {
         planner.close();
       }
     }
+    closed.complete(null);
     keeper.execute(() -> {});
     awaitDrain.accept(drained);
   }

@@ -2,13 +2,13 @@ package io.election.framework.jobs;
 
 import io.election.api.Election;
 import io.election.api.LeaderScheduler;
+import io.election.framework.internal.WeakValues;
 import io.election.tasks.internal.JobPlatform;
 import io.election.tasks.internal.JobRecords;
 import io.election.tasks.internal.JobThreads;
 import io.election.tasks.internal.JobTimer;
 import java.lang.System.Logger.Level;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,7 +40,7 @@ public final class CodeScheduler implements LeaderScheduler {
   final Set<String> unrecordedRuns = ConcurrentHashMap.newKeySet();
 
   private final Function<String, Entered> entering;
-  private final Map<String, Entered> elections = new ConcurrentHashMap<>();
+  private final WeakValues<Entered> elections = new WeakValues<>();
   private final Map<String, CodeJob> jobs = new ConcurrentHashMap<>();
   private final AtomicBoolean hasHadJob = new AtomicBoolean();
   private final AtomicBoolean hasLookedAtExit = new AtomicBoolean();
@@ -90,13 +90,9 @@ public final class CodeScheduler implements LeaderScheduler {
     }
   }
 
-  /** Not {@code computeIfAbsent}: making the election's bean may schedule a job. */
   Entered enter(String name) {
-    Entered known = elections.get(name);
-    if (known == null) {
-      Entered made = entering.apply(name);
-      known = Objects.requireNonNullElse(elections.putIfAbsent(name, made), made);
-    }
+    Entered known =
+        elections.get(name, () -> new WeakValues.Made<>(entering.apply(name), () -> {}));
     known.rejoin().run();
     return known;
   }
