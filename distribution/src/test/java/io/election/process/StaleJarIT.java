@@ -50,8 +50,7 @@ class StaleJarIT {
         SOURCE,
         "tools/cli/pom.xml",
         "tools/cli/src/main/java/target/Named.java",
-        "frameworks/extension/runtime/src/main/resources/application.properties",
-        "examples/not-in-the-jar/src/main/java/Job.java"
+        "frameworks/extension/runtime/src/main/resources/application.properties"
       })
   void aChangedSourceCausesOneBuild(String source) throws IOException {
     Path file = buildWith(source);
@@ -79,6 +78,7 @@ class StaleJarIT {
         "tools/cli/src/test/java/CommandTest.java",
         "tools/cli/src/test/consumers/src/main/java/Sample.java",
         "tools/cli/target/consumer/pom.xml",
+        "examples/shop/src/main/java/Job.java",
         "docs/page.md"
       })
   void otherFilesCauseNoBuild(String other) throws IOException {
