@@ -15,7 +15,7 @@ import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,7 +30,7 @@ final class SocketTransport implements PeerTransport {
 
   private final ExecutorService threads =
       new ThreadPoolExecutor(0, 64, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
-  private final Set<CompletableFuture<?>> calls = ConcurrentHashMap.newKeySet();
+  private final Map<Socket, CompletableFuture<?>> calls = new ConcurrentHashMap<>();
   private final Duration timeout;
 
   SocketTransport(Duration timeout) {
@@ -41,7 +41,7 @@ final class SocketTransport implements PeerTransport {
   public CompletionStage<PeerResponse> send(Member peer, PeerRequest request) {
     CompletableFuture<PeerResponse> call = new CompletableFuture<>();
     Socket socket = new Socket();
-    calls.add(call);
+    calls.put(socket, call);
     try {
       threads.execute(() -> exchange(socket, peer, request, call));
     } catch (RejectedExecutionException busy) {
@@ -50,7 +50,7 @@ final class SocketTransport implements PeerTransport {
     return call.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
         .whenComplete(
             (response, failure) -> {
-              calls.remove(call);
+              calls.remove(socket);
               release(socket);
             });
   }
@@ -124,7 +124,7 @@ final class SocketTransport implements PeerTransport {
 
   @Override
   public void close() {
-    calls.forEach(call -> call.cancel(false));
+    calls.values().forEach(call -> call.cancel(false));
     threads.shutdownNow();
   }
 }
