@@ -23,6 +23,7 @@ public final class NamedTally {
   private volatile Extent extent = Extent.NONE;
   private volatile double memoryUsage;
   private volatile int holdersOfEarlierSecrets;
+  private volatile long shortestTtlNanos = Long.MAX_VALUE;
   private long nextCountNanos = Long.MIN_VALUE;
 
   private record Extent(int sessions, int names, long inheritsUntilNanos) {
@@ -48,6 +49,7 @@ public final class NamedTally {
     if (nowNanos >= nextCountNanos || elections.sessions() == 0) {
       nextCountNanos = nowNanos + BETWEEN_COUNTS_NANOS;
       holdersOfEarlierSecrets = elections.holdersOfEarlierSecrets();
+      shortestTtlNanos = elections.shortestTtlNanos();
     }
     memoryUsage = elections.memoryUsage();
     if (!extent.isOf(elections)) {
@@ -93,6 +95,11 @@ public final class NamedTally {
   /** How many holders have tickets of an earlier shared secret; 0 while this node does not lead. */
   public int holdersOfEarlierSecrets() {
     return holdersOfEarlierSecrets;
+  }
+
+  /** The shortest ttl of a holder; centuries if there is none, or this node does not lead. */
+  public Duration shortestTtl() {
+    return Duration.ofNanos(shortestTtlNanos);
   }
 
   /** How often this node gave a name to a client. */

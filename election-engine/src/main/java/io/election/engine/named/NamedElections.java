@@ -195,6 +195,17 @@ public final class NamedElections {
         : office.reign.tickets.countOfEarlierSecrets(office.reign.sessions.values());
   }
 
+  /** The shortest ttl of a holder; the longest time if there is none. It looks at every session. */
+  public long shortestTtlNanos() {
+    return office == null
+        ? Long.MAX_VALUE
+        : office.reign.sessions.values().stream()
+            .filter(session -> !session.leads.isEmpty())
+            .mapToLong(session -> session.ttlNanos)
+            .min()
+            .orElse(Long.MAX_VALUE);
+  }
+
   /** The used share of the memory for names and sessions; 0 where this node does not decide. */
   public double memoryUsage() {
     return office == null ? 0 : office.reign.footprint.usage();

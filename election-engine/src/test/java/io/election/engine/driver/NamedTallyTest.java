@@ -12,6 +12,7 @@ import io.election.engine.named.NamedElections;
 import io.election.engine.named.NamedInput;
 import io.election.fixtures.ManualClock;
 import java.time.Duration;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,20 @@ class NamedTallyTest {
     assertThat(tally.names()).isEqualTo(1);
     assertThat(tally.grants()).isEqualTo(1);
     assertThat(tally.keepAlives()).isEqualTo(2);
+  }
+
+  @Test
+  void theShortestTtlIsThatOfAHolder() {
+    NamedRequest idle = new NamedRequest.Attach(new UUID(0, 1), 1, 3_000, BUILDER);
+    step(inheriting(0), new NamedInput.Asked(1, "", idle));
+    step(inheriting(0), candidacy(2));
+    clock.advance(Duration.ofSeconds(1));
+    step(inheriting(0), candidacy(3));
+    assertThat(tally.sessions()).isEqualTo(2);
+    assertThat(tally.shortestTtl()).isEqualTo(Duration.ofSeconds(5));
+
+    step(null, new NamedInput.WakeUp());
+    assertThat(tally.shortestTtl()).isGreaterThan(Duration.ofDays(1));
   }
 
   @Test

@@ -27,6 +27,7 @@ final class Warnings implements ComparingMonitor {
   private final StoreWatch store;
   private final NamedTally names;
   private final Supplier<List<X509Certificate>> certificates;
+  private final CrowdWatch crowd = new CrowdWatch(Runtime.getRuntime().availableProcessors());
   private volatile List<String> ofCertificates = List.of();
   private List<String> logged = List.of();
 
@@ -49,7 +50,12 @@ final class Warnings implements ComparingMonitor {
     founding.look(status);
     peers.look(status);
     store.look(status);
-    ofCertificates = CertificateExpiry.warnings(status.nodeId(), certificates.get(), now);
+    List<X509Certificate> chain = certificates.get();
+    ofCertificates = CertificateExpiry.warnings(status.nodeId(), chain, now);
+    crowd.look(
+        names.sessions(),
+        names.shortestTtl().toMillis(),
+        chain.isEmpty() ? null : chain.get(0).getPublicKey());
     List<String> warnings = warnings(status);
     warnings.stream()
         .filter(warning -> !logged.contains(warning))
@@ -66,7 +72,12 @@ final class Warnings implements ComparingMonitor {
   private List<String> warnings(ElectionStatus status) {
     List<String> ofSecret =
         names.holdersOfEarlierSecrets() > 0 ? List.of(EARLIER_SECRET) : List.of();
-    return Stream.of(founding.warnings(status), peers.warnings(status), ofCertificates, ofSecret)
+    return Stream.of(
+            founding.warnings(status),
+            peers.warnings(status),
+            ofCertificates,
+            ofSecret,
+            crowd.warnings())
         .flatMap(List::stream)
         .toList();
   }
