@@ -87,6 +87,15 @@ class SmallHeapIT {
       }
       node.signal("CONT");
       assertAnswers("/election");
+      closeSockets();
+
+      // N30: twice its limit of new connections wait in the kernel, and it accepts them in batches.
+      node.signal("STOP");
+      for (int i = 0; i < 2_000; i++) {
+        send(longHead);
+      }
+      node.signal("CONT");
+      assertAnswers("/election");
     }
   }
 

@@ -34,6 +34,13 @@ final class NamedDriver implements NamedRequestHandler {
   private final NamedTally tally;
   private final Runnable wake;
   private final Queue<NamedInput> inbox = new ConcurrentLinkedQueue<>();
+
+  /**
+   * N30: these go before the inbox. A holder loses all its names if its attach is answered late,
+   * while a reassertion has the extension that an attach has brought.
+   */
+  private final Queue<NamedInput> attachesOfHolders = new ConcurrentLinkedQueue<>();
+
   private final List<Consumer<? super ElectionChange>> watchers = new CopyOnWriteArrayList<>();
   private final OpenQuestions<NamedResponse> requests =
       new OpenQuestions<>(MOST_REQUESTS, NamedDriver::unavailable, Runnable::run);
@@ -83,9 +90,14 @@ final class NamedDriver implements NamedRequestHandler {
   }
 
   void ask(String principal, NamedRequest request, Consumer<? super NamedResponse> asker) {
+    boolean goesFirst =
+        request instanceof NamedRequest.Attach attach
+            && attach.pendingNames() > 0
+            && attach.claims().isEmpty();
+    Queue<NamedInput> queue = goesFirst ? attachesOfHolders : inbox;
     requests.ask(
         exchange -> {
-          inbox.add(new NamedInput.Asked(exchange, principal, request));
+          queue.add(new NamedInput.Asked(exchange, principal, request));
           wake.run();
         },
         asker);
@@ -104,13 +116,17 @@ final class NamedDriver implements NamedRequestHandler {
   /** Whether something has arrived, or it is time. */
   boolean isDue(LongSupplier clock) {
     return !inbox.isEmpty()
+        || !attachesOfHolders.isEmpty()
         || elections.wakeUpAtNanos() != Long.MAX_VALUE
             && clock.getAsLong() >= elections.wakeUpAtNanos();
   }
 
   /** What is due goes first: requests may come without end. */
   NamedInput next(long nowNanos) {
-    return nowNanos >= elections.wakeUpAtNanos() ? new NamedInput.WakeUp() : inbox.remove();
+    if (nowNanos >= elections.wakeUpAtNanos()) {
+      return new NamedInput.WakeUp();
+    }
+    return attachesOfHolders.isEmpty() ? inbox.remove() : attachesOfHolders.remove();
   }
 
   boolean isConcernedBy(@Nullable Mandate mandate) {

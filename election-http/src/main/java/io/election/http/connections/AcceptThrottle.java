@@ -11,9 +11,24 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  */
 final class AcceptThrottle extends ChannelInboundHandlerAdapter {
 
-  static final int MOST_WAITING = 32;
+  private static final int SMALLEST_LIMIT = 32;
 
+  /**
+   * After a crash every holder connects to the new leader. An event loop takes one batch between
+   * two rounds of requests, so with small batches the last attach would come after its lease has
+   * ended.
+   */
+  private static final int BATCHES_IN_ALL_CONNECTIONS = 8;
+
+  private final int mostWaiting;
   private int waiting;
+
+  /**
+   * @param connections the limit of the process
+   */
+  AcceptThrottle(int connections) {
+    mostWaiting = Math.max(SMALLEST_LIMIT, connections / BATCHES_IN_ALL_CONNECTIONS);
+  }
 
   @Override
   public void channelRead(ChannelHandlerContext acceptor, Object accepted) {
@@ -35,9 +50,9 @@ final class AcceptThrottle extends ChannelInboundHandlerAdapter {
   }
 
   private void count(ChannelHandlerContext acceptor, int change) {
-    boolean wasAccepting = waiting < MOST_WAITING;
+    boolean wasAccepting = waiting < mostWaiting;
     waiting += change;
-    if (wasAccepting != (waiting < MOST_WAITING)) {
+    if (wasAccepting != (waiting < mostWaiting)) {
       acceptor.channel().config().setAutoRead(!wasAccepting);
     }
   }

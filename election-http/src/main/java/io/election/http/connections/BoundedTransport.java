@@ -21,7 +21,8 @@ import io.vertx.core.spi.VertxServiceProvider;
  */
 public final class BoundedTransport extends JDKTransport implements VertxServiceProvider {
 
-  private final Gate gate = new Gate(new OpenConnections(ConnectionLimit.ofThisProcess().all()));
+  private final int limit = ConnectionLimit.ofThisProcess().all();
+  private final Gate gate = new Gate(new OpenConnections(limit));
 
   @Override
   public void init(VertxBuilder builder) {
@@ -38,7 +39,7 @@ public final class BoundedTransport extends JDKTransport implements VertxService
         new ChannelInitializer<>() {
           @Override
           protected void initChannel(Channel acceptor) {
-            acceptor.pipeline().addLast(new AcceptPause(), new AcceptThrottle(), gate);
+            acceptor.pipeline().addLast(new AcceptPause(), new AcceptThrottle(limit), gate);
           }
         });
   }
