@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -47,9 +48,8 @@ final class NameServer {
         DatagramPacket query = new DatagramPacket(new byte[512], 512);
         socket.receive(query);
         if (!Files.exists(silence)) {
-          ByteBuffer answer = answer(query.getData());
-          socket.send(
-              new DatagramPacket(answer.array(), answer.position(), query.getSocketAddress()));
+          byte[] answer = answer(query.getData());
+          socket.send(new DatagramPacket(answer, answer.length, query.getSocketAddress()));
         }
       }
     } catch (IOException failure) {
@@ -57,7 +57,7 @@ final class NameServer {
     }
   }
 
-  private static ByteBuffer answer(byte[] query) {
+  private static byte[] answer(byte[] query) {
     int end = HEADER_BYTES;
     while (query[end] != 0) {
       end++;
@@ -72,6 +72,6 @@ final class NameServer {
       answer.putShort((short) POINTER_TO_QUESTION).put(query, end + 1, 4).putInt(TTL_SECONDS);
       answer.putShort((short) 4).put(new byte[] {10, 98, 0, Byte.parseByte(name.group(1))});
     }
-    return answer;
+    return Arrays.copyOf(answer.array(), answer.position());
   }
 }

@@ -37,6 +37,7 @@ final class EtcdHosts {
   }
 
   /** Returns null if the name is to be used. Looks all members up, since any may be the next. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A look-up in advance only leaves its address.
   @Nullable InetAddress standInFor(URI member) {
     hosts.values().forEach(HostAddress::lookUp);
     HostAddress host = hosts.get(member.getHost());
