@@ -46,9 +46,7 @@ final class LeaderLine implements SessionKeeper.Line {
   public Optional<Leader> leaderOf(String name) {
     URI url = driver.likelyLeader();
     try {
-      return new NodeClient(url, driver.accessOfLeaderAt(url), patience, driver.mayBeBalancer(url))
-          .election(name)
-          .leader();
+      return driver.clientOfLeaderAt(url, driver.accessOfLeaderAt(url)).election(name).leader();
     } catch (NodeException unknown) {
       return Optional.empty();
     }

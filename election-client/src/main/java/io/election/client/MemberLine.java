@@ -86,8 +86,7 @@ final class MemberLine implements SessionKeeper.Line {
           ? SessionCall.outcome(response, otherLeader.get().orElse(null))
           : outcome;
     } catch (TimeoutException late) {
-      throw new NodeException(
-          OWN_NODE, Problem.NO_ANSWER, "no answer within " + patience.toMillis() + " ms");
+      throw new NodeException(OWN_NODE, Problem.NO_ANSWER, ConnectionFailure.silence(patience));
     } catch (ExecutionException failed) {
       throw new NodeException(OWN_NODE, Problem.FAILED, String.valueOf(failed.getCause()));
     }
@@ -131,7 +130,8 @@ final class MemberLine implements SessionKeeper.Line {
 
   private Optional<Leader> leaderAt(URI leader, String name) {
     try {
-      return new NodeClient(leader, access.onlyAt(List.of(leader)), patience)
+      return driver
+          .clientOfLeaderAt(leader, access.onlyAt(List.of(leader)))
           .election(name)
           .leader();
     } catch (NodeException unknown) {

@@ -396,6 +396,15 @@ final class SearchDriver {
     return new NodeClient(url, as, timeout, mayBeBalancer(url), standInFor(url));
   }
 
+  /** The same outside a search, where only the known leader's last good address is trusted. */
+  NodeClient clientOfLeaderAt(URI url, NodeAccess as) {
+    boolean isLeader;
+    synchronized (finder) {
+      isLeader = finder.isLeaderAt(url);
+    }
+    return new NodeClient(url, as, patience, mayBeBalancer(url), isLeader ? standInFor(url) : null);
+  }
+
   /**
    * K21: returns the last good address of a member while look-ups fail or are slow, else null. A
    * balancer may route by the host name, so it gets none.

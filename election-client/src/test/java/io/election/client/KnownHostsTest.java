@@ -116,7 +116,11 @@ class KnownHostsTest {
   @Test
   void aSearchReachesAMemberWhoseNameNoLongerResolves() throws Exception {
     try (ScriptedNode node = new ScriptedNode().says(ScriptedNodes.leading(1, 7))) {
-      assertThat(searchAfterDnsHasFailed(node).answer()).isEqualTo(1);
+      SearchDriver driver = driverWithoutDns(node);
+      assertThat(search(driver).answer()).isEqualTo(1);
+
+      NodeClient ofLeader = driver.clientOfLeaderAt(driver.likelyLeader(), NodeAccess.ANONYMOUS);
+      assertThat(ofLeader.status().nodeId()).isOne();
     }
   }
 
@@ -124,13 +128,13 @@ class KnownHostsTest {
   void anotherClusterAtTheLastGoodAddressGetsNeitherRequestNorLogin() throws Exception {
     try (ScriptedNode node =
         new ScriptedNode().says(ScriptedNodes.leading(1, 7).replace("local", "other"))) {
-      assertThatThrownBy(searchAfterDnsHasFailed(node)::orFollowersAnswer)
+      assertThatThrownBy(search(driverWithoutDns(node))::orFollowersAnswer)
           .hasMessageContaining("belongs to another cluster");
       assertThat(node.lastAuthorization()).isEqualTo("none");
     }
   }
 
-  private static SearchResult<Integer> searchAfterDnsHasFailed(ScriptedNode node) throws Exception {
+  private static SearchDriver driverWithoutDns(ScriptedNode node) throws Exception {
     URI url = URI.create("http://n1.invalid:" + node.port());
     NodeAccess access = NodeAccess.ANONYMOUS.withToken("secret");
     AtomicInteger asked = new AtomicInteger();
@@ -148,6 +152,12 @@ class KnownHostsTest {
     String members = ScriptedNodes.leading(1, 7).replace("127.0.0.1:1", url.getAuthority());
     driver.learn(url, NodeStatus.read(JsonValue.parse(members.getBytes(UTF_8))));
     await("a look-up fails", () -> driver.standInFor(url) != null);
+    return driver;
+  }
+
+  private static SearchResult<Integer> search(SearchDriver driver) throws Exception {
+    URI url = driver.likelyLeader();
+    NodeAccess access = driver.accessOfLeaderAt(url);
     return driver.run(
         0,
         attempt -> new Done<>(driver.clientAt(url, access, LONG).status().nodeId(), true),
