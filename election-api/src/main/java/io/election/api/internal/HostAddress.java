@@ -1,6 +1,5 @@
 package io.election.api.internal;
 
-import io.election.api.transport.Loopback;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostAddress {
 
-  private static final Pattern LITERAL = Pattern.compile("[0-9.]+|.*:.*");
+  private static final Pattern WITHOUT_DNS = Pattern.compile("(?i)[0-9.]+|.*:.*|localhost");
 
   private final String host;
   private final Supplier<CompletableFuture<InetAddress>> resolver;
@@ -70,7 +69,7 @@ public final class HostAddress {
 
   /** Returns false for an IP address and for {@code localhost}. */
   public static boolean needsDns(@Nullable String host) {
-    return host != null && !LITERAL.matcher(host).matches() && !Loopback.isCalled(host);
+    return host != null && !WITHOUT_DNS.matcher(host).matches();
   }
 
   /** Returns the URL with this address as its host. */
