@@ -209,7 +209,7 @@ public abstract class AgeContract {
 
   /** Returns the first value of the result; zero if there is none. */
   private static long sql(String database, String text) {
-    String url = System.getProperty(URL).replace("/shop?", "/" + database + "?");
+    String url = System.getProperty(URL, "").replace("/shop?", "/" + database + "?");
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       if (!statement.execute(text)) {
