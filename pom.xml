@@ -644,6 +644,7 @@
                 <sourceFileExclude>io/election/member/keys/KeySpelling.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/keys/ListKeys.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/keys/MemberAddresses.java</sourceFileExclude>
+                <sourceFileExclude>io/election/member/keys/PlugInKeys.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/keys/Settings.java</sourceFileExclude>
                 <sourceFileExclude>io/election/member/peer/*</sourceFileExclude>
                 <sourceFileExclude>io/election/member/runtime/*</sourceFileExclude>
