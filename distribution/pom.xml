@@ -47,7 +47,7 @@
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-bom</artifactId>
-        <version>1.15.12</version>
+        <version>1.16.9</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
