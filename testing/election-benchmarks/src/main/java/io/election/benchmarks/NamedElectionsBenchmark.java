@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures named elections and etcd's leases in turns. With {@code --hold MINUTES} it only keeps
@@ -65,6 +66,8 @@ final class NamedElectionsBenchmark {
   private final int killsOfEtcd;
   private final int secondsBeforeChange;
   private final String transport;
+  private final String tls;
+  private final @Nullable NodeCertificates certificates;
   private final int minutesToHold;
   private final List<String> contenders;
   private final List<String> flags;
@@ -75,7 +78,7 @@ final class NamedElectionsBenchmark {
   private final List<String> hurry = new ArrayList<>();
   private final List<String> afterwards = new ArrayList<>();
 
-  NamedElectionsBenchmark(BenchmarkOptions options) {
+  NamedElectionsBenchmark(BenchmarkOptions options) throws IOException {
     names = options.numbers("--names", "1000,10000,100000");
     sessions = options.number("--sessions", 1_000);
     ttlMillis = options.number("--ttl", 5) * 1_000;
@@ -87,13 +90,23 @@ final class NamedElectionsBenchmark {
     secondsBeforeChange = options.number("--seconds-before-change", 20);
     transport = options.choices("--transport", "stream", "stream,rest").get(0);
     minutesToHold = options.number("--hold", 0);
-    contenders = options.choices("--contenders", "election,etcd", "election,etcd");
+    tls = options.choices("--tls", "none", "none,p256,rsa2048").get(0);
+    boolean hasTls = !tls.equals("none");
+    contenders =
+        options.choices("--contenders", hasTls ? "election" : "election,etcd", "election,etcd");
     // This jar runs without node.flags, and by default without a flag for the compilers.
     String plainJar = options.text("--plain-jar", "");
     String usualFlags = plainJar.isEmpty() ? FLAGS : FLAGS.replace(" -XX:TieredStopAtLevel=1", "");
     flags = List.of(options.text("--flags", usualFlags).split(" "));
     options.check();
-    List<String> settings = List.of("election.transport=" + transport);
+    if (hasTls && (minutesToHold > 0 || contenders.contains("etcd"))) {
+      throw new BenchmarkOptions.Unusable("--tls works neither with --hold nor with etcd");
+    }
+    List<String> settings = new ArrayList<>(List.of("election.transport=" + transport));
+    certificates = hasTls ? NodeCertificates.create(tls) : null;
+    if (certificates != null) {
+      settings.addAll(certificates.settings());
+    }
     launcher =
         plainJar.isEmpty()
             ? Programs.node(flags, settings)
@@ -103,7 +116,7 @@ final class NamedElectionsBenchmark {
 
   void run() throws Exception {
     if (minutesToHold > 0) {
-      try (SessionLoad nodes = new NodeSessions(launcher, vertx, sessions, ttlMillis)) {
+      try (SessionLoad nodes = new NodeSessions(launcher, null, vertx, sessions, ttlMillis)) {
         hold(nodes, names.get(names.size() - 1), minutesToHold);
       }
       return;
@@ -116,7 +129,7 @@ final class NamedElectionsBenchmark {
         try (SessionLoad cluster =
             contender.equals("etcd")
                 ? new EtcdSessions(vertx, sessions, ttlMillis)
-                : new NodeSessions(launcher, vertx, sessions, ttlMillis)) {
+                : new NodeSessions(launcher, certificates, vertx, sessions, ttlMillis)) {
           measure(cluster, count);
           own += cluster.end();
         }
@@ -133,7 +146,7 @@ final class NamedElectionsBenchmark {
         "names | cluster | keep-alives a second | names renewed a second | CPU of the leader | keep-alives a second of its CPU",
         hurry);
     print(
-        "names | leadership of the cluster ends by | cluster | another node leads | all names renewed | names lost",
+        "names | leadership of the cluster ends by | cluster | another node leads | all names renewed | CPU of the new leader until then | names lost",
         afterwards);
   }
 
@@ -153,8 +166,8 @@ final class NamedElectionsBenchmark {
             : "no etcd",
         Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir"))).type());
     Markdown.line(
-        "%d sessions with a ttl of %d ms; %.0f s in all, in which other processes took %.0f %% of a core.",
-        sessions, ttlMillis, elapsed, others);
+        "%d sessions with a ttl of %d ms and TLS %s; %.0f s in all, in which other processes took %.0f %% of a core.",
+        sessions, ttlMillis, tls, elapsed, others);
   }
 
   private void measure(SessionLoad cluster, int count) throws Exception {
@@ -294,6 +307,10 @@ final class NamedElectionsBenchmark {
     }
     int lostBefore = cluster.lost;
     long term = cluster.lastTerm();
+    long[] ticks = new long[ProcessCluster.NODES.size() + 1];
+    for (int node : ProcessCluster.beside(leader)) {
+      ticks[node] = Readings.ticks(cluster.processes.pid(node));
+    }
     long begin = System.nanoTime();
     if (how.equals("SIGKILL")) {
       cluster.kill(leader);
@@ -304,6 +321,7 @@ final class NamedElectionsBenchmark {
     double led = Samples.millisSince(begin);
     cluster.await("all names are renewed", () -> cluster.isRenewedAfter(term));
     double renewed = Samples.millisSince(begin);
+    double processorSeconds = (Readings.ticks(cluster.processes.pid(next)) - ticks[next]) / 100.0;
     // A holder that was too late learns so only when its lease is over.
     Thread.sleep(Math.max(0, ttlMillis - (long) renewed));
     progress(
@@ -313,8 +331,8 @@ final class NamedElectionsBenchmark {
             how, next, renewed, cluster.lost - lostBefore));
     afterwards.add(
         Markdown.format(
-            "%,d | %s | %s | %.0f ms | %.0f ms | %d",
-            count, how, cluster, led, renewed, cluster.lost - lostBefore));
+            "%,d | %s | %s | %.0f ms | %.0f ms | %.1f s | %d",
+            count, how, cluster, led, renewed, processorSeconds, cluster.lost - lostBefore));
     if (how.equals("SIGKILL")) {
       cluster.processes.start(leader);
     }

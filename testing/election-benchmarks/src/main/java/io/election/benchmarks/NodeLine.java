@@ -61,13 +61,21 @@ final class NodeLine {
 
   private record Attachment(URI url, long incarnation) {}
 
-  NodeLine(Vertx vertx, WebSocketClient sockets, List<URI> nodes, int patienceMillis) {
+  /**
+   * @param options decide on TLS, whatever the scheme of a URL says
+   */
+  NodeLine(
+      Vertx vertx,
+      HttpClientOptions options,
+      WebSocketClient sockets,
+      List<URI> nodes,
+      int patienceMillis) {
     this.patienceMillis = patienceMillis;
     this.vertx = vertx;
     this.sockets = sockets;
     this.http =
         vertx.createHttpClient(
-            new HttpClientOptions()
+            new HttpClientOptions(options)
                 .setMaxPoolSize(32)
                 .setKeepAliveTimeout(IDLE_CONNECTION_SECONDS));
     this.finder = new LeaderFinder(nodes, Duration.ofMillis(patienceMillis));
@@ -192,7 +200,7 @@ final class NodeLine {
   }
 
   private static URI urlOf(String address) {
-    return URI.create(address.contains("://") ? address : "http://" + address);
+    return URI.create("http://" + address.replaceFirst(".*://", ""));
   }
 
   private Future<JsonNode> post(

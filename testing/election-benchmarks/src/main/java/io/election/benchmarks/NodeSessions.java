@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
@@ -29,16 +30,31 @@ final class NodeSessions extends SessionLoad {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http = vertx.createHttpClient();
-  private final WebSocketClient sockets =
-      vertx.createWebSocketClient(new WebSocketClientOptions().setMaxConnections(100_000));
+  private final HttpClientOptions options = new HttpClientOptions();
+  private final HttpClient http;
+  private final WebSocketClient sockets;
 
   private int leader;
   private long reigns;
 
-  NodeSessions(ProcessCluster.Launcher launcher, Vertx vertx, int sessions, int ttlMillis)
+  /**
+   * @param certificates that the nodes show; null if they have no TLS
+   */
+  NodeSessions(
+      ProcessCluster.Launcher launcher,
+      @Nullable NodeCertificates certificates,
+      Vertx vertx,
+      int sessions,
+      int ttlMillis)
       throws IOException {
     super(launcher, vertx, sessions, ttlMillis);
+    WebSocketClientOptions streams = new WebSocketClientOptions().setMaxConnections(100_000);
+    if (certificates != null) {
+      options.setSsl(true).setTrustOptions(certificates.trust());
+      streams.setSsl(true).setTrustOptions(certificates.trust());
+    }
+    http = vertx.createHttpClient(options);
+    sockets = vertx.createWebSocketClient(streams);
   }
 
   /**
@@ -84,7 +100,7 @@ final class NodeSessions extends SessionLoad {
 
   Future<HttpClientResponse> send(
       int node, HttpMethod method, String path, @Nullable ObjectNode body, long patienceMillis) {
-    RequestOptions options =
+    RequestOptions target =
         new RequestOptions()
             .setMethod(method)
             .setHost("127.0.0.1")
@@ -92,8 +108,8 @@ final class NodeSessions extends SessionLoad {
             .setURI(path)
             .setTimeout(patienceMillis);
     return body == null
-        ? http.request(options).compose(HttpClientRequest::send)
-        : http.request(options.putHeader("Content-Type", "application/json"))
+        ? http.request(target).compose(HttpClientRequest::send)
+        : http.request(target.putHeader("Content-Type", "application/json"))
             .compose(request -> request.send(Buffer.buffer(body.toString())));
   }
 
@@ -110,6 +126,7 @@ final class NodeSessions extends SessionLoad {
     private final NodeLine line =
         new NodeLine(
             vertx,
+            options,
             sockets,
             ProcessCluster.NODES.stream().map(node -> URI.create(processes.url(node))).toList(),
             patienceMillis);

@@ -1,0 +1,56 @@
+package io.election.benchmarks;
+
+import io.election.fixtures.servers.LocalHost;
+import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.ProcessCluster;
+import io.vertx.core.net.PemTrustOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A self-signed certificate for each node on loopback. They are deleted when the program ends. */
+record NodeCertificates(Path directory) {
+
+  private static final String PASSWORD = "benchmark";
+  private static final String TRUSTED = "nodes.crt";
+
+  /**
+   * @param kind {@code p256} or {@code rsa2048}
+   */
+  static NodeCertificates create(String kind) throws IOException {
+    Path directory = Files.createTempDirectory("election-benchmark-tls");
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> LocalHost.delete(directory)));
+    String key = kind.equals("p256") ? "EC -groupname secp256r1" : "RSA -keysize 2048";
+    StringBuilder trusted = new StringBuilder();
+    for (int node : ProcessCluster.NODES) {
+      String name = "node-" + node;
+      String names = " -dname CN=" + name + " -ext san=ip:127.0.0.1,dns:" + name;
+      keytool(directory, name, "-genkeypair -keyalg " + key + names);
+      keytool(directory, name, "-exportcert -rfc -file " + name + ".crt");
+      trusted.append(Files.readString(directory.resolve(name + ".crt")));
+    }
+    Files.writeString(directory.resolve(TRUSTED), trusted);
+    return new NodeCertificates(directory);
+  }
+
+  private static void keytool(Path directory, String name, String arguments) {
+    List<String> command = new ArrayList<>(List.of(LocalHost.jdk("keytool")));
+    command.addAll(List.of(arguments.split(" ")));
+    command.addAll(List.of("-keystore", name + ".p12", "-storepass", PASSWORD));
+    LoggedProcess.run(directory, command);
+  }
+
+  List<String> settings() {
+    return List.of(
+        "election.security.tls-configuration=peers",
+        "quarkus.tls.peers.key-store.p12.path=" + directory + "/node-${node.id}.p12",
+        "quarkus.tls.peers.key-store.p12.password=" + PASSWORD,
+        "quarkus.tls.peers.trust-store.pem.certs=" + directory.resolve(TRUSTED));
+  }
+
+  PemTrustOptions trust() {
+    return new PemTrustOptions().addCertPath(directory.resolve(TRUSTED).toString());
+  }
+}
