@@ -188,7 +188,7 @@ class FollowedNamesTest {
     LeasedElection first = watcher.watch(NAME);
     names(999).forEach(watcher::watch);
 
-    pass(Duration.ofSeconds(120));
+    pass(Duration.ofMinutes(2));
 
     assertThat(watcher.reads).isBetween(1000, 1200);
     assertThat(told(first)).containsExactly("ada");
