@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfig
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Set;
@@ -122,7 +123,7 @@ class KubernetesSwitchTest {
       leader.link().become(State.SILENT);
       await(successor.id() + " takes over", successor::leads);
       leader.link().become(State.WORKING);
-      ZonedDateTime reconnected = ZonedDateTime.now().plusSeconds(3);
+      ZonedDateTime reconnected = ZonedDateTime.now(ZoneOffset.UTC).plusSeconds(3);
       await("the former leader has been back for a while", () -> isRenewedAfter(reconnected));
     }
     stop(leader);
