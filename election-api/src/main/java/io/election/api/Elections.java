@@ -28,8 +28,9 @@ public interface Elections {
   /**
    * Follows the leader of a name without campaigning, until {@link #leave} or the end of the
    * application. The result knows the {@linkplain Election#leader leader}, or the holder of a lock,
-   * and tells its listeners of changes. It leads only while this replica holds the name for another
-   * reason, and none of its methods makes a lock lasting. Returns at once.
+   * and tells its listeners of changes. It shows a leadership only while this replica holds the
+   * name for another reason. It never gives way or makes a lock lasting, and its tasks run only if
+   * {@link #election} has entered the name. Returns at once.
    *
    * @throws IllegalArgumentException if no election can have that name
    * @throws UnsupportedOperationException if this implementation cannot watch
@@ -41,9 +42,9 @@ public interface Elections {
   }
 
   /**
-   * Takes part no more, and ends a {@link #watch}. If this replica leads, its tasks are
-   * interrupted. The next one leads when they and the running calls have ended, or at the drain
-   * timeout. Returns at once.
+   * Takes part no more, and ends a {@link #watch}. A running lock or a partition of a watched name
+   * goes on. If this replica leads, its tasks are interrupted. The next one leads when they and the
+   * running calls have ended, or at the drain timeout. Returns at once.
    */
   void leave(String name);
 

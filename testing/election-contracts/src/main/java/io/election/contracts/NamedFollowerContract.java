@@ -73,6 +73,7 @@ public abstract class NamedFollowerContract extends FollowerContract {
     Replica follower = follower();
     Replica rival = rival();
     Election watched = follower.elections().watch("locked");
+    List<Long> runs = new CopyOnWriteArrayList<>();
 
     await(
         "the watcher's replica gets the lock",
@@ -82,7 +83,7 @@ public abstract class NamedFollowerContract extends FollowerContract {
                 .runExclusively(
                     "locked",
                     () -> {
-                      watched.runAsLeader(leadership -> {});
+                      watched.runAsLeader(leadership -> runs.add(leadership.term()));
                       watched.yieldLeadership();
                       assertThat(watched.isLeader()).isEqualTo(LeaderCall.current().mayWork());
                     }));
@@ -96,6 +97,7 @@ public abstract class NamedFollowerContract extends FollowerContract {
                     "locked",
                     () -> await("it is seen", () -> idOf(watched.leader()).equals(rival.id()))));
     await("the lock is seen free", () -> watched.leader().isEmpty());
+    assertThat(runs).isEmpty();
   }
 
   private static String idOf(Optional<Leader> leader) {

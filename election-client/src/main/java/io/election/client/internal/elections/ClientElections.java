@@ -78,19 +78,17 @@ public final class ClientElections implements LeaseControl {
   }
 
   private LeasedElection enter(String name) {
-    return keeper.enter(name, () -> new LeasedElection(name, client, keeper, threads));
+    return keeper.enter(name, fresh(name));
   }
 
   /** See {@link io.election.api.Elections#watch}. */
   public Election watch(String name) {
-    LeasedElection election = withoutEntry(name);
-    election.leader();
-    return election.watched;
+    return keeper.watches.open(ElectionName.check(name), fresh(name));
   }
 
   @Override
   public Election show(String name) {
-    LeasedElection election = withoutEntry(name);
+    LeasedElection election = keeper.watch(ElectionName.check(name), fresh(name));
     // The status of a replica on a backend always has the leader. A cluster shows that itself.
     if (keeper instanceof BackendKeeper) {
       election.keepObserving();
@@ -98,9 +96,8 @@ public final class ClientElections implements LeaseControl {
     return election;
   }
 
-  private LeasedElection withoutEntry(String name) {
-    return keeper.watch(
-        ElectionName.check(name), () -> new LeasedElection(name, client, keeper, threads));
+  private Supplier<LeasedElection> fresh(String name) {
+    return () -> new LeasedElection(name, client, keeper, threads);
   }
 
   @Override
@@ -132,8 +129,7 @@ public final class ClientElections implements LeaseControl {
   }
 
   private DemandedNames.Demanded demand(String name) {
-    return keeper.demanded.open(
-        name, () -> new LeasedElection(name, client, keeper, threads), container);
+    return keeper.demanded.open(name, fresh(name), container);
   }
 
   @Override
@@ -159,7 +155,7 @@ public final class ClientElections implements LeaseControl {
 
   /** See {@link io.election.api.Elections#leave}. */
   public void leave(String name) {
-    keeper.leave(name);
+    keeper.watches.leave(name);
   }
 
   /** See {@link io.election.api.Elections#partitions}. */

@@ -103,11 +103,13 @@ final class KnownLeader {
 
   /**
    * A read can show this client's grant before that arrives. But replicas may also share a name,
-   * and the grant is another's if it is still there after a request that has not brought it.
+   * and the grant is another's if it is still there after a request that has not brought it. A
+   * holder at this client's address can only be an earlier start of it.
    */
   private boolean mayBeOwn(Leader holder, long askedNanos) {
     boolean isDisproved = reportedSinceNanos < refusedNanos && refusedNanos <= askedNanos;
-    return hasCampaigned && looksOwn(holder) && holder.term() != termOf(shown) && !isDisproved;
+    boolean isDoubted = hasCampaigned && holder.term() != termOf(shown) && !isDisproved;
+    return looksOwn(holder) && (isDoubted || !holder.address().isEmpty());
   }
 
   private boolean looksOwn(Leader holder) {

@@ -65,6 +65,7 @@ abstract class LeaseKeeper {
   final FollowedNames followed = new FollowedNames(this);
 
   final DemandedNames demanded;
+  final Watches watches;
 
   private final Client client;
 
@@ -115,6 +116,7 @@ abstract class LeaseKeeper {
       Leases session, Duration drainTimeout, Client client, LongSupplier clock, Executor asking) {
     this.session = session;
     this.demanded = new DemandedNames(this, session);
+    this.watches = new Watches(this, session);
     this.participation =
         new ClientStates<>(
             session,
@@ -345,7 +347,9 @@ abstract class LeaseKeeper {
 
   /** Ends an election that is neither entered nor watched. The caller holds the session's lock. */
   final void forget(LeasedElection election) {
-    if (!election.isWatched && watched.remove(election.name(), election)) {
+    if (!election.isWatched
+        && !election.isFollowed()
+        && watched.remove(election.name(), election)) {
       marks().forget(election.name());
       execute(election::end);
     }

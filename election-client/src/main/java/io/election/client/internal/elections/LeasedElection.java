@@ -48,16 +48,13 @@ public final class LeasedElection
   /** For so long it is good enough to know who else leads. */
   private static final long KNOWLEDGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The same election for {@link io.election.api.Elections#watch}. */
-  final Election watched = new WatchedElection(this);
-
   /** Null until its name is asked for on demand. */
   volatile DemandedNames.@Nullable Demanded demanded;
 
   /** Whether the client campaigns all the time. */
   volatile boolean isEntered;
 
-  /** Whether it is watched or shown, so that it must not be forgotten. */
+  /** Whether a framework shows it, so that it must not be forgotten. */
   volatile boolean isWatched;
 
   /** The latest token that has ended for another reason than its expiry. */
@@ -133,11 +130,17 @@ public final class LeasedElection
 
   @Override
   public Optional<Leader> leader() {
-    keeper.followed.expire(this, keeper.clock.getAsLong());
+    Optional<Leader> leader = followedLeader();
     if (!isAsked) {
       isAsked = true;
       keeper.followed.add(this);
     }
+    return leader;
+  }
+
+  /** The same for a subscriber, whose interest ends with its subscription. */
+  Optional<Leader> followedLeader() {
+    keeper.followed.expire(this, keeper.clock.getAsLong());
     return asOwnLeader().or(() -> Optional.ofNullable(hasEnded ? null : known.shown()));
   }
 
@@ -232,12 +235,23 @@ public final class LeasedElection
   public Registration runAsLeader(LeaderTask task, OnFailure onFailure) {
     // O5: a task or a message listener needs a lasting leader.
     Optional.ofNullable(nameLock()).ifPresent(NameLock::keepName);
-    return runWhileHeld(task, onFailure);
+    return work.runAsLeader(task, onFailure);
   }
 
-  /** Runs a task in each leadership, and leaves a lock as it is. */
-  Registration runWhileHeld(LeaderTask task, OnFailure onFailure) {
-    return work.runAsLeader(task, onFailure);
+  /** Runs a task only in leaderships that the application has asked for. */
+  Registration runIfEntered(LeaderTask task, OnFailure onFailure) {
+    return work.runAsLeader(
+        leadership -> {
+          if (!servesOtherWork()) {
+            task.run(leadership);
+          }
+        },
+        onFailure);
+  }
+
+  /** Whether it is a partition or a lock. */
+  boolean servesOtherWork() {
+    return isPartition || NameLock.onDemand(this) != null;
   }
 
   @Override

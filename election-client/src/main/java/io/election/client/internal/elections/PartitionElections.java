@@ -57,6 +57,7 @@ final class PartitionElections implements Candidacies {
     // Leaving ends the tasks of the election.
     tasks.forEach(task -> task.registrations.remove(name));
     keeper.leave(name);
+    keeper.watches.outlast(name);
   }
 
   @Override
