@@ -19,6 +19,9 @@ import java.util.function.Consumer;
  */
 public final class PartitionsTrial {
 
+  /** With more drift, a lease may end during a change of leader that takes a fifth of the ttl. */
+  private static final double STRICT_DRIFT = 0.2;
+
   private final SplittableRandom random;
   private final SimulatedCluster cluster;
   private final SimulatedGroup group;
@@ -30,19 +33,20 @@ public final class PartitionsTrial {
   private final boolean sharesNames;
 
   /**
-   * Whether the calm steps count each move. Otherwise they keep the full drift, and a worker may
-   * leave after a short stay. Both cause further moves (Q5, Q11), and the shares only have to
-   * become even.
+   * Whether the calm steps allow no needless move. A rough trial keeps the full drift, and a worker
+   * may leave after a short stay. Both cause further moves (Q5, Q11), which {@link #hasMoved}
+   * bounds.
    */
-  private final boolean countsMoves;
+  private final boolean isStrict;
 
-  private PartitionsTrial(long seed) {
-    countsMoves = seed % 8 < 6;
+  private PartitionsTrial(long seed, boolean isStrict) {
+    this.isStrict = isStrict;
     random = new SplittableRandom(seed);
     Setting setting = Setting.drawn(random);
     while (setting.timeoutMinNanos() < SECOND / 5
         || setting.timeoutMaxNanos() > SECOND
-        || setting.size() > 3) {
+        || setting.size() > 3
+        || (isStrict && seed % 2 == 0 && setting.timings().maxClockDrift() > STRICT_DRIFT)) {
       setting = Setting.drawn(random);
     }
     cluster = new SimulatedCluster(setting, random.split(), Onlookers.judging());
@@ -73,7 +77,10 @@ public final class PartitionsTrial {
     public String call() {
       for (int seed = 1; seed <= seeds; seed++) {
         try {
-          new PartitionsTrial(seed).run();
+          new PartitionsTrial(seed, true).run();
+          if (seed % 8 >= 6) {
+            new PartitionsTrial(seed, false).run();
+          }
         } catch (Violation violation) {
           return "seed " + seed + ": " + violation.getMessage();
         }
@@ -84,10 +91,10 @@ public final class PartitionsTrial {
 
   private void run() {
     breakEverything();
-    if (countsMoves && !group.hasCluster()) {
+    if (isStrict && !group.hasCluster()) {
       // Each worker decides by its own clock when a record has expired. A much faster one adopts
       // partitions (Q5) before the others see them free.
-      group.limitDrift(0.2);
+      group.limitDrift(STRICT_DRIFT);
     }
     group.running().stream()
         .filter(worker -> worker.group.count() != count)
@@ -190,11 +197,19 @@ public final class PartitionsTrial {
   }
 
   private void settle(String event) {
-    settle(event, countsMoves ? 0 : 40 * ttlNanos);
+    settle(event, isStrict ? 0 : 40 * ttlNanos);
   }
 
   private boolean hasMoved(long partitions, long movesBefore) {
-    return !countsMoves || group.moves - movesBefore == partitions;
+    return isStrict
+        ? group.moves - movesBefore == partitions
+        : hasMovedAtMostTwiceMore(partitions, movesBefore);
+  }
+
+  /** Beyond the needed moves, each partition may be adopted once, and given back. */
+  private boolean hasMovedAtMostTwiceMore(long partitions, long movesBefore) {
+    long needless = group.moves - movesBefore - partitions;
+    return needless >= 0 && needless <= 2L * count;
   }
 
   private void requireNoMove(String event, Runnable action) {
@@ -216,7 +231,7 @@ public final class PartitionsTrial {
   }
 
   private void leave(Consumer<SimulatedWorker> end) {
-    if (countsMoves && group.running().size() > count) {
+    if (isStrict && group.running().size() > count) {
       // Q11: the end of a short stay would also make the workers without a partition wait.
       cluster.run(6 * ttlNanos);
     }
@@ -260,10 +275,8 @@ public final class PartitionsTrial {
     leader.startIfDown();
     Convergence.await(cluster, ChaosTrial.TIMEOUTS_TO_CONVERGE);
     settle("a change of leader", 4 * ttlNanos);
-    // The drift is taken off a lease, and the fastest clock shortens it once more.
-    double shortestLease = ttlNanos * Math.pow(1 - cluster.setting().timings().maxClockDrift(), 2);
     require(
-        nanos > Math.min(ttlNanos / 5.0, shortestLease / 3) || group.moves == before,
+        nanos > ttlNanos / 5 ? hasMovedAtMostTwiceMore(0, before) : hasMoved(0, before),
         "Q4: %d partitions move when the cluster's leader changes",
         group.moves - before);
   }
