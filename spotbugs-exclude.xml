@@ -172,6 +172,11 @@
     <Class name="~io\.election\.jdbc\.(AutoCommit|DatabaseCall|RowFence|\w*Dialect|TableSetup)"/>
     <Bug pattern="SQL_INJECTION_JDBC,SQL_PREPARED_STATEMENT_GENERATED_FROM_NONCONSTANT_STRING"/>
   </Match>
+  <!-- A test runs its own statements, and those of the manual. -->
+  <Match>
+    <Class name="io.election.layers.AgeContract"/>
+    <Bug pattern="SQL_INJECTION_JDBC"/>
+  </Match>
   <!-- It reads the locations that the operator names, as Quarkus would. -->
   <Match>
     <Class name="io.election.node.ConfigurationFiles$Loader"/>

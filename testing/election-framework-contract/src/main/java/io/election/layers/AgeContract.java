@@ -102,7 +102,8 @@ public abstract class AgeContract {
       old = level();
     }
 
-    System.out.printf("after %d tenants: %s; after ten times as many: %s%n", TENANTS, young, old);
+    System.out.println(
+        "after " + TENANTS + " tenants: " + young + "; after ten times as many: " + old);
     assertThat(old.isAbove(young)).as("%s is above %s", old, young).isFalse();
     cleanUpAsTheManualSays();
     assertThat(sql("shop", "SELECT count(*) FROM election_job WHERE name LIKE '%tenant-%'"))
