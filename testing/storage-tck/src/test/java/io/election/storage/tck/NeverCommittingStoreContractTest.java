@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.acme.PostgreSqlStoreContractTest;
 import org.acme.PostgreSqlStoreFactory;
-import org.acme.PostgreSqlStoreTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract still finds a lost save where it can watch neither a file nor a sync. */
 @Tag("long")
-class NeverCommittingStoreTest {
+class NeverCommittingStoreContractTest {
 
   private static final String DUTY = "must load the last state whose save has returned";
 
@@ -26,18 +26,18 @@ class NeverCommittingStoreTest {
 
   @BeforeAll
   static void startServer() throws IOException {
-    PostgreSqlStoreTest.startServer();
+    PostgreSqlStoreContractTest.startServer();
   }
 
   @AfterAll
   static void stopServer() {
-    PostgreSqlStoreTest.stopServer();
+    PostgreSqlStoreContractTest.stopServer();
   }
 
   @BeforeEach
   void prepareContract(@TempDir Path directory) {
-    PostgreSqlStoreTest test =
-        new PostgreSqlStoreTest() {
+    PostgreSqlStoreContractTest test =
+        new PostgreSqlStoreContractTest() {
           @Override
           protected ElectionStoreFactory factory() {
             return new NeverCommitting();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 
 /** A store on a server passes the contract, from another package. */
 @Tag("long")
-public class PostgreSqlStoreTest extends ElectionStoreContract {
+public class PostgreSqlStoreContractTest extends ElectionStoreContract {
 
   private static PostgreSql server;
 
