@@ -31,10 +31,22 @@ final class ElectionTimer {
   }
 
   /**
-   * For who has just heard its leader, within the spread that this leader names, and for who has
-   * just started. A higher priority draws from a smaller part of it, so that it is likely to be the
-   * first when the leader dies. Who was not elected draws from the whole spread again, so that
-   * equals of a high priority do not get in each other's way for ever (rule V3).
+   * For a follower that is not the preferred successor. It leaves the first third of its leader's
+   * spread to the successor, whose requests need that time to cross a slow network. A rival that
+   * asked meanwhile would also win its pre-vote, and split the vote (rule H6). A priority does not
+   * shorten this head start.
+   */
+  void restartBehindSuccessor(long nowNanos, long promiseEndNanos, long leadersSpreadNanos) {
+    long headStartNanos = leadersSpreadNanos / 3;
+    restartPreferred(
+        nowNanos, promiseEndNanos + headStartNanos, leadersSpreadNanos - headStartNanos);
+  }
+
+  /**
+   * For a node that has just started or heard its leader. A higher priority draws from a smaller
+   * part of the range, so that it is likely to be the first. A node that was not elected draws from
+   * the whole spread again, so that equals of a high priority do not split the vote for ever (rule
+   * V3).
    */
   void restartPreferred(long nowNanos, long earliestNanos, long withinNanos) {
     draw(nowNanos, earliestNanos, withinNanos / priority);

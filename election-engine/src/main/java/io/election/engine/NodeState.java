@@ -201,7 +201,7 @@ final class NodeState {
     if (heartbeat.heir()) {
       timer.expireAt(promise.endNanos());
     } else {
-      timer.restartPreferred(nowNanos, promise.endNanos(), heartbeat.promise().spreadNanos());
+      timer.restartBehindSuccessor(nowNanos, promise.endNanos(), heartbeat.promise().spreadNanos());
     }
     become(
         new FollowerState(FollowerState.Heard.of(heartbeat, nowNanos)), "its heartbeat was heard");

@@ -105,8 +105,10 @@ public interface ElectionKeys {
   ConfigValue dataDir();
 
   /**
-   * 0 makes a witness, which never leads. 2 to 100 make a node the likely successor: with priority
-   * <i>p</i> it draws its timeout from the first 1/<i>p</i> of the range.
+   * 0 makes a witness, which never leads. 2 to 100 make a node the likely successor: the follower
+   * with the highest priority campaigns first, and gets a third of the range of timeouts as a head
+   * start. With priority <i>p</i>, any other draws its timeout from the first 1/<i>p</i> of the
+   * rest.
    */
   @WithDefault("1")
   ConfigValue priority();

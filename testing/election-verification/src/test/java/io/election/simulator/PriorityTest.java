@@ -31,12 +31,13 @@ class PriorityTest {
     return cluster.leader().orElseThrow();
   }
 
+  /** It is the leader's successor, and so has a head start (rule H6). */
   @Test
-  void preferredNodeUsuallyWinsAndMayLose() {
+  void preferredNodeWins() {
     long wins = electionsWonByThePreferred(List.of(1, 1, 100, 1, 1));
 
     System.out.printf("node 3 of priority 100 wins %d of %d elections%n", wins, ELECTIONS);
-    assertThat(wins).isBetween(ELECTIONS * 7 / 10L, ELECTIONS - 1L);
+    assertThat(wins).isEqualTo(ELECTIONS);
     assertThat(electionsWonByThePreferred(List.of(1, 1, 1, 1, 1)))
         .as("the same without a preference")
         .isLessThan(ELECTIONS * 4 / 10);

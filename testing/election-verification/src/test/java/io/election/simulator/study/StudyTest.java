@@ -57,13 +57,14 @@ class StudyTest {
     assertThat(result).isEqualTo(new FailoverStudy.Result(List.of(), 3));
   }
 
+  /** So narrow that the successor's head start (H6) is shorter than a message takes. */
   @Test
   void aNarrowRangeOfTimeoutsNeedsMoreSecondRounds() {
     Timings narrow =
         new Timings(
             Duration.ofMillis(100),
             Duration.ofMillis(500),
-            Duration.ofMillis(505),
+            Duration.ofMillis(501),
             Duration.ofMillis(250),
             0.05);
 

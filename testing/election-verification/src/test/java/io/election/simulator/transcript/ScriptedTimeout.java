@@ -43,6 +43,10 @@ final class ScriptedTimeout implements RandomGenerator {
           "a timeout of %d ns is not between %d and %d ns"
               .formatted(nanos, shortestNanos, longestNanos));
     }
+    if (bound - 1 == longestNanos) {
+      // The successor's head start cuts off the beginning of the range (rule H6).
+      return Math.max(origin, nanos);
+    }
     double part = (double) (nanos - shortestNanos) / (longestNanos - shortestNanos);
     return origin + Math.round(part * (bound - 1 - origin));
   }
