@@ -56,6 +56,15 @@ public sealed interface Effect {
       implements Effect {}
 
   /**
+   * This node has decided on a vote or pre-vote, its own included. A granted vote counts only once
+   * it is stored; if that fails, a second decision denies it (rule T1).
+   *
+   * @param term the term that the candidate asks about
+   */
+  record VoteDecided(int candidate, long term, boolean preVote, VoteReason reason)
+      implements Effect {}
+
+  /**
    * This node knows another list of members than before, or that its list is committed.
    *
    * @param term the term this node is in

@@ -321,7 +321,7 @@ public final class ElectionStateMachine {
   }
 
   private void recordCannotBeWritten() {
-    node.outbox.denyHeldVotes(voteRequestRule.denial());
+    node.outbox.denyHeldVotes(voteRequestRule.denial(), VoteReason.STORE_FAILED);
     takeInHeartbeats();
   }
 
@@ -377,7 +377,7 @@ public final class ElectionStateMachine {
     stopped = true;
     node.standAside(LossReason.STOPPED);
     handOverRule.giveUp(String.format(Locale.ROOT, "node %d is stopping", node.self.nodeId()));
-    node.outbox.denyHeldVotes(voteRequestRule.denial());
+    node.outbox.denyHeldVotes(voteRequestRule.denial(), VoteReason.STOPPING);
     waitingHeartbeats.forEach(waiting -> reply(waiting, isStopping()));
     waitingHeartbeats.clear();
   }

@@ -255,6 +255,7 @@ final class NodeState {
     Ballot ballot = open(record.term() + 1, true, null);
     ballot.count(self.nodeId());
     become(new PreCandidateState(ballot), silence());
+    reportOwnVote(ballot, VoteReason.NO_LEADER);
     ask(ballot);
   }
 
@@ -286,8 +287,14 @@ final class NodeState {
     record.raisePromiseCap(timings.askedNanos());
     restartTimer();
     Ballot ballot = open(record.term(), false, transfer);
+    reportOwnVote(ballot, transfer == null ? VoteReason.PRE_VOTE_WON : VoteReason.LEADER_GAVE_UP);
     role = new CandidateState(ballot);
     ask(ballot);
+  }
+
+  private void reportOwnVote(Ballot ballot, VoteReason reason) {
+    VoteRequest request = ballot.request();
+    outbox.add(new Effect.VoteDecided(self.nodeId(), request.term(), request.preVote(), reason));
   }
 
   Vote ownVote() {

@@ -5,6 +5,7 @@ import io.election.api.transport.VoteResponse;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Gathers the effects of one step, and holds back the answer to whom this node has voted for until
@@ -16,7 +17,13 @@ final class Outbox {
   private List<Effect> effects = new ArrayList<>();
 
   /** Who waits for its vote, and the record that has it. */
-  private record HeldVote(long exchange, PersistentState record) {}
+  private record HeldVote(long exchange, PersistentState record) {
+
+    Effect denied(VoteReason reason) {
+      return new Effect.VoteDecided(
+          Objects.requireNonNull(record.votedFor()), record.term(), false, reason);
+    }
+  }
 
   void add(Effect effect) {
     effects.add(effect);
@@ -53,6 +60,9 @@ final class Outbox {
             new Effect.Reply(
                 vote.exchange(),
                 written ? new VoteResponse(denial.sender(), durable.term(), true, 0) : denial));
+        if (!written) {
+          add(vote.denied(VoteReason.NOT_STORED));
+        }
         each.remove();
         given |= written;
       }
@@ -61,8 +71,11 @@ final class Outbox {
   }
 
   /** What is not on disk yet cannot be written, and no vote is given (rule T5). */
-  void denyHeldVotes(VoteResponse denial) {
-    heldVotes.forEach(vote -> add(new Effect.Reply(vote.exchange(), denial)));
+  void denyHeldVotes(VoteResponse denial, VoteReason reason) {
+    for (HeldVote vote : heldVotes) {
+      add(new Effect.Reply(vote.exchange(), denial));
+      add(vote.denied(reason));
+    }
     heldVotes.clear();
   }
 

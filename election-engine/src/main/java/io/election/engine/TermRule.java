@@ -39,6 +39,9 @@ final class TermRule {
   private void voteIfFree(Sender leader) {
     if (node.record.vote() == null) {
       node.record.voteFor(new Vote(leader.nodeId(), leader.incarnation()));
+      node.outbox.add(
+          new Effect.VoteDecided(
+              leader.nodeId(), node.record.term(), false, VoteReason.ALREADY_LEADS));
     }
   }
 

@@ -20,14 +20,21 @@ final class VoteRequestRule {
 
   /** The answer to a pre-vote changes nothing at all (rule P1). */
   VoteResponse answerPreVote(VoteRequest request) {
-    boolean granted =
-        isFree(request)
-            && !node.promise.hasPrecedence(node.now(), node.timings.heartbeatNanos())
-            && (termRule.isLater(request.term())
-                || request.term() == node.record.term() && isVoteFor(candidate(request)));
+    boolean granted = report(request, decidePreVote(request));
     return granted
         ? new VoteResponse(node.answering(), node.record.durable().term(), true, 0)
         : denial();
+  }
+
+  private VoteReason decidePreVote(VoteRequest request) {
+    VoteReason objection = objectionTo(request);
+    if (objection != null) {
+      return objection;
+    }
+    if (node.promise.hasPrecedence(node.now(), node.timings.heartbeatNanos())) {
+      return VoteReason.SUCCESSOR_FIRST;
+    }
+    return termRule.isLater(request.term()) ? VoteReason.VOTE_IS_FREE : decideByRecord(request);
   }
 
   /** D6: who asks learns how long a promise still stands in its way. */
@@ -43,23 +50,31 @@ final class VoteRequestRule {
    * @return whether it is granted
    */
   boolean grants(VoteRequest request) {
+    return report(request, decideVote(request));
+  }
+
+  private VoteReason decideVote(VoteRequest request) {
     Vote candidate = candidate(request);
     // The promise comes before the term: who is loyal does not even adopt it (rule P3).
-    if (!isFree(request)) {
-      return false;
+    VoteReason objection = objectionTo(request);
+    if (objection != null) {
+      return objection;
     }
-    if (node.promise.isReleasedBy(request.transfer(), node.now())) {
+    boolean isReleased = node.promise.isReleasedBy(request.transfer(), node.now());
+    if (isReleased) {
       node.promise.end();
     }
     if (termRule.isLater(request.term())) {
       tellWhy(request.transfer(), candidate.nodeId());
     }
-    if (!termRule.judge(request) || !isVoteFor(candidate)) {
-      return false;
+    termRule.judge(request);
+    VoteReason reason = decideByRecord(request);
+    if (!reason.grants()) {
+      return reason;
     }
     node.giveUpStanding();
     node.record.voteFor(candidate);
-    return true;
+    return isReleased ? VoteReason.LEADER_GAVE_UP : reason;
   }
 
   /**
@@ -75,20 +90,63 @@ final class VoteRequestRule {
     }
   }
 
-  /** Whether this node may vote for anybody like this; never by an older list than its own (C2). */
-  private boolean isFree(VoteRequest request) {
-    return node.record.isAvailable()
-        && node.participation.goesByItsId()
-        && !node.participation.awaitsInit()
-        && !request.sender().configuration().isOlderThan(node.membership().configuration())
-        && !node.holdsLease()
-        && !node.promise.forbids(request, node.now());
+  /** The first check that forbids this vote or pre-vote in any term; null if none does. */
+  private @Nullable VoteReason objectionTo(VoteRequest request) {
+    // A vote that is not stored could be given a second time after a restart.
+    if (!node.record.isAvailable()) {
+      return VoteReason.STORE_FAILED;
+    }
+    // Another process may have given this member's vote, or its promise.
+    if (!node.participation.goesByItsId()) {
+      return whyItIsNotTheMember();
+    }
+    // Its vote could found a second cluster beside the one that it is to join.
+    if (node.participation.awaitsInit()) {
+      return VoteReason.NOT_FOUNDED;
+    }
+    // A majority of an older list need not overlap a majority of the present one.
+    if (request.sender().configuration().isOlderThan(node.membership().configuration())) {
+      return VoteReason.OLDER_MEMBERS;
+    }
+    // A node that merely cannot hear the leader must not depose it.
+    if (node.holdsLease()) {
+      return VoteReason.HOLDS_LEASE;
+    }
+    // A lease rests on this promise, or on one that this node has forgotten.
+    if (node.promise.forbids(request, node.now())) {
+      return node.promise.isQuiet(node.now()) ? VoteReason.QUIET_PERIOD : VoteReason.PROMISED;
+    }
+    return null;
   }
 
-  /** Whether the vote of this term can be this candidate's: the first one's, and only its. */
-  private boolean isVoteFor(Vote candidate) {
+  private VoteReason whyItIsNotTheMember() {
+    if (node.participation.supersession() != null) {
+      return VoteReason.SUPERSEDED;
+    }
+    return node.participation.isAdmitted() ? VoteReason.TOLD_TO_STOP : VoteReason.NOT_ADMITTED;
+  }
+
+  /** A term has one vote, which its first candidate gets. The request is of no later term. */
+  private VoteReason decideByRecord(VoteRequest request) {
+    if (!termRule.isPresent(request.term())) {
+      return VoteReason.OLDER_TERM;
+    }
     Vote given = node.record.vote();
-    return given == null || given.equals(candidate);
+    if (given == null) {
+      return VoteReason.VOTE_IS_FREE;
+    }
+    boolean isSame = given.equals(candidate(request));
+    return isSame ? VoteReason.SAME_CANDIDATE : VoteReason.VOTED_FOR_ANOTHER;
+  }
+
+  /** Reports a decision, and returns whether it grants. A greeting asks for nothing. */
+  private boolean report(VoteRequest request, VoteReason reason) {
+    if (!request.isGreeting()) {
+      node.outbox.add(
+          new Effect.VoteDecided(
+              request.sender().nodeId(), request.term(), request.preVote(), reason));
+    }
+    return reason.grants();
   }
 
   private static Vote candidate(VoteRequest request) {

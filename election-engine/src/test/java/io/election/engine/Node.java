@@ -44,6 +44,7 @@ final class Node {
   private final ElectionStateMachine machine;
   private final Map<Integer, PeerRequest> lastSent = new HashMap<>();
   private final List<Integer> greeted = new ArrayList<>();
+  private final List<Effect.VoteDecided> decisions = new ArrayList<>();
   private @Nullable Heirs heirs;
   private long nowNanos;
   private PersistentState onDisk;
@@ -314,6 +315,13 @@ final class Node {
     return taken;
   }
 
+  /** Its decisions on votes since the last call; its effects do not show them. */
+  List<Effect.VoteDecided> decisions() {
+    List<Effect.VoteDecided> taken = List.copyOf(decisions);
+    decisions.clear();
+    return taken;
+  }
+
   /** Who may stand if it dies now; null if nobody may. Its effects do not show that. */
   @Nullable Heirs heirs() {
     return heirs;
@@ -353,10 +361,13 @@ final class Node {
         lastSent.put(send.peer(), send.request());
       } else if (effect instanceof Effect.HeirsNamed named) {
         heirs = named.heirs();
+      } else if (effect instanceof Effect.VoteDecided decision) {
+        decisions.add(decision);
       }
     }
     return effects.stream()
         .filter(effect -> !isGreeting(effect) && !(effect instanceof Effect.HeirsNamed))
+        .filter(effect -> !(effect instanceof Effect.VoteDecided))
         .map(Node::asIfOfThree)
         .toList();
   }

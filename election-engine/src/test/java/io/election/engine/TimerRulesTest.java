@@ -118,7 +118,9 @@ class TimerRulesTest {
               machine.step(
                   origin + Node.nanos(509),
                   new Input.RequestArrived(Node.EXCHANGE, NODE_3.asksForVote(2))))
-          .containsExactly(reply(SELF.deniesVote(1, 1)));
+          .containsExactly(
+              new Effect.VoteDecided(3, 2, false, VoteReason.PROMISED),
+              reply(SELF.deniesVote(1, 1)));
     }
   }
 }

@@ -63,6 +63,22 @@ final class ElectionLog {
     }
   }
 
+  void voteDecided(Effect.VoteDecided vote) {
+    log.log(
+        Level.DEBUG,
+        () ->
+            prefixed(
+                String.format(
+                    Locale.ROOT,
+                    "%s its %s to %s in term %d (%s): %s",
+                    vote.reason().grants() ? "grants" : "denies",
+                    vote.preVote() ? "pre-vote" : "vote",
+                    vote.candidate() == nodeId ? "itself" : "node " + vote.candidate(),
+                    vote.term(),
+                    vote.reason(),
+                    vote.reason().inWords())));
+  }
+
   void membersKnown(Configuration configuration) {
     info(
         String.format(

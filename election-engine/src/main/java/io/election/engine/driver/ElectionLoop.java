@@ -379,6 +379,8 @@ public final class ElectionLoop implements PeerRequestHandler, AutoCloseable {
         endWork(ended);
       } else if (effect instanceof Effect.TableDropped) {
         log.tableDropped(NamedEffect.TableDropped.TOO_LARGE);
+      } else if (effect instanceof Effect.VoteDecided vote) {
+        log.voteDecided(vote);
       } else if (effect instanceof Effect.LeaderKnown known) {
         log.leaderKnown(known);
         work.changed(leaderChanged(known));

@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.election.api.Impediment;
 import io.election.api.log.QueuedLogger;
 import io.election.api.transport.Refusal;
+import io.election.engine.Effect;
+import io.election.engine.VoteReason;
 import io.election.engine.named.NamedEffect;
 import io.election.fixtures.LogLines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -14,9 +20,8 @@ import org.junit.jupiter.api.Test;
 class ElectionLogTest {
 
   @AutoClose private final LogLines lines = LogLines.open();
-  private final ElectionLog log =
-      new ElectionLog(
-          1, new Addresses(RunningNode.MEMBERS, ScriptedTransport.MEMBERS), QueuedLogger.create());
+  private final Addresses addresses = new Addresses(RunningNode.MEMBERS, ScriptedTransport.MEMBERS);
+  private final ElectionLog log = new ElectionLog(1, addresses, QueuedLogger.create());
 
   @Test
   void sameRefusalIsToldOnce() {
@@ -37,6 +42,25 @@ class ElectionLogTest {
     assertThat(lines.told())
         .containsExactly(
             "WARNING node 1: node 2 at 127.0.0.1:7102 refuses this node: you are not a member");
+  }
+
+  @Test
+  void votesAreLoggedWithTheirReasonsAtDebug() {
+    List<String> logged = new ArrayList<>();
+    Logger verbose = Logger.getLogger("votes");
+    verbose.setLevel(Level.FINE);
+    verbose.setFilter(line -> !logged.add(line.getLevel() + " " + line.getMessage()));
+    ElectionLog votes = new ElectionLog(1, addresses, System.getLogger(verbose.getName()));
+
+    votes.voteDecided(new Effect.VoteDecided(2, 5, true, VoteReason.PROMISED));
+    votes.voteDecided(new Effect.VoteDecided(1, 5, false, VoteReason.PRE_VOTE_WON));
+
+    assertThat(logged)
+        .containsExactly(
+            "FINE node 1: denies its pre-vote to node 2 in term 5 (PROMISED): its promise to the"
+                + " leader has not ended",
+            "FINE node 1: grants its vote to itself in term 5 (PRE_VOTE_WON): a majority has"
+                + " granted its pre-vote");
   }
 
   @Test

@@ -98,10 +98,14 @@ final class QuestionedCourse {
     return true;
   }
 
-  /** Replies are seen as messages; numbers of exchanges and timers are a node's own affair. */
+  /**
+   * Replies and votes are seen as messages; numbers of exchanges and timers are a node's own
+   * affair.
+   */
   private void comesOut(SimulatedNode node, Effect effect) {
     if (!(effect instanceof Effect.Send
         || effect instanceof Effect.Reply
+        || effect instanceof Effect.VoteDecided
         || effect instanceof Effect.ScheduleWakeUp)) {
       tell(node.id(), effect);
     }
