@@ -66,6 +66,7 @@ final class Successors {
     if (answer == null || !isFresh(answer, nowNanos)) {
       return Optional.of(String.format(Locale.ROOT, "node %d does not answer", member));
     }
+    // The command transfer recognizes the last four words, and waits.
     return answer.priority() > 0
         ? Optional.empty()
         : Optional.of(

@@ -7,7 +7,6 @@ import io.election.cli.output.CommandFailure;
 import io.election.cli.output.ExitCode;
 import io.election.client.ClusterClient;
 import io.election.client.NewLeader;
-import io.election.client.NodeClient;
 import io.election.client.NodeException;
 import io.election.client.NodeException.Problem;
 import java.io.PrintWriter;
@@ -91,8 +90,10 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
     }
 
     @Override
-    NewLeader handOver(NodeClient leader) throws NodeException {
-      return target == null ? leader.transfer() : leader.transfer(target);
+    NewLeader ask(URI leader, ClusterClient cluster) throws NodeException, InterruptedException {
+      return target == null
+          ? cluster.at(leader).transfer()
+          : new WaitingTransfer(cluster, leader, target).run(super.spec.commandLine().getErr());
     }
   }
 
@@ -113,13 +114,14 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
     Resign() {}
 
     @Override
-    NewLeader handOver(NodeClient leader) throws NodeException {
-      return leader.resign();
+    NewLeader ask(URI leader, ClusterClient cluster) throws NodeException {
+      return cluster.at(leader).resign();
     }
   }
 
   /** Asks the node, which leads or is said to, and waits until the next leader is known. */
-  abstract NewLeader handOver(NodeClient leader) throws NodeException;
+  abstract NewLeader ask(URI leader, ClusterClient cluster)
+      throws NodeException, InterruptedException;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -140,9 +142,9 @@ public abstract sealed class HandOverCommand implements Callable<Integer> {
     return ExitCode.DONE.number();
   }
 
-  private NewLeader handOver(URI node, ClusterClient cluster) {
+  private NewLeader handOver(URI node, ClusterClient cluster) throws InterruptedException {
     try {
-      return handOver(cluster.at(node));
+      return ask(node, cluster);
     } catch (NodeException failure) {
       if (failure.problem() == Problem.NO_ANSWER) {
         throw new CommandFailure(

@@ -1,0 +1,80 @@
+package io.election.cli.control;
+
+import io.election.api.transport.PromiseRequest;
+import io.election.client.ClusterClient;
+import io.election.client.NewLeader;
+import io.election.client.NodeException;
+import io.election.client.NodeException.Problem;
+import io.election.client.NodeReply.Answered;
+import io.election.client.NodeStatus;
+import io.election.client.Survey;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Transfers leadership to a member that may have just started. Such a member is ready, but cannot
+ * lead until any promise that it made before its restart has ended (rules D8, H2).
+ */
+final class WaitingTransfer {
+
+  private static final Duration PATIENCE = PromiseRequest.LONGEST.plusSeconds(2);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** Leaders of every version refuse such a member in these words, and change nothing. */
+  private static final String NOT_READY = "is not ready yet";
+
+  private final ClusterClient cluster;
+  private final URI leader;
+  private final int target;
+
+  WaitingTransfer(ClusterClient cluster, URI leader, int target) {
+    this.cluster = cluster;
+    this.leader = leader;
+    this.target = target;
+  }
+
+  NewLeader run(PrintWriter err) throws NodeException, InterruptedException {
+    for (long attempt = 0; ; attempt++) {
+      try {
+        return cluster.at(leader).transfer(target);
+      } catch (NodeException refusal) {
+        if (refusal.problem() != Problem.FAILED
+            || !refusal.reason().contains(NOT_READY)
+            || attempt == PATIENCE.dividedBy(PAUSE)
+            || (attempt == 0 && showsLastingCause())) {
+          throw refusal;
+        }
+      }
+      if (attempt == 0) {
+        err.printf(
+            Locale.ROOT,
+            "node %d cannot lead yet; waiting up to %d s%n",
+            target,
+            PATIENCE.toSeconds());
+        err.flush();
+      }
+      Thread.sleep(PAUSE.toMillis());
+    }
+  }
+
+  /** The leader cannot tell a new member from a paused or broken one, but the member can. */
+  private boolean showsLastingCause() {
+    return statusAt(leader)
+        .flatMap(status -> status.member(target))
+        .map(NodeStatus.Member::address)
+        .flatMap(address -> Survey.urlOfMember(address, leader))
+        .flatMap(this::statusAt)
+        .filter(status -> status.nodeId() == target)
+        .filter(status -> status.paused() || status.impediment() != null)
+        .isPresent();
+  }
+
+  private Optional<NodeStatus> statusAt(URI url) {
+    return cluster.at(url).ask() instanceof Answered answered
+        ? Optional.of(answered.status())
+        : Optional.empty();
+  }
+}

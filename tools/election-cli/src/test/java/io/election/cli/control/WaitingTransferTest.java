@@ -1,0 +1,61 @@
+package io.election.cli.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.election.cli.Ran;
+import io.election.fixtures.nodes.ScriptedNode;
+import io.election.fixtures.nodes.ScriptedNodes;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code transfer} to a member that cannot lead at first. */
+class WaitingTransferTest {
+
+  @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
+
+  @Test
+  void transferWaitsForAMemberThatHasJustStarted() throws Exception {
+    ScriptedNode leader = leaderThatRefusesOnce(ScriptedNodes.following(2, 8, 1, "leader:7101"));
+
+    Ran ran = Ran.election("transfer", "2", "--url", leader.url());
+
+    assertThat(ran.exitCode()).as(ran.err()).isZero();
+    assertThat(ran.out()).isEqualToIgnoringNewLines("node 2 leads in term 9");
+    assertThat(ran.err()).isEqualToIgnoringNewLines("node 2 cannot lead yet; waiting up to 12 s");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"paused\":true", "\"impediment\":{\"detail\":\"disk full\"}"})
+  void transferDoesNotWaitForAMemberThatShowsALastingCause(String cause) throws Exception {
+    ScriptedNode leader =
+        leaderThatRefusesOnce(
+            ScriptedNodes.following(2, 8, 1, "leader:7101").replace("\"paused\":false", cause));
+
+    Ran ran = Ran.election("transfer", "2", "--url", leader.url());
+
+    assertThat(ran.exitCode()).isEqualTo(1);
+    assertThat(ran.err()).hasLineCount(1).contains("node 2 is paused, has priority 0");
+    assertThat(leader.orders()).hasSize(1);
+  }
+
+  private ScriptedNode leaderThatRefusesOnce(String statusOfNode2) throws IOException {
+    String refusal =
+        "{\"detail\":\"node 2 is paused, has priority 0, cannot write to its store or is not ready"
+            + " yet; node 1 goes on leading\"}";
+    ScriptedNode target = nodes.node().says(statusOfNode2);
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    return nodes
+        .node()
+        .says(ScriptedNodes.leading(1, 8).replace("127.0.0.1:2\"", target.authority() + "\""))
+        .otherwise(
+            request ->
+                isFirst.getAndSet(false)
+                    ? new ScriptedNode.Answer(504, "application/json", refusal)
+                    : new ScriptedNode.Answer(
+                        200, "application/json", "{\"leaderId\":2,\"term\":9}"));
+  }
+}
