@@ -10,6 +10,7 @@ import io.election.http.json.Problem;
 import io.election.http.json.UnreadableMessageException;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.security.PermitAll;
 import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.Consumes;
@@ -20,6 +21,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -37,36 +39,40 @@ import org.jspecify.annotations.Nullable;
 public class MembersResource {
 
   private final Instance<MembersControl> control;
-  private final OperatorRoutes routes;
+  private final ElectionMonitor monitor;
 
   /**
    * @param control missing where somebody else decides who the members are
    */
   MembersResource(Instance<MembersControl> control, ElectionMonitor monitor) {
     this.control = control;
-    this.routes = new OperatorRoutes(monitor);
+    this.monitor = monitor;
   }
 
   /** The list as this node knows it. */
   @GET
   @Takes(Demand.READ)
-  public Response members() {
-    return SteeringResource.toHttp(routes.members());
+  public Response members(@Context RoutingContext request) {
+    return SteeringResource.toHttp(routes(request).members());
   }
 
   /** Adds a member that learns first, and then votes unless it is to stay a learner. */
   @POST
   public Uni<Response> add(
-      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
-    return ask(members -> routes.add(members, read(contentType, body)));
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
+      byte @Nullable [] body,
+      @Context RoutingContext request) {
+    return ask(members -> routes(request).add(members, read(contentType, body)));
   }
 
   /** Founds a cluster of nodes that wait for that (rule B3). Any of them may be asked. */
   @POST
   @Path("/init")
   public Uni<Response> init(
-      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
-    return ask(members -> routes.init(members, read(contentType, body)));
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
+      byte @Nullable [] body,
+      @Context RoutingContext request) {
+    return ask(members -> routes(request).init(members, read(contentType, body)));
   }
 
   /** Lets a learner or a witness vote and lead. */
@@ -75,8 +81,9 @@ public class MembersResource {
   public Uni<Response> promote(
       @PathParam("id") int id,
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
-      byte @Nullable [] body) {
-    return ask(members -> routes.promote(members, id, read(contentType, body)));
+      byte @Nullable [] body,
+      @Context RoutingContext request) {
+    return ask(members -> routes(request).promote(members, id, read(contentType, body)));
   }
 
   /** Says where a member listens from now on. */
@@ -85,15 +92,20 @@ public class MembersResource {
   public Uni<Response> move(
       @PathParam("id") int id,
       @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
-      byte @Nullable [] body) {
-    return ask(members -> routes.move(members, id, read(contentType, body)));
+      byte @Nullable [] body,
+      @Context RoutingContext request) {
+    return ask(members -> routes(request).move(members, id, read(contentType, body)));
   }
 
   /** Takes a member off the list. The leader hands over first. */
   @DELETE
   @Path("/{id}")
-  public Uni<Response> remove(@PathParam("id") int id) {
-    return ask(members -> routes.remove(members, id));
+  public Uni<Response> remove(@PathParam("id") int id, @Context RoutingContext request) {
+    return ask(members -> routes(request).remove(members, id));
+  }
+
+  private OperatorRoutes routes(RoutingContext request) {
+    return new OperatorRoutes(monitor, SteeringResource.operatorOf(request));
   }
 
   private static JsonValue read(@Nullable String contentType, byte @Nullable [] body) {

@@ -10,13 +10,17 @@ import io.election.http.json.JsonFields;
 import io.election.http.json.Problem;
 import io.election.http.json.UnreadableMessageException;
 import io.election.http.named.RequestReader;
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -39,47 +43,69 @@ public class SteeringResource {
   private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
   private final ElectionControl control;
-  private final OperatorRoutes routes;
+  private final ElectionMonitor monitor;
 
   SteeringResource(ElectionControl control, ElectionMonitor monitor) {
     this.control = control;
-    this.routes = new OperatorRoutes(monitor);
+    this.monitor = monitor;
   }
 
   /** Hands leadership to the member {@code to}, or to the best follower. */
   @POST
   @Path("/transfer")
   public Uni<Response> transfer(
-      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
-    return answer(() -> routes.transfer(control, read(contentType, body).toValue()));
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
+      byte @Nullable [] body,
+      @Context RoutingContext request) {
+    return answer(() -> routes(request).transfer(control, read(contentType, body).toValue()));
   }
 
   /** Hands leadership to the best follower. */
   @POST
   @Path("/resign")
   public Uni<Response> resign(
-      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
-    return answer(() -> routes.resign(control, read(contentType, body).toValue()));
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
+      byte @Nullable [] body,
+      @Context RoutingContext request) {
+    return answer(() -> routes(request).resign(control, read(contentType, body).toValue()));
   }
 
   /** From now on this node does not stand. */
   @POST
   @Path("/pause")
   public Response pause(
-      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
+      byte @Nullable [] body,
+      @Context RoutingContext request) {
     return toHttp(
         RequestReader.checked(
-            () -> routes.setPaused(control, true, read(contentType, body).toValue())));
+            () -> routes(request).setPaused(control, true, read(contentType, body).toValue())));
   }
 
   /** From now on this node stands again. */
   @POST
   @Path("/resume")
   public Response resume(
-      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType, byte @Nullable [] body) {
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String contentType,
+      byte @Nullable [] body,
+      @Context RoutingContext request) {
     return toHttp(
         RequestReader.checked(
-            () -> routes.setPaused(control, false, read(contentType, body).toValue())));
+            () -> routes(request).setPaused(control, false, read(contentType, body).toValue())));
+  }
+
+  private OperatorRoutes routes(RoutingContext request) {
+    return new OperatorRoutes(monitor, operatorOf(request));
+  }
+
+  /** Who sends a request that has passed the guard, in words for the log. */
+  static String operatorOf(RoutingContext request) {
+    String login =
+        request.user() instanceof QuarkusHttpUser user && !user.getSecurityIdentity().isAnonymous()
+            ? "login " + user.getSecurityIdentity().getPrincipal().getName()
+            : "no login";
+    SocketAddress from = request.request().remoteAddress();
+    return from == null ? login : login + ", from " + from.hostAddress();
   }
 
   /** No body says the same as an empty object, whatever type a client gives to nothing. */

@@ -11,6 +11,7 @@ import io.election.api.transport.SharedSecret;
 import io.election.client.NodeAccess;
 import io.election.client.NodeClient;
 import io.election.fixtures.Awaiting;
+import io.election.fixtures.LogLines;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -32,6 +33,7 @@ class OperatedMembersTest {
 
   @TempDir private Path directory;
   @AutoClose private LocalMembers members;
+  @AutoClose private final LogLines log = LogLines.open();
 
   @BeforeEach
   void prepare() {
@@ -116,6 +118,16 @@ class OperatedMembersTest {
     assertThatThrownBy(() -> second.releaseElection("billing"))
         .hasMessageContaining("runs inside an application")
         .hasMessageNotContaining("older");
+    String asked = "INFO node %d: an operator has asked to %s (shared secret)";
+    assertThat(log.told())
+        .contains(
+            asked.formatted(1, "found the cluster"),
+            asked.formatted(1, "pause this node"),
+            asked.formatted(1, "resume this node"))
+        .anyMatch(line -> line.contains("to add node 2 at " + members.address(2) + " as a learner"))
+        .anyMatch(line -> line.contains("to transfer leadership to node 2 (shared secret)"))
+        .anyMatch(line -> line.contains("to remove node 1 (shared secret)"))
+        .noneMatch(line -> line.contains("remove node 9"));
   }
 
   @Test

@@ -10,11 +10,13 @@ import io.election.api.MembersChange;
 import io.election.api.MembersControl;
 import io.election.api.MembersResult;
 import io.election.api.json.JsonValue;
+import io.election.api.log.QueuedLogger;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * The requests that control a member, for every HTTP server. A method that takes a body throws an
@@ -22,26 +24,39 @@ import java.util.function.Supplier;
  */
 public final class OperatorRoutes {
 
+  private static final System.Logger LOG = QueuedLogger.create();
+
+  /** A login is somebody else's text, and must not begin a line of its own. */
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
   private final ElectionMonitor monitor;
+  private final String operator;
 
   /** An answer. Unless the status is 200, the body has the fields of a problem after its title. */
   public record Result(int status, JsonValue body) {}
 
-  public OperatorRoutes(ElectionMonitor monitor) {
+  /**
+   * Creates the routes for one request.
+   *
+   * @param operator who sends it, in words for the log, such as {@code login ada}
+   */
+  public OperatorRoutes(ElectionMonitor monitor, String operator) {
     this.monitor = monitor;
+    this.operator = operator;
   }
 
   public CompletionStage<Result> transfer(ElectionControl control, JsonValue body) {
     allowOnly(body, "to");
-    return (body.members().containsKey("to")
-            ? control.transfer(id(body, "to"))
-            : control.transfer())
-        .thenApply(this::handOverResult);
+    if (!body.members().containsKey("to")) {
+      return handOver("transfer leadership", control.transfer());
+    }
+    int to = id(body, "to");
+    return handOver("transfer leadership to node " + to, control.transfer(to));
   }
 
   public CompletionStage<Result> resign(ElectionControl control, JsonValue body) {
     allowOnly(body);
-    return control.resign().thenApply(this::handOverResult);
+    return handOver("resign", control.resign());
   }
 
   public Result setPaused(ElectionControl control, boolean paused, JsonValue body) {
@@ -51,7 +66,9 @@ public final class OperatorRoutes {
     } else {
       control.resume();
     }
-    return new Result(200, JsonValue.object("paused", paused));
+    return logged(
+        paused ? "pause this node" : "resume this node",
+        new Result(200, JsonValue.object("paused", paused)));
   }
 
   public Result members() {
@@ -68,17 +85,25 @@ public final class OperatorRoutes {
     Member.Kind kind =
         learner ? Member.Kind.LEARNER : witness ? Member.Kind.WITNESS : Member.Kind.VOTER;
     Member member = member(id(body, "id"), body).as(kind);
-    return control.change(new MembersChange.Add(member)).thenApply(this::changeResult);
+    String order =
+        String.format(
+            Locale.ROOT,
+            "add node %d at %s as a %s",
+            member.id(),
+            member.address(),
+            kind.name().toLowerCase(Locale.ROOT));
+    return changeMembers(order, control.change(new MembersChange.Add(member)));
   }
 
   public CompletionStage<Result> init(MembersControl control, JsonValue body) {
     allowOnly(body);
-    return control.init().thenApply(this::changeResult);
+    return changeMembers("found the cluster", control.init());
   }
 
   public CompletionStage<Result> promote(MembersControl control, int id, JsonValue body) {
     allowOnly(body);
-    return change(control, id, () -> new MembersChange.Become(id, Member.Kind.VOTER));
+    return change(
+        control, id, "promote node " + id, () -> new MembersChange.Become(id, Member.Kind.VOTER));
   }
 
   public CompletionStage<Result> move(MembersControl control, int id, JsonValue body) {
@@ -86,6 +111,7 @@ public final class OperatorRoutes {
     return change(
         control,
         id,
+        "move node " + id + " to " + body.get("address").text(),
         () -> {
           Member moved = member(id, body);
           return new MembersChange.Move(id, moved.host(), moved.port());
@@ -93,14 +119,39 @@ public final class OperatorRoutes {
   }
 
   public CompletionStage<Result> remove(MembersControl control, int id) {
-    return change(control, id, () -> new MembersChange.Remove(id));
+    return change(control, id, "remove node " + id, () -> new MembersChange.Remove(id));
   }
 
   private CompletionStage<Result> change(
-      MembersControl control, int id, Supplier<MembersChange> change) {
+      MembersControl control, int id, String order, Supplier<MembersChange> change) {
     return monitor.status().configuration().member(id).isEmpty()
         ? CompletableFuture.completedStage(unknownMember(id))
-        : control.change(change.get()).thenApply(this::changeResult);
+        : changeMembers(order, control.change(change.get()));
+  }
+
+  private CompletionStage<Result> handOver(String order, CompletionStage<HandOverResult> asked) {
+    return asked.thenApply(result -> logged(order, handOverResult(result)));
+  }
+
+  private CompletionStage<Result> changeMembers(
+      String order, CompletionStage<MembersResult> asked) {
+    return asked.thenApply(result -> logged(order, changeResult(result)));
+  }
+
+  /** A refusal (4xx) is left out: it has changed nothing, and commands repeat some of them. */
+  private Result logged(String order, Result result) {
+    if (result.status() / 100 != 4) {
+      String line =
+          String.format(
+              Locale.ROOT,
+              "node %d: an operator has asked to %s (%s)%s",
+              monitor.status().nodeId(),
+              order,
+              operator,
+              result.status() == 200 ? "" : "; " + result.body().get("detail").text());
+      LOG.log(System.Logger.Level.INFO, UNPRINTABLE.matcher(line).replaceAll(" "));
+    }
+    return result;
   }
 
   private Result handOverResult(HandOverResult result) {

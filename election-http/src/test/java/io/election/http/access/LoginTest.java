@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import io.election.api.HandOverResult.HandedOver;
+import io.election.api.log.LogQueue;
 import io.election.api.named.NamedResponse.Candidature;
 import io.election.api.transport.LastWords;
 import io.election.api.transport.PeerSecurity;
@@ -31,6 +32,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +101,24 @@ class LoginTest {
 
   private static RequestSpecification ben() {
     return given().auth().preemptive().basic("ben", "s3cret of Ben");
+  }
+
+  @Test
+  void anOrderIsLoggedWithItsLogin() {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    Logger logger = Logger.getLogger("io.election");
+    logger.setFilter(line -> lines.add(line.getMessage()));
+    try {
+      ben().post("/election/resign").then().statusCode(403);
+      ada().post("/election/pause").then().statusCode(200);
+      LogQueue.shared().flush(Duration.ofMinutes(1));
+    } finally {
+      logger.setFilter(null);
+    }
+
+    assertThat(lines)
+        .noneMatch(line -> line.contains("login ben"))
+        .anyMatch(line -> line.contains("has asked to pause this node (login ada, from "));
   }
 
   @ParameterizedTest

@@ -67,7 +67,8 @@ final class OperatorPort {
     if (request.path().equals(OperatorSignature.CHALLENGE_PATH)) {
       return CompletableFuture.completedStage(challenge());
     }
-    String refusal = refusal(request, body, shown.map(MemberCertificate::new));
+    Optional<MemberCertificate> certificate = shown.map(MemberCertificate::new);
+    String refusal = refusal(request, body, certificate);
     if (refusal != null) {
       return CompletableFuture.completedStage(HttpReply.problem(403, refusal));
     }
@@ -76,7 +77,8 @@ final class OperatorPort {
           StatusPages.answer(request.path(), null, node.fullMonitor()));
     }
     try {
-      return route(request, body.length == 0 ? JsonValue.object() : JsonValue.parse(body))
+      JsonValue json = body.length == 0 ? JsonValue.object() : JsonValue.parse(body);
+      return route(request, json, operator(certificate))
           .thenApply(result -> HttpReply.of(result.status(), result.body()));
     } catch (IllegalArgumentException wrongBody) {
       return CompletableFuture.completedStage(
@@ -135,8 +137,16 @@ final class OperatorPort {
                     MessageDigest.isEqual(expected, header.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private CompletionStage<OperatorRoutes.Result> route(Request request, JsonValue body) {
-    OperatorRoutes routes = new OperatorRoutes(node.fullMonitor());
+  /** What an admitted operator has proved, in words for the log. */
+  private String operator(Optional<MemberCertificate> shown) {
+    return shown
+        .map(certificate -> "certificate " + certificate.description())
+        .orElse(security.sharedSecret().isPresent() ? "shared secret" : "no login");
+  }
+
+  private CompletionStage<OperatorRoutes.Result> route(
+      Request request, JsonValue body, String operator) {
+    OperatorRoutes routes = new OperatorRoutes(node.fullMonitor(), operator);
     int id = Integer.parseInt("0" + request.path().replaceAll("[^0-9]", ""));
     return switch (request.method() + " " + request.path().replaceAll("[0-9]+", "ID")) {
       case "POST /election/transfer" -> routes.transfer(node.control(), body);
