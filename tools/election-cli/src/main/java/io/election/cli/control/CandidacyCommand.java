@@ -81,7 +81,9 @@ public abstract sealed class CandidacyCommand implements Callable<Integer> {
   public static final class Pause extends CandidacyCommand {
 
     Pause() {
-      super(true, "is paused: it votes, but does not stand for election until it is resumed");
+      super(
+          true,
+          "is paused: it votes, but does not stand for election until it is resumed or restarted");
     }
   }
 

@@ -411,7 +411,7 @@ abstract class MembersOrder implements Callable<Integer> {
           && isSilentVoter(member.id(), status)
           && warnedOf.add(member.id())) {
         hint(
-            "warning: this risk does not apply if members init founded the cluster: node %d missed this change. Unless that node ran after all first members had joined, it and one lost data directory could elect a second leader; start it now if it stays a member, and otherwise empty its directory and set election.bootstrap=false on all nodes",
+            "warning: node %d missed this change, so it and one lost data directory could elect a second leader. Start it now if it stays a member; otherwise empty its directory, and set election.bootstrap=false on all nodes. There is no risk if members init founded the cluster, or if that node ran after all first members had joined",
             member.id());
       }
     }

@@ -42,7 +42,9 @@ class CandidacyCommandTest {
     Ran resumed = Ran.election("resume", "--url", node.url());
 
     assertThat(paused.exitCode()).isZero();
-    assertThat(paused.out()).startsWith(node.url() + " is paused: it votes, but does not stand");
+    assertThat(paused.out())
+        .startsWith(node.url() + " is paused: it votes, but does not stand")
+        .contains("until it is resumed or restarted");
     assertThat(resumed.exitCode()).isZero();
     assertThat(resumed.out())
         .isEqualToIgnoringNewLines(node.url() + " is not paused: it may stand for election again");

@@ -107,8 +107,8 @@ class MembersCommandTest {
         .doesNotContain("election.members.4");
     assertThat(Ran.election(remove).err())
         .hasLineCount(1)
-        .startsWith("warning: this risk does not apply if members init founded the cluster")
-        .contains("node 2 missed this change", "a second leader", "empty its directory");
+        .startsWith("warning: node 2 missed this change")
+        .containsSubsequence("a second leader", "empty its directory", "no risk if members init");
 
     node.says(status.replace("\"reachable\":false", "\"reachable\":true"));
 

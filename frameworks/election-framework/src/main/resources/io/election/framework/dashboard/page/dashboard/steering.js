@@ -78,7 +78,7 @@ function pause(member, base) {
   return action('Pause', unreached(member), {
     question: {
       title: `Pause ${node(member.id)}?`,
-      text: `${effect} will not stand for election until it is resumed.`,
+      text: `${effect} will not stand for election until it is resumed or restarted.`,
       yes: 'Pause',
     },
     doing: `Pausing node ${member.id}…`,
