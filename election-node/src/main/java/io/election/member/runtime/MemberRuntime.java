@@ -178,7 +178,12 @@ public final class MemberRuntime implements AutoCloseable {
               application);
       identities.follow(loop::configuration);
       monitor =
-          new PeerWatch(loop.monitor(), peers, identities, configuration.timings().timeoutMax());
+          new PeerWatch(
+              loop.monitor(),
+              peers,
+              identities,
+              configuration.timings().timeoutMax(),
+              SecondNode.advice(configuration, System.getProperty("java.class.path", "node.jar")));
       warnings =
           new Warnings(
               monitor,

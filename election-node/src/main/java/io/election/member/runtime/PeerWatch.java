@@ -36,6 +36,7 @@ final class PeerWatch implements ElectionMonitor {
   private final PeerHealth troubles;
   private final MemberIdentities identities;
   private final Duration patience;
+  private final String advice;
   private final FailedCampaigns campaigns;
   private final Set<String> toldCauses = new HashSet<>();
 
@@ -52,9 +53,15 @@ final class PeerWatch implements ElectionMonitor {
   /**
    * @param troubles what is wrong with each peer
    * @param timeoutMax the longest election timeout
+   * @param advice ends the warning of a missing majority; may be empty
    */
   PeerWatch(
-      ElectionMonitor node, PeerHealth troubles, MemberIdentities identities, Duration timeoutMax) {
+      ElectionMonitor node,
+      PeerHealth troubles,
+      MemberIdentities identities,
+      Duration timeoutMax,
+      String advice) {
+    this.advice = advice;
     this.identities = identities;
     this.node = node;
     this.troubles = troubles;
@@ -95,7 +102,7 @@ final class PeerWatch implements ElectionMonitor {
               Impediment.Kind.NO_MAJORITY, causes.stream().collect(Collectors.joining("; ")));
       impediment = found;
       if (toldCauses.size() < MOST_CAUSES_TOLD && toldCauses.addAll(causes)) {
-        NodeLog.warn("node %d: %s", status.nodeId(), found.inWords());
+        NodeLog.warn("node %d: %s%s", status.nodeId(), found.inWords(), advice);
       }
     }
   }

@@ -56,7 +56,8 @@ class PeerWatchTest {
   private final Node node = new Node();
   private final MemberIdentities identities =
       new MemberIdentities("test", List.of(Member.of(1, "host-1:7101")), List.of(), false);
-  private final PeerWatch watch = new PeerWatch(node, troubles, identities, Duration.ofSeconds(1));
+  private final PeerWatch watch =
+      new PeerWatch(node, troubles, identities, Duration.ofSeconds(1), "; start another");
 
   private final LogLines log = LogLines.open();
   private long round;
@@ -190,7 +191,8 @@ class PeerWatchTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .startsWith("node 1: this node hears no majority of the members: node 2 at host-2:7101");
+        .startsWith("node 1: this node hears no majority of the members: node 2 at host-2:7101")
+        .endsWith("; start another");
   }
 
   @Test
