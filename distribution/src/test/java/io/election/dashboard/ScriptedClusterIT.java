@@ -89,6 +89,21 @@ class ScriptedClusterIT extends ScriptedDashboard {
   }
 
   @Test
+  void tellsAStallAndALaterDeathAsTwoEvents() {
+    page.open(cluster.url(1));
+    page.await("who leads", page::headline, "Node 3 leads"::equals);
+    cluster.loseLeader(3, 701, THEN.plusSeconds(6_000));
+    cluster.elect(3, 11, THEN.plusMillis(6_000_300));
+    String stall = "Node 3 went silent. It was elected again after 1.0 s. Term 11";
+    awaitText(page::history, stall);
+
+    cluster.kill(3);
+
+    awaitText(page::history, "Node 3 died.");
+    assertThat(page.history()).contains(stall);
+  }
+
+  @Test
   void saysNoMoreThanItsOwnNodeKnowsWhereTheNewLeaderIsOutOfReach() {
     cluster.keepPagesApart();
     page.open(cluster.url(1));

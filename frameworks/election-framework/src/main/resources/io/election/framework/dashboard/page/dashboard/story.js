@@ -17,8 +17,8 @@ const NEAR_MS = 10_000;
  * nobody led. Who only heard that there is a new term does not know the cause: that story is hearsay.
  *
  * @param sightings what the page has seen of members
- * @returns {{at: string, tone: string, term: ?number, leaderId: ?number, why: ?string, text: string, lost: ?number, hearsay: boolean}[]}
- *     why: the story without its end
+ * @returns {{at: string, tone: string, term: ?number, leaderId: ?number, why: ?string, text: string, lost: ?number, seenAt?: string, hearsay: boolean}[]}
+ *     why: the story without its end; seenAt: the time of the sighting that it tells
  */
 export function tell(events, nodeId, sightings) {
   const teller = new Teller(nodeId, sightings);
@@ -28,11 +28,11 @@ export function tell(events, nodeId, sightings) {
 
 /** What the page has seen of members, but for what the stories tell already. */
 export function unsaid(stories, sightings) {
-  const isSaid = ({ id, at, isLoss }) => isLoss && stories.some((story) => story.lost === id && isNear(story.at, at));
+  const isSaid = ({ id, at, isLoss }) => isLoss && stories.some((story) => story.lost === id && story.seenAt === at);
   return sightings.filter((sighting) => !isSaid(sighting)).map((sighting) => ({ ...sighting, tone: sighting.isLoss ? 'bad' : 'plain', term: null }));
 }
 
-const isNear = (at, other) => Math.abs(Date.parse(at) - Date.parse(other)) < NEAR_MS;
+const apartMs = (at, other) => Math.abs(Date.parse(at) - Date.parse(other));
 
 class Teller {
   #nodeId;
@@ -66,7 +66,8 @@ class Teller {
 
   finish() {
     if (this.#end !== null) {
-      this.#stories.push({ ...this.#end, term: null, tone: 'bad', text: join(this.#end.why, 'Nobody leads.') });
+      const end = this.#seen(this.#end, Infinity);
+      this.#stories.push({ ...end, term: null, tone: 'bad', text: join(end.why, 'Nobody leads.') });
     }
     return this.#stories;
   }
@@ -76,10 +77,21 @@ class Teller {
     if (this.#end === null && this.#leader?.id === id && this.#leader.term === term) {
       return; // The same told twice: of every leader, and of this node's own leadership.
     }
-    const text = this.#end === null ? `Node ${id} leads.` : this.#change(this.#end, id, at);
-    this.#stories.push({ why: null, lost: null, hearsay: false, ...this.#end, at, term, tone: 'good', leaderId: id, text });
+    // A node that is elected again is alive, so a later sighting is of another loss.
+    const end = this.#end === null ? null : this.#seen(this.#end, this.#end.lost === id ? Date.parse(at) : Infinity);
+    const text = end === null ? `Node ${id} leads.` : this.#change(end, id, at);
+    this.#stories.push({ why: null, lost: null, hearsay: false, ...end, at, term, tone: 'good', leaderId: id, text });
     this.#leader = { id, term };
     this.#end = null;
+  }
+
+  /** Adds what the page has seen of the lost leader: the sighting nearest to the loss, and before this time. */
+  #seen(end, beforeMs) {
+    const [sighting] = this.#sightings
+      .filter(({ id, isLoss, at }) => id === end.lost && isLoss && apartMs(at, end.lostAt) < NEAR_MS && Date.parse(at) < beforeMs)
+      .sort((one, other) => apartMs(one.at, end.lostAt) - apartMs(other.at, end.lostAt));
+    const hasDied = end.silenceMs > 0 && sighting?.hasDied;
+    return { ...end, seenAt: sighting?.at, why: hasDied ? `Node ${end.lost} died.` : end.why };
   }
 
   #change({ at, why, lost, heir, silenceMs, hearsay, led }, id, now) {
@@ -105,19 +117,18 @@ class Teller {
       this.#plain(at, `Node ${this.#nodeId} started.`);
       return;
     }
-    this.#end = { at: this.#end?.at ?? at, term, led: this.#end?.led ?? this.#leader?.id, ...this.#cause(isOwn ? `this node stepped down, ${reason}` : reason, at) };
+    this.#end = { at: this.#end?.at ?? at, lostAt: at, term, led: this.#end?.led ?? this.#leader?.id, ...this.#cause(isOwn ? `this node stepped down, ${reason}` : reason) };
     this.#leader = null;
   }
 
   /** Puts a node's own reason into words for people who do not know the field's, and with its number for "this node". */
-  #cause(reason, at) {
+  #cause(reason) {
     const plain = reason.replaceAll('this node', `node ${this.#nodeId}`);
     const cause = { why: sentence(plain), lost: null, heir: null, silenceMs: 0, hearsay: false };
     const silent = /^node (\d+) was not heard for (\d+) ms$/.exec(plain);
     if (silent !== null) {
       const lost = Number(silent[1]);
-      const hasDied = this.#sightings.some((sighting) => sighting.id === lost && sighting.hasDied && isNear(sighting.at, at));
-      return { ...cause, why: `Node ${lost} ${hasDied ? 'died' : 'went silent'}.`, lost, silenceMs: Number(silent[2]) };
+      return { ...cause, why: `Node ${lost} went silent.`, lost, silenceMs: Number(silent[2]) };
     }
     const handOver = /^node (\d+) (?:handed|hands) over to node (\d+)$/.exec(plain);
     if (handOver !== null) {
