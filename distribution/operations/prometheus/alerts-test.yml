@@ -702,25 +702,41 @@ tests:
         alertname: ElectionPeerUnreachable
         exp_alerts: []
 
-  - name: A slow write of a vote, and a usual one
-    interval: 5s
+  - name: A disk that stays slow, and a single slow write, which the maximum shows for three minutes
+    interval: 15s
     input_series:
       - series: 'election_store_write_seconds_max{job="election", instance="a", node="1"}'
-        values: "0.004x10 0.4x10"
+        values: "0.004x3 0.4x30"
       - series: 'election_store_write_seconds_max{job="election", instance="b", node="2"}'
-        values: "0.004x20"
+        values: "0.004x3 0.3x11 0.004x18"
     alert_rule_test:
-      - eval_time: 40s
+      - eval_time: 3m
         alertname: ElectionStoreSlow
         exp_alerts: []
-      - eval_time: 80s
+      - eval_time: 7m
         alertname: ElectionStoreSlow
         exp_alerts:
           - exp_labels: {job: election, node: "1", severity: warning}
             exp_annotations:
-              summary: A write of node 1 of election took 400ms
+              summary: Writes of node 1 of election keep taking up to 400ms
               description: A vote is on disk before it is given, so a slow disk makes elections slow.
               runbook: docs/howto/monitor.md#electionstoreslow
+
+  - name: The only calls of a follower are the slow and lost ones of one troubled election
+    interval: 15s
+    input_series:
+      - series: 'election_peer_rpc_seconds_sum{job="election", instance="a", node="1", peer="2", rpc="request-vote", outcome="success"}'
+        values: "0x3 0.2 0.4 0.6x50"
+      - series: 'election_peer_rpc_seconds_count{job="election", instance="a", node="1", peer="2", rpc="request-vote", outcome="success"}'
+        values: "0x3 1 2 3x50"
+      - series: 'election_peer_rpc_seconds_count{job="election", instance="a", node="1", peer="2", rpc="request-vote", outcome="timeout"}'
+        values: "0x3 1 2 3x50"
+      - series: 'election_peer_reachable{job="election", instance="a", node="1", peer="2"}'
+        values: "1x56"
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[14m])
+        eval_time: 14m
+        exp_samples: []
 
   - name: Partitions that move, and partitions that stay without an owner
     interval: 15s

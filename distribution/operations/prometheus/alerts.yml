@@ -171,7 +171,8 @@ groups:
         expr: >-
           sum by (job, node, peer) (rate(election_peer_rpc_seconds_sum{rpc!="pre-vote", outcome="success"}[5m]))
           / sum by (job, node, peer) (rate(election_peer_rpc_seconds_count{rpc!="pre-vote", outcome="success"}[5m])) > 0.125
-        for: 5m
+        # Longer than the window, which a follower's few calls in one election would fill.
+        for: 10m
         labels:
           severity: warning
         annotations:
@@ -186,7 +187,8 @@ groups:
           sum by (job, node, peer) (rate(election_peer_rpc_seconds_count{rpc!="pre-vote", outcome="timeout"}[5m]))
           / sum by (job, node, peer) (rate(election_peer_rpc_seconds_count{rpc!="pre-vote"}[5m])) > 0.05
           and on (job, node, peer) election_peer_reachable == 1
-        for: 5m
+        # Longer than the window, as above.
+        for: 10m
         labels:
           severity: warning
         annotations:
@@ -259,10 +261,12 @@ groups:
       - alert: ElectionStoreSlow
         # Half of the default election.timeout.min: a vote takes so long that its election is nearly over.
         expr: max by (job, node) (election_store_write_seconds_max) > 0.25
+        # The maximum shows a single write for up to three minutes.
+        for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "A write of node {{ $labels.node }} of {{ $labels.job }} took {{ $value | humanizeDuration }}"
+          summary: "Writes of node {{ $labels.node }} of {{ $labels.job }} keep taking up to {{ $value | humanizeDuration }}"
           description: "A vote is on disk before it is given, so a slow disk makes elections slow."
           runbook: docs/howto/monitor.md#electionstoreslow
 
