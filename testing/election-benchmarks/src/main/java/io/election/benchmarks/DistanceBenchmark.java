@@ -57,7 +57,8 @@ final class DistanceBenchmark {
     }
     Markdown.line(
         "%s, a round trip of %d ms, %d trials", Readings.machine(), roundTripMillis, trials);
-    Markdown.table("SIGSTOP, until another leads | median (ms) | worst (ms) | needless elections");
+    Markdown.table(
+        "SIGSTOP, until another leads | median (ms) | 90th percentile (ms) | worst (ms) | needless elections");
     for (String name : contenders) {
       ClusterKind near = ClusterKind.of(name, false, false);
       measure(near.launchedBy(new Apart(near.launcher())));
@@ -72,9 +73,10 @@ final class DistanceBenchmark {
         millis.add(cluster.failOverAndRecover("STOP"));
       }
       Markdown.row(
-          "%s | %,.0f | %,.0f | %d",
+          "%s | %,.0f | %,.0f | %,.0f | %d",
           contender.name(),
           millis.median(),
+          millis.quantile(0.9),
           millis.quantile(1),
           cluster.leaderships() - 1 - trials);
     }
