@@ -49,6 +49,9 @@ class BurstIT {
   private static final Pattern LINE = Pattern.compile("(BEGAN|ENDED) (\\S+) (\\d+) (\\S+)\n");
   private static final String PREFIX = "reports/";
 
+  /** The size of a replica's scheduler. */
+  private static final int THREADS = 8;
+
   private static Path released;
   private static Path present;
 
@@ -218,6 +221,11 @@ class BurstIT {
       // A stall of the machine can also cost a run its lease.
       assertThat(lost).allMatch(run -> replica.isKilled() || isReportedAsAbandoned(run.job()));
       List<Run> finished = lost.stream().filter(ended::contains).toList();
+      if (replica.isKilled() && replica.jar().equals(present)) {
+        // A result is queued before the next claim of its thread, so results cannot pile up.
+        assertThat(finished).as("finished, but abandoned").hasSizeLessThanOrEqualTo(2 * THREADS);
+        assertThat(lost.size() - finished.size()).as("cut short").isLessThanOrEqualTo(THREADS);
+      }
       System.out.printf(
           "%s: a replica of %s began %d runs and was %s; %d of them were abandoned, of which %d had finished, and %d of those were repeated%n",
           url.split(":", -1)[1],
