@@ -24,12 +24,12 @@ class QueuedLoggingTest {
               + "|io\\.quarkus\\.logging|FileDescriptor\\.(out|err)");
 
   /**
-   * The queue itself, the tests' log capture, programs of their own, and {@code node.jar}, whose
-   * streams are queued.
+   * The queue itself, the tests' log capture and figures, programs of their own, and {@code
+   * node.jar}, whose streams are queued.
    */
   private static final Pattern EXEMPT =
       Pattern.compile(
-          "/api/log/|/fixtures/LogLines\\.java|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|src/test)/");
+          "/api/log/|/fixtures/LogLines\\.java|/layers/AgeContract\\.java|/(examples|election-cli|storage-tck|election-benchmarks|engine-verification|distribution|deployment|src/test)/");
 
   @Test
   void noModuleWritesPastTheQueue() throws IOException {
