@@ -22,7 +22,7 @@ final class Guide {
   private static final Pattern STAYS =
       Pattern.compile(
           "^(java (?!(?s:.* members )).*-Dnode\\.id=|(\\./election|java -jar node\\.jar) run "
-              + "|\\./election (cluster|-Dnode\\.id=(?!.* members ))|examples/\\S*/run|mvn quarkus:dev|java -cp |java -jar payara|go run |haproxy -f|prometheus )");
+              + "|\\./election (cluster|-Dnode\\.id=(?!.* members ))|examples/\\S*/run|mvn quarkus:dev|java -cp |java -jar payara|java -jar target/\\S+ --server\\.port=|go run |haproxy -f|prometheus )");
 
   private final Path project;
   private final String name;
