@@ -1,6 +1,5 @@
 package org.acme;
 
-
 import io.election.api.Fenced;
 import io.election.api.JobOptions;
 import io.election.api.LeaderOnly;
