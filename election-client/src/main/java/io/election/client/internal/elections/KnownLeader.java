@@ -141,8 +141,8 @@ final class KnownLeader {
     }
   }
 
-  /** No two leaders of a name have the same. */
+  /** No two leaders of a name have the same. Other electors begin with 0. */
   private static long termOf(@Nullable Leader leader) {
-    return leader == null ? Numbered.NONE : leader.term();
+    return leader == null ? -1 : leader.term();
   }
 }

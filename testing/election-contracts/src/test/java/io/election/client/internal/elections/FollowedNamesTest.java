@@ -287,6 +287,17 @@ class FollowedNamesTest {
   }
 
   @Test
+  void firstLeaderOfAnotherElectorIsReported() {
+    server.write(
+        new LeaseRecord(NAME, new Owner("pod-1", "", ""), 0, ttl, ""), LeaseRecords.NO_VERSION);
+    LeasedElection watched = new Replica("bob").watch(NAME);
+
+    pass(Duration.ofSeconds(1));
+
+    assertThat(told(watched)).containsExactly("pod-1");
+  }
+
+  @Test
   void replicaWithTheSameNameIsReported() {
     leader(new Replica("worker"));
     LeasedElection twin = new Replica("worker").enter(NAME);
