@@ -49,7 +49,8 @@ class MemberChangesFuzzTest {
     "null"
   })
   void anyBodyIsRefusedOrIsTheChange(byte[] body) throws IOException {
-    if (change(resource -> resource.add(JSON, body)) instanceof MembersChange.Add add) {
+    if (change(resource -> resource.add(JSON, body, AnonymousRequest.CONTEXT))
+        instanceof MembersChange.Add add) {
       JsonNode json = ANOTHER_READER.readTree(body);
       Member.Kind kind = add.member().kind();
       assertThat(json.fieldNames()).toIterable().isSubsetOf("id", "address", "learner", "witness");
@@ -58,12 +59,13 @@ class MemberChangesFuzzTest {
       assertThat(json.path("witness").asBoolean()).isEqualTo(kind == Member.Kind.WITNESS);
       assertUsable(add.member(), json);
     }
-    if (change(resource -> resource.move(1, JSON, body)) instanceof MembersChange.Move move) {
+    if (change(resource -> resource.move(1, JSON, body, AnonymousRequest.CONTEXT))
+        instanceof MembersChange.Move move) {
       JsonNode json = ANOTHER_READER.readTree(body);
       assertThat(json.size()).isOne();
       assertUsable(new Member(move.id(), move.host(), move.port()), json);
     }
-    if (change(resource -> resource.promote(1, JSON, body)) != null) {
+    if (change(resource -> resource.promote(1, JSON, body, AnonymousRequest.CONTEXT)) != null) {
       assertThat(ANOTHER_READER.readTree(body).size()).isZero();
     }
   }

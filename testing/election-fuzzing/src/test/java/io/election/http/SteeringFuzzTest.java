@@ -45,7 +45,10 @@ class SteeringFuzzTest {
     Wishes wishes = new Wishes();
     SteeringResource resource = new SteeringResource(wishes, wishes);
     try {
-      resource.transfer("application/json", body).subscribe().with(answered -> {});
+      resource
+          .transfer("application/json", body, AnonymousRequest.CONTEXT)
+          .subscribe()
+          .with(answered -> {});
     } catch (UnreadableMessageException refused) {
       assertThat(refused.problem().status()).isIn(400, 413);
       PlainText.assertOneLine(refused.getMessage());
