@@ -28,13 +28,20 @@ import java.util.concurrent.TimeUnit;
 /** The least that a transport does: a connection for each call, and no security. */
 final class SocketTransport implements PeerTransport {
 
-  private final ExecutorService threads =
-      new ThreadPoolExecutor(0, 64, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
+  private final ExecutorService callers = threads(64);
+
+  /** A peer that has fewer threads than its callers would reset some of their connections. */
+  private final ExecutorService servers = threads(512);
+
   private final Map<Socket, CompletableFuture<?>> calls = new ConcurrentHashMap<>();
   private final Duration timeout;
 
   SocketTransport(Duration timeout) {
     this.timeout = timeout;
+  }
+
+  private static ExecutorService threads(int most) {
+    return new ThreadPoolExecutor(0, most, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
   }
 
   @Override
@@ -43,7 +50,7 @@ final class SocketTransport implements PeerTransport {
     Socket socket = new Socket();
     calls.put(socket, call);
     try {
-      threads.execute(() -> exchange(socket, peer, request, call));
+      callers.execute(() -> exchange(socket, peer, request, call));
     } catch (RejectedExecutionException busy) {
       call.completeExceptionally(busy);
     }
@@ -72,13 +79,13 @@ final class SocketTransport implements PeerTransport {
 
   /** Answers requests until the server is closed. */
   void serve(ServerSocket server, PeerRequestHandler handler) {
-    threads.execute(
+    servers.execute(
         () -> {
           try {
             while (true) {
               Socket socket = server.accept();
               try {
-                threads.execute(() -> answer(socket, handler));
+                servers.execute(() -> answer(socket, handler));
               } catch (RejectedExecutionException busy) {
                 release(socket);
               }
@@ -125,6 +132,7 @@ final class SocketTransport implements PeerTransport {
   @Override
   public void close() {
     calls.values().forEach(call -> call.cancel(false));
-    threads.shutdownNow();
+    callers.shutdownNow();
+    servers.shutdownNow();
   }
 }

@@ -1,5 +1,6 @@
 package io.election.api.internal;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Field;
@@ -13,17 +14,18 @@ import org.junit.jupiter.api.Test;
 class StoredTextsTest {
 
   private static final Map<String, String> RELEASED =
-      Map.of(
-          "MARKED_INSTANCE", "jobs-",
-          "RESERVED_FOR_MARKED", "(keeps job records)",
-          "SHARED_RUN", "shared-",
-          "EARLIER_RUNS", "-earlier",
-          "NOT_REPEATED", "the run was abandoned, and its firing is not repeated",
-          "RETRY_OWED", "; a retry is owed",
-          "NO_RETRY_OWED", "; no retry is owed",
-          "REPLACED", "replaced: ",
-          "FORGOTTEN", "forgotten: ",
-          "CLAIMED_FOR", " for the election ");
+      Map.ofEntries(
+          entry("MARKED_INSTANCE", "jobs-"),
+          entry("RESERVED_FOR_MARKED", "(keeps job records)"),
+          entry("RELEASED", "(released)"),
+          entry("SHARED_RUN", "shared-"),
+          entry("EARLIER_RUNS", "-earlier"),
+          entry("NOT_REPEATED", "the run was abandoned, and its firing is not repeated"),
+          entry("RETRY_OWED", "; a retry is owed"),
+          entry("NO_RETRY_OWED", "; no retry is owed"),
+          entry("REPLACED", "replaced: "),
+          entry("FORGOTTEN", "forgotten: "),
+          entry("CLAIMED_FOR", " for the election "));
 
   @Test
   void eachTextIsAsReleased() throws IllegalAccessException {

@@ -137,10 +137,10 @@ class ElectionMeterTest {
   void sameLeaderInANewTermIsAFailOverToo() {
     try (RunningNode node = RunningNode.follower()) {
       node.handles(heartbeat(2, 1));
-      node.clock.advance(Duration.ofMillis(700));
+      node.clock.advance(Duration.ofMillis(300));
       node.handles(heartbeat(2, 3));
 
-      assertThat(node.meter.gaps).containsExactly(Duration.ofMillis(700));
+      assertThat(node.meter.gaps).containsExactly(Duration.ofMillis(300));
     }
   }
 
