@@ -347,7 +347,7 @@ inline wordArrives(self) {
 }
 
 /*
- * VoteRequestRule.isFree, Promise.forbids: only the leader itself may ask earlier, and who
+ * VoteRequestRule.objectionTo, Promise.forbids: only the leader itself may ask earlier, and who
  * asks by its word (P3, P4).
  */
 #define asksByTheWord(c, t) (handTarget == c && wordTerm == t)
