@@ -29,12 +29,19 @@ final class AbstractTime {
   /** What happened this long ago might as well have happened for ever. */
   static final long LONG_AGO_NANOS = TIMINGS.timeoutMin().toNanos();
 
-  /** Draws the shortest timeout. */
+  private static final long SPREAD_NANOS =
+      TIMINGS.timeoutMax().minus(TIMINGS.timeoutMin()).toNanos();
+
+  /**
+   * Draws the shortest timeout that any follower can have. It ignores the successor's head start
+   * (rule H6), which would be hours here: safety must not depend on it, and older nodes give none.
+   */
   static final RandomGenerator SHORTEST =
       new RandomGenerator() {
         @Override
         public long nextLong(long origin, long bound) {
-          return origin;
+          boolean isTimeout = bound - origin > SPREAD_NANOS / 2;
+          return isTimeout ? Math.min(origin, bound - 1 - SPREAD_NANOS) : origin;
         }
 
         @Override
