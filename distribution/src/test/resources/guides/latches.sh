@@ -78,6 +78,8 @@ END
   java -cp distribution/node.jar /run/Latches.java
   # This one would wait for an hour if its listener held up the drain.
   java -cp distribution/node.jar /run/Latches.java on-a-thread
-  java -cp distribution/node.jar /run/Latches.java directly 2>&1 | tee /run/directly.txt
-  grep 'waits for a listener' /run/directly.txt
+  # The JVM has closed its log by then, so only the wait shows that this listener holds up the drain.
+  local began=$SECONDS
+  java -cp distribution/node.jar /run/Latches.java directly
+  ((SECONDS - began >= 5))
 }
