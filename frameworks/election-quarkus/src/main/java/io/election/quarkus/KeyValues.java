@@ -85,7 +85,7 @@ public final class KeyValues {
   }
 
   /** Whether this process has a node, unless the application brings an election of its own. */
-  static boolean haveNode(Config written) {
+  public static boolean haveNode(Config written) {
     return !areOfClient(written) && otherEngine(written).isEmpty();
   }
 

@@ -2,10 +2,12 @@ package io.election.quarkus.runtime;
 
 import io.election.api.thread.CallScope;
 import io.election.framework.jobs.UnrecordedCalls;
+import io.election.quarkus.KeyValues;
 import io.election.quarkus.internal.ElectionBeans;
 import io.election.tasks.Diagnostics;
 import io.election.tasks.GuardedCall;
 import io.election.tasks.RunIdentity;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.ScheduledExecution;
@@ -27,10 +29,12 @@ import jakarta.enterprise.inject.Produces;
 import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.eclipse.microprofile.config.Config;
 
 /**
  * Runs a scheduled method inside the call that has claimed its firing. An interceptor cannot do
@@ -119,6 +123,22 @@ public class JobInvokers {
     }
   }
 
+  /**
+   * O10: a member ends its locks before the shutdown, and waits for the firings that take them. So
+   * these must see a paused scheduler then. The others go on during {@code quarkus.shutdown.delay}.
+   */
+  void drainMember(
+      @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(Integer.MIN_VALUE)
+          ShutdownDelayInitiatedEvent shutdown,
+      @Any Instance<Scheduler> schedulers,
+      Config config) {
+    if (plain.anyTakesLocks() && KeyValues.haveNode(config)) {
+      List<Scheduler> paused = pause(schedulers);
+      beans.stopAllButLocks();
+      paused.forEach(Scheduler::resume);
+    }
+  }
+
   /** O10: first of all, since any observer may close what a firing writes to. */
   void stop(
       @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(Integer.MIN_VALUE)
@@ -126,13 +146,20 @@ public class JobInvokers {
       @Any Instance<Scheduler> schedulers) {
     plain.close(
         () -> {
-          // The composite scheduler throws if one of its parts has no job.
-          schedulers.stream()
-              .filter(each -> !each.implementation().equals(Scheduled.AUTO) && each.isRunning())
-              .forEach(Scheduler::pause);
+          pause(schedulers);
           // In dev mode and tests, the drain has not begun yet.
           beans.stopAllButLocks();
         });
+  }
+
+  private static List<Scheduler> pause(Instance<Scheduler> schedulers) {
+    // The composite scheduler throws if one of its parts has no job.
+    List<Scheduler> running =
+        schedulers.stream()
+            .filter(each -> !each.implementation().equals(Scheduled.AUTO) && each.isRunning())
+            .toList();
+    running.forEach(Scheduler::pause);
+    return running;
   }
 
   private static CompletionStage<Void> run(

@@ -95,6 +95,11 @@ final class PlainFirings {
     }
   }
 
+  /** Returns whether a running firing is of a method that has ever asked for a lock. */
+  synchronized boolean anyTakesLocks() {
+    return !awaited.isEmpty();
+  }
+
   /** Notes that the calling thread asks for a lock, and returns false if a stop refuses it that. */
   static boolean admitsLock() {
     return CallScope.all(Firing.class).stream()
