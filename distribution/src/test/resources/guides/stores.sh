@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # reader.sh sets $program and $screen.
-# What the reader of write-a-store-or-transport.md does with nodes 1 to 3 besides the commands that the page shows.
+# Continues reader.sh for write-a-store-or-transport.md: starts, kills and checks nodes 1 to 3.
 
 export ELECTION_WARM_UP=false
 # A node would warn that it ignores this setting of Maven's tests.

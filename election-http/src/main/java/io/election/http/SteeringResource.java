@@ -98,7 +98,7 @@ public class SteeringResource {
     return new OperatorRoutes(monitor, operatorOf(request));
   }
 
-  /** Who sends a request that has passed the guard, in words for the log. */
+  /** Describes the sender of a request that has passed the guard, for the log. */
   static String operatorOf(RoutingContext request) {
     String login =
         request.user() instanceof QuarkusHttpUser user && !user.getSecurityIdentity().isAnonymous()

@@ -38,7 +38,7 @@ public final class OperatorRoutes {
   /**
    * Creates the routes for one request.
    *
-   * @param operator who sends it, in words for the log, such as {@code login ada}
+   * @param operator describes its sender for the log, such as {@code login ada}
    */
   public OperatorRoutes(ElectionMonitor monitor, String operator) {
     this.monitor = monitor;

@@ -137,7 +137,7 @@ final class OperatorPort {
                     MessageDigest.isEqual(expected, header.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** What an admitted operator has proved, in words for the log. */
+  /** Describes the credentials of an admitted operator, for the log. */
   private String operator(Optional<MemberCertificate> shown) {
     return shown
         .map(certificate -> "certificate " + certificate.description())

@@ -87,7 +87,7 @@ public abstract class ElectionStoreContract extends StoreTrial {
   /** Makes writes in the directory, which a store has open, fail before anything is changed. */
   protected abstract Fault failWrites(Path directory) throws IOException;
 
-  /** What {@link ElectionStoreFactory#configure} gets, in every process; by default nothing. */
+  /** Returns the keys for {@link ElectionStoreFactory#configure}; by default none. */
   @Override
   protected Map<String, String> factorySettings() {
     return Map.of();

@@ -46,7 +46,7 @@ public abstract class KillContract {
   /** The files of a node's directory that a start or a save may write, rename or delete. */
   protected abstract List<String> files();
 
-  /** What {@link ElectionStoreFactory#configure} gets, in every process; by default nothing. */
+  /** Returns the keys for {@link ElectionStoreFactory#configure}; by default none. */
   protected Map<String, String> factorySettings() {
     return Map.of();
   }

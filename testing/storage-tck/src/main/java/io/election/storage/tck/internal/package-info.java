@@ -1,4 +1,4 @@
-/** What the contracts share. It may change in any release. */
+/** The contracts share these classes. They may change in any release. */
 @NullMarked
 package io.election.storage.tck.internal;
 
