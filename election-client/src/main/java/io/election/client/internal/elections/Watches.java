@@ -48,11 +48,15 @@ final class Watches {
   /** Leaves a name. A watch ends alone if a lock or a partition of this client uses the name. */
   void leave(String name) {
     Watch watch = watches.remove(name);
-    if (watch == null || !keeper.find(name, watch.fresh()).servesOtherWork()) {
+    if (watch == null) {
       keeper.leave(name);
       return;
     }
     LeasedElection election = keeper.find(name, watch.fresh());
+    if (!election.servesOtherWork()) {
+      keeper.leave(name);
+      return;
+    }
     watch.shown().end();
     // An idle lock is forgotten in its next turn.
     Optional.ofNullable(election.demanded).ifPresent(DemandedNames.Demanded::wake);
