@@ -42,6 +42,7 @@ class RecordFollowersTest extends NamedFollowerContract {
 
   @Test
   void watchOfALockEndsWithoutItsCall() throws Exception {
+    ttl = Duration.ofMinutes(1);
     Elections elections = follower().elections();
     Election watched = elections.watch("stock");
 
@@ -49,8 +50,10 @@ class RecordFollowersTest extends NamedFollowerContract {
         elections.runExclusively(
             "stock",
             () -> {
+              watched.yieldLeadership();
               elections.leave("stock");
-              assertThat(watched.isLeader()).isEqualTo(LeaderCall.current().mayWork());
+              assertThat(LeaderCall.current().mayWork()).isTrue();
+              assertThat(watched.isLeader()).isTrue();
             });
 
     assertThat(hasRun).isTrue();
