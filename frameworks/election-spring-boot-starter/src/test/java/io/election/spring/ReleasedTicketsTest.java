@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.election.api.LeaderCall;
 import io.election.api.admin.ElectionAdmin;
 import io.election.api.lease.JobHistoryEvent;
+import io.election.fixtures.Awaiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,11 +101,8 @@ class ReleasedTicketsTest {
         .replace("\":17987864", "\":16094840");
   }
 
-  private static List<JobHistoryEvent> awaitHistory(ElectionAdmin admin, String job, int events)
-      throws InterruptedException {
-    while (admin.history(job).events().size() < events) {
-      Thread.sleep(20);
-    }
+  private static List<JobHistoryEvent> awaitHistory(ElectionAdmin admin, String job, int events) {
+    Awaiting.await("the history of " + job, () -> admin.history(job).events().size() >= events);
     return admin.history(job).events();
   }
 }
