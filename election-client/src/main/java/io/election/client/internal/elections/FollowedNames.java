@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import io.election.api.Leader;
 import io.election.api.lease.LeaseException;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +38,7 @@ final class FollowedNames {
   private long nextTurnNanos = Long.MAX_VALUE;
   private long notBeforeNanos = Long.MIN_VALUE;
   private boolean isAsking;
+  private boolean hasWarned;
 
   FollowedNames(LeaseKeeper keeper) {
     this.keeper = keeper;
@@ -107,8 +109,20 @@ final class FollowedNames {
           keeper.holdersOf(waiting.stream().map(LeasedElection::name).toList());
       return () -> answered(waiting, holders, askedNanos);
     } catch (LeaseException | RuntimeException failure) {
-      // The requests for leases report the cause.
-      return () -> answered(waiting, Map.of(), askedNanos);
+      return () -> {
+        report(waiting.get(0).name(), failure);
+        answered(waiting, Map.of(), askedNanos);
+      };
+    }
+  }
+
+  /** Requests for leases report their own failures, but a client that only watches makes none. */
+  private void report(String name, Exception failure) {
+    if (!hasWarned && keeper.watches.has(name) && keeper.trouble().isEmpty()) {
+      hasWarned = true;
+      keeper.say(
+          Level.WARNING,
+          "cannot look up the leader of " + name + ": " + failure.getMessage() + "; retrying");
     }
   }
 
@@ -125,6 +139,7 @@ final class FollowedNames {
     tried.replace(first, askedNanos);
     if (holders.containsKey(first.name())) {
       answeredNanos = askedNanos;
+      hasWarned = false;
     } else {
       first.known.failed();
       notBeforeNanos = askedNanos + SPACING_AFTER_FAILURE_NANOS;

@@ -34,6 +34,10 @@ final class Watches {
     }
   }
 
+  boolean has(String name) {
+    return watches.containsKey(name);
+  }
+
   /** Keeps a watch going after a group of partitions has left its name. */
   void outlast(String name) {
     Watch watch = watches.get(name);

@@ -16,6 +16,7 @@ import io.election.client.lease.RecordBackend;
 import io.election.contracts.lease.RecordsInMemory;
 import io.election.engine.loop.Container;
 import io.election.fixtures.Awaiting;
+import io.election.fixtures.LogLines;
 import io.election.tasks.ApplicationThreads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -248,6 +249,26 @@ class FollowedNamesTest {
     watcher.failsReads = true;
     assertThat(timeUntil(() -> watched.leader().isEmpty())).isBetween(ttl.minusSeconds(1), ttl);
     assertThat(told(watched)).containsExactly("ada", "nobody");
+  }
+
+  @Test
+  void clientThatOnlyWatchesWarnsOnceOfAnOutage() {
+    Replica watcher = new Replica("gateway");
+    watcher.failsReads = true;
+    try (LogLines log = LogLines.open()) {
+      for (String name : names(2)) {
+        watcher.keeper.watches.open(
+            name, () -> new LeasedElection(name, watcher.client, watcher.keeper, threads));
+      }
+
+      pass(Duration.ofSeconds(10));
+
+      assertThat(log.told())
+          .filteredOn(line -> line.contains("client gateway"))
+          .singleElement()
+          .asString()
+          .contains("WARN", "cannot look up the leader of tenants/0: no route");
+    }
   }
 
   @Test
