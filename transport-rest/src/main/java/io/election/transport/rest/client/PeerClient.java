@@ -199,8 +199,7 @@ final class PeerClient implements AutoCloseable {
         .completionStage(
             () ->
                 withServer(request, result)
-                    .compose(http::request)
-                    .compose(opened -> send(opened, signature, body, result))
+                    .compose(chosen -> exchange(chosen, signature, body, result))
                     .onSuccess(answer -> answeredAt = request.getServer())
                     .toCompletionStage())
         // A moment later the connection is free for the next call.
@@ -231,6 +230,15 @@ final class PeerClient implements AutoCloseable {
     return Future.fromCompletionStage(lookup)
         .map(found -> found.address().getHostAddress())
         .map(address -> request.setServer(SocketAddress.inetSocketAddress(peer.port(), address)));
+  }
+
+  /**
+   * Only the client's own future runs its next step on the event loop. On the caller's thread, that
+   * step could ask for the body after it has passed, and would then wait for ever.
+   */
+  private Future<Answer> exchange(
+      RequestOptions request, @Nullable String signature, Buffer body, CompletionStage<?> result) {
+    return http.request(request).compose(opened -> send(opened, signature, body, result));
   }
 
   private Future<Answer> send(

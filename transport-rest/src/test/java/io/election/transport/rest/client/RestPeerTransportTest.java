@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +69,29 @@ class RestPeerTransportTest extends RestPeerFixture {
     ask(byItsWord);
 
     assertThat(election.requests()).containsExactly(TIMEOUT_NOW, byItsWord);
+  }
+
+  /** A caller that loses its processor between two steps of a call must not miss the answer. */
+  @Test
+  void everyAnswerArrivesWhileTheProcessorsAreBusy() throws Exception {
+    open(NEVER, NEVER, realPeer());
+    AtomicBoolean isBusy = new AtomicBoolean(true);
+    for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+      new Thread(
+              () -> {
+                while (isBusy.get()) {
+                  Thread.onSpinWait();
+                }
+              })
+          .start();
+    }
+    try {
+      for (int i = 0; i < 1_000; i++) {
+        assertThat(ask(VOTE)).isEqualTo(new VoteResponse(Nodes.NODE_1, 5, true, 0));
+      }
+    } finally {
+      isBusy.set(false);
+    }
   }
 
   /** N17: as long as a part may be. */
