@@ -23,6 +23,9 @@ final class WaitingTransfer {
   private static final Duration PATIENCE = PromiseRequest.LONGEST.plusSeconds(2);
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
+  /** A member that has run for longer is refused for another reason, such as priority 0. */
+  private static final Duration LONGEST_START = Duration.ofSeconds(30);
+
   /** Leaders of every version refuse such a member in these words, and change nothing. */
   private static final String NOT_READY = "is not ready yet";
 
@@ -44,7 +47,7 @@ final class WaitingTransfer {
         if (refusal.problem() != Problem.FAILED
             || !refusal.reason().contains(NOT_READY)
             || attempt == PATIENCE.dividedBy(PAUSE)
-            || (attempt == 0 && showsLastingCause())) {
+            || (attempt == 0 && !hasJustStarted())) {
           throw refusal;
         }
       }
@@ -61,20 +64,22 @@ final class WaitingTransfer {
   }
 
   /** The leader cannot tell a new member from a paused or broken one, but the member can. */
-  private boolean showsLastingCause() {
-    return statusAt(leader)
-        .flatMap(status -> status.member(target))
+  private boolean hasJustStarted() {
+    return answerOf(leader)
+        .flatMap(answer -> answer.status().member(target))
         .map(NodeStatus.Member::address)
         .flatMap(address -> Survey.urlOfMember(address, leader))
-        .flatMap(this::statusAt)
-        .filter(status -> status.nodeId() == target)
-        .filter(status -> status.paused() || status.impediment() != null)
+        .flatMap(this::answerOf)
+        .filter(answer -> answer.status().nodeId() == target)
+        .filter(answer -> !answer.status().paused() && answer.status().impediment() == null)
+        .map(Answered::uptimeNanos)
+        .filter(nanos -> nanos < LONGEST_START.toNanos())
         .isPresent();
   }
 
-  private Optional<NodeStatus> statusAt(URI url) {
+  private Optional<Answered> answerOf(URI url) {
     return cluster.at(url).ask() instanceof Answered answered
-        ? Optional.of(answered.status())
+        ? Optional.of(answered)
         : Optional.empty();
   }
 }

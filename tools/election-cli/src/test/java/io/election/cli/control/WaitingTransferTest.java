@@ -6,6 +6,7 @@ import io.election.cli.Ran;
 import io.election.fixtures.nodes.ScriptedNode;
 import io.election.fixtures.nodes.ScriptedNodes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -15,11 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code transfer} to a member that cannot lead at first. */
 class WaitingTransferTest {
 
+  private static final String FOLLOWER = ScriptedNodes.following(2, 8, 1, "leader:7101");
+  private static final Duration JUST_STARTED = Duration.ofSeconds(3);
+
   @AutoClose private final ScriptedNodes nodes = new ScriptedNodes();
 
   @Test
   void transferWaitsForAMemberThatHasJustStarted() throws Exception {
-    ScriptedNode leader = leaderThatRefusesOnce(ScriptedNodes.following(2, 8, 1, "leader:7101"));
+    ScriptedNode leader = leaderThatRefusesOnce(FOLLOWER, JUST_STARTED);
 
     Ran ran = Ran.election("transfer", "2", "--url", leader.url());
 
@@ -32,9 +36,18 @@ class WaitingTransferTest {
   @ValueSource(strings = {"\"paused\":true", "\"impediment\":{\"detail\":\"disk full\"}"})
   void transferDoesNotWaitForAMemberThatShowsALastingCause(String cause) throws Exception {
     ScriptedNode leader =
-        leaderThatRefusesOnce(
-            ScriptedNodes.following(2, 8, 1, "leader:7101").replace("\"paused\":false", cause));
+        leaderThatRefusesOnce(FOLLOWER.replace("\"paused\":false", cause), JUST_STARTED);
 
+    assertRefusedAtOnce(leader);
+  }
+
+  /** The status of a member with priority 0 is that of any follower. */
+  @Test
+  void transferDoesNotWaitForAMemberThatStartedLongAgo() throws Exception {
+    assertRefusedAtOnce(leaderThatRefusesOnce(FOLLOWER, Duration.ofMinutes(1)));
+  }
+
+  private static void assertRefusedAtOnce(ScriptedNode leader) throws Exception {
     Ran ran = Ran.election("transfer", "2", "--url", leader.url());
 
     assertThat(ran.exitCode()).isEqualTo(1);
@@ -42,11 +55,16 @@ class WaitingTransferTest {
     assertThat(leader.orders()).hasSize(1);
   }
 
-  private ScriptedNode leaderThatRefusesOnce(String statusOfNode2) throws IOException {
+  private ScriptedNode leaderThatRefusesOnce(String statusOfNode2, Duration uptime)
+      throws IOException {
     String refusal =
         "{\"detail\":\"node 2 is paused, has priority 0, cannot write to its store or is not ready"
             + " yet; node 1 goes on leading\"}";
-    ScriptedNode target = nodes.node().says(statusOfNode2);
+    ScriptedNode target =
+        nodes
+            .node()
+            .says(statusOfNode2)
+            .header("X-Election-Uptime-Nanos", () -> String.valueOf(uptime.toNanos()));
     AtomicBoolean isFirst = new AtomicBoolean(true);
     return nodes
         .node()
