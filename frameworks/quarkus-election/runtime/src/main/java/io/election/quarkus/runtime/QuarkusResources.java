@@ -43,7 +43,9 @@ final class QuarkusResources
   public Optional<String> remedy(Class<?> type, Optional<String> name) {
     String part = name.map(given -> given + ".").orElse("");
     return switch (type.getSimpleName()) {
-      case "DataSource" -> Optional.of("set quarkus.datasource." + part + "jdbc.url");
+      case "DataSource" ->
+          Optional.of(
+              "set quarkus.datasource." + part + "jdbc.url, with the extension quarkus-agroal");
       case "SSLContext" -> Optional.of("set quarkus.tls." + part + "trust-store.pem.certs");
       case "KubernetesClient" ->
           Optional.of("add the extension io.quarkus:quarkus-kubernetes-client");
