@@ -20,6 +20,7 @@ public final class Benchmarks {
         jobs         a cron job under faults, beside ShedLock, db-scheduler and Quartz
         job-costs    statements for idle jobs, and writes for a run
         many-jobs    empty jobs that are due together, beside db-scheduler and Quartz
+        busy-jobs    jobs of 50 ms on a distant database, beside db-scheduler
         calls        direct calls on free and busy names, beside ShedLock
       BENCHMARK --help lists its options with their defaults.
       """;
@@ -47,6 +48,7 @@ public final class Benchmarks {
         case "jobs" -> new JobsBenchmark(options).run();
         case "job-costs" -> new JobCostsBenchmark(options).run();
         case "many-jobs" -> new ManyJobsBenchmark(options).run();
+        case "busy-jobs" -> new BusyJobsBenchmark(options).run();
         case "calls" -> new CallsBenchmark(options).run();
         default -> throw new BenchmarkOptions.Unusable(USAGE.strip());
       }

@@ -36,6 +36,7 @@ final class CallsBenchmark {
   private static final int ROUNDS = 3;
   private static final int COUNTED_CALLS = 100;
   private static final int REFUSALS = 7;
+  private static final int WORK_MILLIS = 50;
   private static final int RUN_MILLIS = 100;
   private static final int LONGEST_PAUSE_MILLIS = 20;
 
@@ -66,6 +67,11 @@ final class CallsBenchmark {
         }
         countTurns(contender, database);
         Markdown.progress(contender, contenders.indexOf(contender) + 1, contenders.size());
+      }
+      try (DistantDatabase distant = new DistantDatabase(database)) {
+        for (String contender : contenders) {
+          measureWork(contender, distant);
+        }
       }
     }
     Markdown.table("measure | " + String.join(" | ", contenders));
@@ -150,6 +156,21 @@ final class CallsBenchmark {
             "the same as a share of ShedLock's",
             Markdown.format("%.2f", rate.median() / reference.median()));
       }
+    }
+  }
+
+  private void measureWork(String contender, DistantDatabase database) throws Exception {
+    try (LockReplica replica = LockReplica.open(contender, "ada", database.url())) {
+      IntPredicate call =
+          thread -> replica.call("stock/" + thread, () -> pause(MILLISECONDS.toNanos(WORK_MILLIS)));
+      // The pool opens its connections first.
+      repeat(SECONDS.toNanos(1), call);
+      long before = database.roundTrips();
+      double calls = sum(repeat(SECONDS.toNanos(seconds), call));
+      add("calls of 50 ms a second, of 160 possible", Markdown.format("%.0f", calls / seconds));
+      add(
+          "round trips for one of them",
+          Markdown.format("%.1f", (database.roundTrips() - before) / calls));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.election.benchmarks;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.election.fixtures.servers.LoggedProcess;
 import io.election.fixtures.servers.ProcessCluster;
 import io.election.fixtures.servers.SlowLink;
@@ -7,10 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Freezes the leaders of clusters whose nodes are far apart. All contenders have a heartbeat of 100
- * ms and timeouts from 500 to 1000 ms, and run one after the other.
+ * ms and timeouts from 500 to 1000 ms, and run at the same time. They are idle but for a few
+ * messages.
  */
 final class DistanceBenchmark {
 
@@ -33,13 +39,15 @@ final class DistanceBenchmark {
       ip -n node$node link set lo up
       """;
 
+  private static final int SECONDS_TO_WARM_UP = 15;
+
   private final int roundTripMillis;
   private final int trials;
   private final List<String> contenders;
 
   DistanceBenchmark(BenchmarkOptions options) {
     roundTripMillis = options.number("--rtt", 150);
-    trials = options.number("--trials", 20);
+    trials = options.number("--trials", 100);
     contenders = options.choices("--contenders", "etcd,rest,stream", "etcd,rest,stream");
     options.check();
     SlowLink.PROGRAMS.forEach(Programs::require);
@@ -59,27 +67,39 @@ final class DistanceBenchmark {
         "%s, a round trip of %d ms, %d trials", Readings.machine(), roundTripMillis, trials);
     Markdown.table(
         "SIGSTOP, until another leads | median (ms) | 90th percentile (ms) | worst (ms) | needless elections");
-    for (String name : contenders) {
-      ClusterKind near = ClusterKind.of(name, false, false);
-      measure(near.launchedBy(new Apart(near.launcher())));
+    List<LoggedCluster> clusters = new ArrayList<>();
+    List<Callable<String>> rows = new ArrayList<>();
+    try {
+      for (String name : contenders) {
+        ClusterKind near = ClusterKind.of(name, false, false);
+        LoggedCluster cluster =
+            new LoggedCluster(near.launchedBy(new Apart(near.launcher())), new Random(1));
+        clusters.add(cluster);
+        // A start needs the processors, which the nodes that already run can spare.
+        cluster.boot();
+        rows.add(() -> near.name() + " | " + measure(cluster));
+      }
+      SECONDS.sleep(SECONDS_TO_WARM_UP);
+      for (Future<String> row : Executors.newCachedThreadPool().invokeAll(rows)) {
+        Markdown.row("%s", row.get());
+      }
+    } finally {
+      clusters.forEach(LoggedCluster::close);
     }
   }
 
-  private void measure(ClusterKind contender) throws Exception {
-    try (LoggedCluster cluster = new LoggedCluster(contender, new Random(1))) {
-      cluster.boot();
-      Samples millis = new Samples();
-      for (int trial = 1; trial <= trials; trial++) {
-        millis.add(cluster.failOverAndRecover("STOP"));
-      }
-      Markdown.row(
-          "%s | %,.0f | %,.0f | %,.0f | %d",
-          contender.name(),
-          millis.median(),
-          millis.quantile(0.9),
-          millis.quantile(1),
-          cluster.leaderships() - 1 - trials);
+  private String measure(LoggedCluster cluster) throws Exception {
+    int earlier = cluster.leaderships();
+    Samples millis = new Samples();
+    for (int trial = 1; trial <= trials; trial++) {
+      millis.add(cluster.failOverAndRecover("STOP"));
     }
+    return Markdown.format(
+        "%,.0f | %,.0f | %,.0f | %d",
+        millis.median(),
+        millis.quantile(0.9),
+        millis.quantile(1),
+        cluster.leaderships() - earlier - trials);
   }
 
   /** Runs each node on a host of its own. */

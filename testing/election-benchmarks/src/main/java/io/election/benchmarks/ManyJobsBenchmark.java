@@ -78,7 +78,7 @@ final class ManyJobsBenchmark {
 
   private Cost compare(String name, Path jar) throws Exception {
     try (TenantRounds rounds = new TenantRounds(name, jar, jobs, periodSeconds)) {
-      rounds.start();
+      rounds.start(2);
       Cost cost = new Cost(rounds.timeRound(), rounds.heap());
       Markdown.row("%s | %.2f s | %.1f", name, cost.seconds(), rounds.countRound());
       return cost;
@@ -87,7 +87,7 @@ final class ManyJobsBenchmark {
 
   private Cost scale(String name, Path jar, Cost few) throws Exception {
     try (TenantRounds rounds = new TenantRounds(name, jar, moreJobs, LONG_PERIOD)) {
-      rounds.start();
+      rounds.start(2);
       double seconds = rounds.timeRound();
       Markdown.row(
           "%s | %.1f s | %.1f | %.1f %%",
@@ -108,7 +108,7 @@ final class ManyJobsBenchmark {
 
   private static double heap(String name, JobApplications applications, int jobs) throws Exception {
     try (TenantRounds rounds = new TenantRounds(name, applications.jar(name), jobs, LONG_PERIOD)) {
-      rounds.start("election.schedule.meters=summed");
+      rounds.start(2, "election.schedule.meters=summed");
       return rounds.heap();
     }
   }

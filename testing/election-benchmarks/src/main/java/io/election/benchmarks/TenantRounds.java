@@ -7,6 +7,7 @@ import io.election.engines.JobReplica;
 import io.election.engines.JobReplicas;
 import io.election.fixtures.servers.LocalHost;
 import io.election.fixtures.servers.LoggedProcess;
+import io.election.fixtures.servers.PostgreSql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Two replicas of one scheduler, whose empty jobs are all due together again and again. */
+/** The replicas of one scheduler, whose jobs are all due together again and again. */
 final class TenantRounds implements AutoCloseable {
 
   private static final Pattern RAN = Pattern.compile("RAN (\\S+) (\\d+)\n");
@@ -57,8 +58,12 @@ final class TenantRounds implements AutoCloseable {
             % periodSeconds;
   }
 
-  /** Returns when both replicas run, and all jobs are stored. */
-  void start(String... keys) throws InterruptedException {
+  PostgreSql database() {
+    return replicas.database().primary();
+  }
+
+  /** Returns when so many replicas run, and all jobs are stored. */
+  void start(int count, String... keys) throws InterruptedException {
     String cron =
         periodSeconds <= MINUTE
             ? firstSecond + "/" + periodSeconds + " *"
@@ -70,7 +75,7 @@ final class TenantRounds implements AutoCloseable {
             "jobs=0",
             "tenants=" + jobs,
             "tenants.cron=" + cron + " * * * ?"));
-    for (int replica = 0; replica < 2; replica++) {
+    for (int replica = 0; replica < count; replica++) {
       replicas.start(jar, all.toArray(String[]::new));
     }
     // The others store their jobs before they are ready.
@@ -78,7 +83,7 @@ final class TenantRounds implements AutoCloseable {
     long began = System.nanoTime();
     while (jobs > 0
         && List.of("election", "metered").contains(name)
-        && Integer.parseInt(replicas.database().primary().ask(stored)) < jobs) {
+        && Integer.parseInt(database().ask(stored)) < jobs) {
       pause(began, "not all jobs are stored");
     }
   }
@@ -174,7 +179,7 @@ final class TenantRounds implements AutoCloseable {
   }
 
   private long statements() throws IOException {
-    return replicas.database().primary().log().stream().filter(STATEMENT.asPredicate()).count();
+    return database().log().stream().filter(STATEMENT.asPredicate()).count();
   }
 
   /** Frequent looks would take the processors from the replicas. */
