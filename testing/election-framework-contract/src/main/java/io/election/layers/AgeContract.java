@@ -70,8 +70,8 @@ public abstract class AgeContract {
   /** Counts the meters of that replica whose names begin with {@code election}. */
   protected abstract int meters();
 
-  /** Replaces another replica, if the framework can run two in one JVM. */
-  protected void replaceOtherReplica() {}
+  /** Replaces another replica. */
+  protected abstract void replaceOtherReplica();
 
   /** Starts the server, and sets {@link #URL}. The result stops it. */
   public static Runnable startDatabase() {

@@ -3,6 +3,8 @@ package io.election.quarkus.deployment;
 import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderScheduler;
+import io.election.client.LeasedElections;
+import io.election.jdbc.JdbcElections;
 import io.election.layers.AgeContract;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.Unremovable;
@@ -12,11 +14,14 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The application has Agroal and Micrometer. */
+/** The application has Agroal and Micrometer. Its other replica is a plain client. */
 @Tag("long")
 class ApplicationAgeTest extends AgeContract {
 
@@ -41,6 +46,8 @@ class ApplicationAgeTest extends AgeContract {
           .overrideConfigKey("quarkus.log.category.\"io.election\".level", "WARN")
           .overrideConfigKey("%test.election.engine", "jdbc");
 
+  private LeasedElections other;
+
   @Singleton
   @Unremovable
   static class Shop {
@@ -52,6 +59,22 @@ class ApplicationAgeTest extends AgeContract {
   @Override
   protected <T> T bean(Class<T> type) {
     return Arc.container().select(type).get();
+  }
+
+  @Override
+  protected void replaceOtherReplica() {
+    closeOtherReplica();
+    other = JdbcElections.on(bean(DataSource.class)).open();
+    other.runExclusively("stock", Duration.ofMinutes(1), () -> {});
+    other.election("reports");
+    bean(Elections.class).election("reports").leader();
+  }
+
+  @AfterEach
+  void closeOtherReplica() {
+    if (other != null) {
+      other.close();
+    }
   }
 
   @Override
