@@ -17,7 +17,7 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps a node's record in the only row of a table, and refuses a bad one in {@code load}. */
+/** Keeps the record of each node in a row, and refuses a bad one in {@code load}. */
 public class PostgreSqlStoreFactory implements ElectionStoreFactory {
 
   private String url = "";
@@ -43,7 +43,7 @@ public class PostgreSqlStoreFactory implements ElectionStoreFactory {
   @Override
   public boolean hasRecord(StoreLocation location) {
     try (Connection connection = connect()) {
-      return text(connection).isPresent();
+      return text(connection, location).isPresent();
     } catch (SQLException failure) {
       throw new IllegalStateException(failure);
     }
@@ -60,9 +60,11 @@ public class PostgreSqlStoreFactory implements ElectionStoreFactory {
     }
   }
 
-  private static Optional<String> text(Connection connection) throws SQLException {
+  private static Optional<String> text(Connection connection, StoreLocation location)
+      throws SQLException {
     try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT text FROM record")) {
+        ResultSet row =
+            statement.executeQuery("SELECT text FROM record WHERE id = " + location.nodeId())) {
       return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
     }
   }
@@ -78,7 +80,7 @@ public class PostgreSqlStoreFactory implements ElectionStoreFactory {
     @Override
     public Optional<PersistentState> load() throws StoreException {
       try {
-        Optional<String> text = text(connection);
+        Optional<String> text = text(connection, location);
         return text.isEmpty()
             ? Optional.empty()
             : Optional.of(ElectionRecord.decode(location, location.directory(), text.get()));
@@ -91,8 +93,9 @@ public class PostgreSqlStoreFactory implements ElectionStoreFactory {
     public void save(PersistentState state) throws StoreException {
       try (PreparedStatement write =
           connection.prepareStatement(
-              "INSERT INTO record VALUES (1, ?) ON CONFLICT (id) DO UPDATE SET text = excluded.text")) {
-        write.setString(1, ElectionRecord.encode(location, state));
+              "INSERT INTO record VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET text = excluded.text")) {
+        write.setInt(1, location.nodeId());
+        write.setString(2, ElectionRecord.encode(location, state));
         write.executeUpdate();
       } catch (SQLException failure) {
         throw unavailable(failure);

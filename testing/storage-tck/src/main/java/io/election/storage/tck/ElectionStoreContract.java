@@ -247,26 +247,38 @@ public abstract class ElectionStoreContract extends StoreTrial {
 
   @Test
   void aRecordOfAnotherClusterIsRefused() throws Exception {
-    saveAndClose(OLD);
-    location = new StoreLocation("other", 2, location.directory());
+    meetRecordOfAnother("other", 2);
     assertRefused(Problem.FOREIGN, "local", "other");
   }
 
   @Test
   void aRecordOfAnotherNodeIsRefused() throws Exception {
-    saveAndClose(OLD);
-    location = new StoreLocation("local", 3, location.directory());
+    meetRecordOfAnother("local", 3);
     assertRefused(Problem.FOREIGN, "node 2", "node 3");
   }
 
   @Test
   void aRefusedRecordStaysWhatItWas() throws Exception {
-    saveAndClose(OLD);
     StoreLocation owner = location;
-    location = new StoreLocation("other", 3, owner.directory());
+    meetRecordOfAnother("other", 3);
     assertRefused(Problem.FOREIGN);
-    location = owner;
-    assertLoads(OLD);
+    if (hasRecordFile()) {
+      location = owner;
+      assertLoads(OLD);
+    } else {
+      assertRefused(Problem.FOREIGN);
+    }
+  }
+
+  /** A server may have a row for each cluster and node, so there the text changes its owner. */
+  private void meetRecordOfAnother(String clusterId, int nodeId) throws Exception {
+    saveAndClose(OLD);
+    StoreLocation other = new StoreLocation(clusterId, nodeId, location.directory());
+    if (hasRecordFile()) {
+      location = other;
+    } else {
+      writeText(location, ElectionRecord.encode(other, OLD));
+    }
   }
 
   @Test
