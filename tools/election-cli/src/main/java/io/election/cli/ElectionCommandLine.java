@@ -24,6 +24,8 @@ import io.election.cli.watch.WatchCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -68,6 +70,10 @@ public final class ElectionCommandLine implements Runnable {
           ClassDataCommand.class,
           CompletionCommand.class,
           HelpCommand.class);
+
+  /** A setting in the wrong place is quoted in the error, but its value must not be. */
+  private static final Pattern SECRET_SETTING =
+      Pattern.compile("([^=]*(?:election\\.(?:store|transport)\\.[^=]+|password|secret)=).+");
 
   @Spec private CommandSpec spec;
 
@@ -175,7 +181,14 @@ public final class ElectionCommandLine implements Runnable {
 
   private static int explainUsage(ParameterException exception, String[] arguments) {
     CommandLine command = exception.getCommandLine();
-    printError(command, usageMessage(exception) + suggestion(exception) + "; " + wayOut(command));
+    String message = usageMessage(exception);
+    for (String argument : arguments) {
+      Matcher secret = SECRET_SETTING.matcher(argument);
+      if (secret.lookingAt()) {
+        message = message.replace(secret.group(), secret.group(1) + "...");
+      }
+    }
+    printError(command, message + suggestion(exception) + "; " + wayOut(command));
     return ExitCode.USAGE.number();
   }
 
