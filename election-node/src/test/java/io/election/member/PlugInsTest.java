@@ -10,14 +10,19 @@ import io.election.api.store.StoreLocation;
 import io.election.api.transport.PeerTransport;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.api.transport.TransportSettings;
+import io.election.fixtures.LogLines;
+import io.election.member.keys.KeySource;
+import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
 import io.election.storage.file.FileElectionStoreFactory;
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +146,71 @@ class PlugInsTest {
           .hasMessageContainingAll("ElectionStoreFactory cannot be loaded", "ClassFormatError");
     }
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aStoreThatIsNotChosenAndHasNoKeysMayRefuseThemQuietly() {
+    failures.put(
+        "spare configure",
+        () -> {
+          throw new IllegalArgumentException("url is missing");
+        });
+    try (LogLines log = LogLines.open()) {
+      node().build().close();
+      node().dataDirectory(classes).set("election.store.spare.size", "2").build().close();
+
+      assertThat(log.told()).filteredOn(line -> line.contains("cannot tell whether")).hasSize(1);
+    }
+  }
+
+  @Test
+  void aTruncatedJarIsNamed() throws IOException {
+    Path jar = Files.write(classes.resolve("pg.jar"), new byte[] {'P', 'K'});
+    String named = "; " + jar + " cannot be read as a jar";
+    String classPath = System.getProperty("java.class.path");
+    System.setProperty("java.class.path", classPath + File.pathSeparator + jar);
+    try {
+      assertThatThrownBy(node().set("election.storage", "pg")::build).hasMessageEndingWith(named);
+      failures.put("mine open", PlugInsTest::missDriver);
+      assertThatThrownBy(node()::build).hasMessageEndingWith(named);
+    } finally {
+      System.setProperty("java.class.path", classPath);
+    }
+  }
+
+  @Test
+  void theAdviceOnADamagedRecordAlsoFitsAStoreOnAServer() throws IOException {
+    node().build().close();
+    Files.writeString(directory.resolve("node-1/election.record"), "damaged");
+
+    assertThatThrownBy(node()::build)
+        .hasMessageEndingWith("; if store mine keeps the record elsewhere, remove that too");
+  }
+
+  @Test
+  void twoDollarSignsStayUnlessTheValueIsAnExpression() {
+    Map<String, String> written =
+        Map.of("election.store.mine.password", "pa$$word", "election.store.mine.url", "$${a}");
+    KeySource expanding =
+        new KeySource() {
+          @Override
+          public String value(String key) {
+            return written.containsKey(key) ? written.get(key).replace("$$", "$") : null;
+          }
+
+          @Override
+          public String rawValue(String key) {
+            return written.get(key);
+          }
+
+          @Override
+          public Collection<String> names() {
+            return written.keySet();
+          }
+        };
+
+    assertThat(Settings.unchecked(expanding).ofStores().of("mine"))
+        .isEqualTo(Map.of("password", "pa$$word", "url", "${a}"));
   }
 
   private void assertRefused(ElectionNode.Builder node, String reason) {

@@ -37,7 +37,8 @@ public final class KeyFormat {
     return OWN_NAMES.contains(lowerCase) ? lowerCase : text;
   }
 
-  static boolean isOwnName(String name) {
+  /** Returns whether this is the name of a built-in store, transport or engine. */
+  public static boolean isOwnName(String name) {
     return OWN_NAMES.contains(name);
   }
 

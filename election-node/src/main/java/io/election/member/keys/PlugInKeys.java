@@ -69,9 +69,15 @@ public final class PlugInKeys {
     for (String key : keysByVariable.values()) {
       Settings.unchecked(source)
           .text(key)
-          .ifPresent(value -> values.put(key.substring(prefix.length()), value));
+          .ifPresent(value -> values.put(key.substring(prefix.length()), asWritten(key, value)));
     }
     return Map.copyOf(values);
+  }
+
+  /** Quarkus would make one dollar sign of two, also in a password that is no expression. */
+  private String asWritten(String key, String value) {
+    String raw = source.rawValue(key);
+    return raw != null && raw.contains("$$") && !raw.contains("${") ? raw.strip() : value;
   }
 
   private String prefix(String name) {

@@ -201,7 +201,7 @@ public final class MemberRuntime implements AutoCloseable {
       metrics.showStore(() -> loop.storeTrouble() != null);
       ready = true;
     } catch (StoreException refused) {
-      throw new StartRefusedException(refused, "%s", refused.getMessage());
+      throw PlugIns.refused(configuration.storage(), refused);
     } finally {
       if (!ready) {
         close(openedTls, openedTransport, registered, openedStore);

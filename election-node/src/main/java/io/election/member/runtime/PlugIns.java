@@ -1,8 +1,10 @@
 package io.election.member.runtime;
 
 import io.election.api.store.ElectionStoreFactory;
+import io.election.api.store.StoreException;
 import io.election.api.store.StoreLocation;
 import io.election.api.transport.PeerTransportFactory;
+import io.election.member.keys.KeyFormat;
 import io.election.member.keys.PlugInKeys;
 import io.election.member.keys.Settings;
 import io.election.member.keys.StartRefusedException;
@@ -44,10 +46,16 @@ public final class PlugIns {
 
   /** A store that is installed but not chosen must not stop the node, whatever it throws. */
   static boolean hasRecord(ElectionStoreFactory other, Settings keys, StoreLocation location) {
+    Map<String, String> own = Map.of();
     try {
-      other.configure(keys.ofStores().of(other.name()));
+      own = keys.ofStores().of(other.name());
+      other.configure(own);
       return other.hasRecord(location);
     } catch (RuntimeException | LinkageError failure) {
+      if (own.isEmpty() && failure instanceof IllegalArgumentException) {
+        // The store needs keys, and this node gives it none.
+        return false;
+      }
       NodeLog.warn(
           "node %s cannot tell whether store %s holds another record of it: %s",
           location.nodeId(), other.name(), Providers.describe(failure));
@@ -63,6 +71,21 @@ public final class PlugIns {
         ? refused
         : new StartRefusedException(
             failure, "%s %s has failed: %s", kind, name, Providers.describe(failure));
+  }
+
+  /**
+   * Refuses the start because of a store's own refusal, whose advice speaks only of a directory.
+   */
+  static StartRefusedException refused(String store, StoreException refusal) {
+    boolean mayBeElsewhere =
+        refusal.problem() == StoreException.Problem.DAMAGED && !KeyFormat.isOwnName(store);
+    return new StartRefusedException(
+        refusal,
+        "%s%s",
+        refusal.getMessage(),
+        mayBeElsewhere
+            ? "; if store " + store + " keeps the record elsewhere, remove that too"
+            : "");
   }
 
   private static void configure(
@@ -85,8 +108,12 @@ public final class PlugIns {
         .orElseThrow(
             () ->
                 new StartRefusedException(
-                    "%s='%s' is not a %s on the class path; there are %s",
-                    key, name, kind, String.join(", ", names(choices, nameOf))));
+                    "%s='%s' is not a %s on the class path; there are %s%s",
+                    key,
+                    name,
+                    kind,
+                    String.join(", ", names(choices, nameOf)),
+                    Providers.damagedJars()));
   }
 
   private static <T> List<String> names(List<T> choices, Function<T, String> nameOf) {

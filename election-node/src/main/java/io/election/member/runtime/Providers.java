@@ -3,11 +3,14 @@ package io.election.member.runtime;
 import io.election.api.store.ElectionStoreFactory;
 import io.election.api.transport.PeerTransportFactory;
 import io.election.member.keys.StartRefusedException;
+import java.io.File;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Function;
+import java.util.zip.ZipFile;
 
 /** Finds stores and transports. One that the caller brings hides a service of the same name. */
 public final class Providers {
@@ -42,11 +45,29 @@ public final class Providers {
     return all;
   }
 
+  /** Returns the end of a refusal that names the jars which Java has skipped without a word. */
+  static String damagedJars() {
+    StringBuilder words = new StringBuilder();
+    for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
+      if (entry.endsWith(".jar") && new File(entry).isFile()) {
+        try {
+          new ZipFile(entry).close();
+        } catch (IOException unreadable) {
+          words.append("; ").append(entry).append(" cannot be read as a jar");
+        }
+      }
+    }
+    return words.toString();
+  }
+
   /** Names a failure and its cause. The bare name of a missing class would explain nothing. */
   static String describe(Throwable failure) {
     if (failure instanceof NoClassDefFoundError
         && failure.getCause() instanceof ClassNotFoundException missing) {
-      return "the class " + missing.getMessage() + " is missing; add its jar to the class path";
+      return "the class "
+          + missing.getMessage()
+          + " is missing; add its jar to the class path"
+          + damagedJars();
     }
     String own = failure.toString().lines().findFirst().orElse("");
     Throwable cause = failure.getCause();
