@@ -164,6 +164,20 @@ class PlugInsTest {
   }
 
   @Test
+  void aStoreWithoutKeysThatCannotLookForItsRecordIsNamed() {
+    failures.put(
+        "spare hasRecord",
+        () -> {
+          throw new IllegalArgumentException("bad path");
+        });
+    try (LogLines log = LogLines.open()) {
+      node().build().close();
+
+      assertThat(log.told()).anyMatch(line -> line.contains("cannot tell whether store spare"));
+    }
+  }
+
+  @Test
   void aTruncatedJarIsNamed() throws IOException {
     Path jar = Files.write(classes.resolve("pg.jar"), new byte[] {'P', 'K'});
     String named = "; " + jar + " cannot be read as a jar";

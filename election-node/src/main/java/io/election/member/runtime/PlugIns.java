@@ -46,20 +46,26 @@ public final class PlugIns {
 
   /** A store that is installed but not chosen must not stop the node, whatever it throws. */
   static boolean hasRecord(ElectionStoreFactory other, Settings keys, StoreLocation location) {
-    Map<String, String> own = Map.of();
     try {
-      own = keys.ofStores().of(other.name());
-      other.configure(own);
-      return other.hasRecord(location);
+      return tryConfigure(other, keys.ofStores().of(other.name())) && other.hasRecord(location);
     } catch (RuntimeException | LinkageError failure) {
-      if (own.isEmpty() && failure instanceof IllegalArgumentException) {
-        // The store needs keys, and this node gives it none.
-        return false;
-      }
       NodeLog.warn(
           "node %s cannot tell whether store %s holds another record of it: %s",
           location.nodeId(), other.name(), Providers.describe(failure));
       return false;
+    }
+  }
+
+  /** Returns false if the store needs keys, and this node gives it none. */
+  private static boolean tryConfigure(ElectionStoreFactory store, Map<String, String> keys) {
+    try {
+      store.configure(keys);
+      return true;
+    } catch (IllegalArgumentException refusal) {
+      if (keys.isEmpty()) {
+        return false;
+      }
+      throw refusal;
     }
   }
 
