@@ -18,7 +18,7 @@ public final class Tenants {
         .toList();
   }
 
-  /** Works for {@code tenants.millis}, by default not at all, and prints the journal's line. */
+  /** Sleeps for {@code tenants.millis}, by default not at all, and prints the journal's line. */
   public static void run(String id) {
     if (MILLIS > 0) {
       try {
