@@ -2,19 +2,23 @@ package io.election.benchmarks;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Measures several contenders in turns, each with a heartbeat of 100 ms and timeouts from 500 to
- * 1000 ms. Each cell has the median, the worst trial, and the ratio of the median to that of etcd.
+ * 1000 ms. Each cell has the median, the 90th percentile and the worst trial, and the ratio of the
+ * median to that of etcd.
  *
  * <p>{@code --cold N} trials have new processes. The {@code --trials N} after them have nodes that
- * have run for a while.
+ * have run for {@code --rest} seconds. Each of them ends with a kill, and the restarted node
+ * follows for {@code --warm-up} seconds before the next.
  *
  * <p>{@code --timings short} only kills leaders, with shorter timings. {@code --age SECONDS} only
  * kills leaders that have run for so long. {@code --auto MINUTES} lets our members tune their
@@ -29,15 +33,13 @@ final class BesideEtcdBenchmark {
   private static final String TRANSFER = "transfer, nobody leads for (ms)";
   private static final String COLD = "cold: ";
 
-  /** A restarted node has compiled its heartbeats this long after it follows. */
-  private static final int SECONDS_TO_WARM_UP = 15;
-
   private final int trials;
   private final int coldTrials;
   private final boolean isShort;
   private final int secondsOfAge;
   private final int minutesToTune;
   private final int secondsOfRest;
+  private final int secondsToWarmUp;
   private final List<ClusterKind> contenders;
   private final Random random = new Random(1);
 
@@ -51,6 +53,7 @@ final class BesideEtcdBenchmark {
     secondsOfAge = options.number("--age", 0);
     minutesToTune = options.number("--auto", 0);
     secondsOfRest = options.number("--rest", 180);
+    secondsToWarmUp = options.count("--warm-up", 15);
     List<String> names =
         options.choices(
             "--contenders",
@@ -78,6 +81,7 @@ final class BesideEtcdBenchmark {
           } else {
             add("three nodes start, until one leads (ms)", contender, start);
             add(COLD + TRANSFER, contender, cluster.transfer());
+            cluster.settle();
             add(COLD + STOP, contender, cluster.failOverAndRecover("STOP"));
             add(COLD + KILL, contender, cluster.failOverAndRecover("KILL"));
             add(COLD + "SIGTERM, nobody leads for (ms)", contender, cluster.terminate());
@@ -122,9 +126,9 @@ final class BesideEtcdBenchmark {
       }
       for (int trial = 1; trial <= trials; trial++) {
         Markdown.progress("all", trial, trials);
-        warmTrial(clusters);
+        warmTrial(clusters.values());
         if (trial < trials) {
-          SECONDS.sleep(SECONDS_TO_WARM_UP);
+          SECONDS.sleep(secondsToWarmUp);
         }
       }
     } finally {
@@ -133,46 +137,73 @@ final class BesideEtcdBenchmark {
   }
 
   /** The killed nodes start after the last measurement, since a start needs the processors. */
-  private void warmTrial(Map<ClusterKind, LoggedCluster> clusters) throws Exception {
-    for (var each : clusters.entrySet()) {
-      add(TRANSFER, each.getKey(), each.getValue().transfer());
-      add(STOP, each.getKey(), each.getValue().failOverAndRecover("STOP"));
-      add(KILL, each.getKey(), each.getValue().failOver("KILL"));
+  private void warmTrial(Collection<LoggedCluster> clusters) throws Exception {
+    for (LoggedCluster cluster : clusters) {
+      time(STOP, cluster, () -> cluster.failOver("STOP"));
     }
-    for (LoggedCluster cluster : clusters.values()) {
-      cluster.restartKilled();
+    clusters.forEach(LoggedCluster::thaw);
+    settle(clusters);
+    for (LoggedCluster cluster : clusters) {
+      time(TRANSFER, cluster, cluster::transfer);
     }
-    for (LoggedCluster cluster : clusters.values()) {
-      cluster.settle();
+    settle(clusters);
+    for (LoggedCluster cluster : clusters) {
+      time(KILL, cluster, () -> cluster.failOver("KILL"));
     }
+    clusters.forEach(LoggedCluster::restartKilled);
+    settle(clusters);
+  }
+
+  private static void settle(Collection<LoggedCluster> clusters) throws Exception {
+    for (LoggedCluster cluster : clusters) {
+      cluster.awaitFollowers();
+    }
+    Thread.sleep(LoggedCluster.MILLIS_TO_SETTLE);
+  }
+
+  private void time(String row, LoggedCluster cluster, Callable<Double> change) throws Exception {
+    cluster.awaitRandomPhase();
+    cluster.time(change).forEach((column, millis) -> add(row, column, millis));
   }
 
   private void add(String row, ClusterKind contender, double figure) {
+    add(row, contender.name(), figure);
+  }
+
+  private void add(String row, String column, double figure) {
     figures
         .computeIfAbsent(row, first -> new LinkedHashMap<>())
-        .computeIfAbsent(contender.name(), first -> new Samples())
+        .computeIfAbsent(column, first -> new Samples())
         .add(figure);
   }
 
   private void print() {
     Markdown.line("%s, %d trials", Readings.machine(), trials);
-    Markdown.table(
-        "| " + contenders.stream().map(ClusterKind::name).collect(Collectors.joining(" | ")));
+    List<String> names =
+        figures.values().stream()
+            .flatMap(row -> row.keySet().stream())
+            .distinct()
+            .sorted()
+            .toList();
+    Markdown.table("median (90th percentile; worst) | " + String.join(" | ", names));
     figures.forEach(
-        (row, columns) -> {
-          Samples etcd = columns.get(ClusterKind.ETCD);
-          Markdown.row(
-              "%s | %s",
-              row,
-              columns.values().stream()
-                  .map(samples -> cell(row, samples, etcd))
-                  .collect(Collectors.joining(" | ")));
-        });
+        (row, columns) ->
+            Markdown.row(
+                "%s | %s",
+                row,
+                names.stream()
+                    .map(name -> cell(row, columns.get(name), columns.get(ClusterKind.ETCD)))
+                    .collect(Collectors.joining(" | "))));
   }
 
-  private static String cell(String row, Samples samples, @Nullable Samples etcd) {
-    String format = row.contains("%") ? "%.2f" : samples.count() == 1 ? "%,.0f" : "%,.0f (%,.0f)";
-    String figure = Markdown.format(format, samples.median(), samples.quantile(1));
+  private static String cell(String row, @Nullable Samples samples, @Nullable Samples etcd) {
+    if (samples == null) {
+      return "";
+    }
+    String format =
+        row.contains("%") ? "%.2f" : samples.count() == 1 ? "%,.0f" : "%,.0f (%,.0f; %,.0f)";
+    String figure =
+        Markdown.format(format, samples.median(), samples.quantile(0.9), samples.quantile(1));
     return etcd == null || etcd.equals(samples) || etcd.median() <= 0
         ? figure
         : Markdown.format("%s, %.2f x etcd", figure, samples.median() / etcd.median());

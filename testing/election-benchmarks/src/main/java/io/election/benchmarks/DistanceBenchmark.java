@@ -7,7 +7,9 @@ import io.election.fixtures.servers.ProcessCluster;
 import io.election.fixtures.servers.SlowLink;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -25,10 +27,10 @@ final class DistanceBenchmark {
       mount -t tmpfs tmpfs /run
       ip link set lo up
       ip link add name peers type bridge
-      ip address add 10.98.0.254/24 dev peers
       ip link set peers up
       """;
 
+  /** The benchmark reaches each node by a second link, which has no delay. */
   private static final String HOST =
       """
       ip netns add node$node
@@ -37,6 +39,12 @@ final class DistanceBenchmark {
       ip -n node$node address add 10.98.0.$node/24 dev peers
       ip -n node$node link set peers up
       ip -n node$node link set lo up
+      ip link add name direct$node type veth peer name direct netns node$node
+      ip address add 10.99.$node.254/24 dev direct$node
+      ip link set direct$node up
+      ip -n node$node address add 10.99.$node.1/24 dev direct
+      ip -n node$node link set direct up
+      ip route add 10.98.0.$node via 10.99.$node.1
       """;
 
   private static final int SECONDS_TO_WARM_UP = 15;
@@ -66,9 +74,9 @@ final class DistanceBenchmark {
     Markdown.line(
         "%s, a round trip of %d ms, %d trials", Readings.machine(), roundTripMillis, trials);
     Markdown.table(
-        "SIGSTOP, until another leads | median (ms) | 90th percentile (ms) | worst (ms) | needless elections");
+        "SIGSTOP, until another leads | median | 90th percentile | worst | needless elections");
     List<LoggedCluster> clusters = new ArrayList<>();
-    List<Callable<String>> rows = new ArrayList<>();
+    List<Callable<List<String>>> rows = new ArrayList<>();
     try {
       for (String name : contenders) {
         ClusterKind near = ClusterKind.of(name, false, false);
@@ -77,29 +85,33 @@ final class DistanceBenchmark {
         clusters.add(cluster);
         // A start needs the processors, which the nodes that already run can spare.
         cluster.boot();
-        rows.add(() -> near.name() + " | " + measure(cluster));
+        rows.add(() -> measure(cluster));
       }
       SECONDS.sleep(SECONDS_TO_WARM_UP);
-      for (Future<String> row : Executors.newCachedThreadPool().invokeAll(rows)) {
-        Markdown.row("%s", row.get());
+      for (Future<List<String>> measured : Executors.newCachedThreadPool().invokeAll(rows)) {
+        measured.get().forEach(row -> Markdown.row("%s", row));
       }
     } finally {
       clusters.forEach(LoggedCluster::close);
     }
   }
 
-  private String measure(LoggedCluster cluster) throws Exception {
+  private List<String> measure(LoggedCluster cluster) throws Exception {
     int earlier = cluster.leaderships();
-    Samples millis = new Samples();
+    Map<String, Samples> rows = new LinkedHashMap<>();
     for (int trial = 1; trial <= trials; trial++) {
-      millis.add(cluster.failOverAndRecover("STOP"));
+      cluster
+          .time(() -> cluster.failOver("STOP"))
+          .forEach((row, millis) -> rows.computeIfAbsent(row, first -> new Samples()).add(millis));
+      cluster.thaw();
+      // The thawed node must catch up, and its answers must reach the leader.
+      Thread.sleep(4L * roundTripMillis);
+      cluster.settle();
     }
-    return Markdown.format(
-        "%,.0f | %,.0f | %,.0f | %d",
-        millis.median(),
-        millis.quantile(0.9),
-        millis.quantile(1),
-        cluster.leaderships() - earlier - trials);
+    int needless = cluster.leaderships() - earlier - trials;
+    return rows.entrySet().stream()
+        .map(row -> row.getKey() + " | " + row.getValue().cells(0.5, 0.9, 1) + " | " + needless)
+        .toList();
   }
 
   /** Runs each node on a host of its own. */

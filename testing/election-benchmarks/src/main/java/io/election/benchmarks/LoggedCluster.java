@@ -12,13 +12,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A running contender. Times are read from its logs, so that no request disturbs what is measured.
  */
 final class LoggedCluster implements AutoCloseable {
+
+  static final int MILLIS_TO_SETTLE = 600;
 
   private static final int PAUSE_MILLIS = 200;
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T][\\d:]{8}\\.\\d{3}");
@@ -80,6 +85,23 @@ final class LoggedCluster implements AutoCloseable {
     return allTicks / 100.0;
   }
 
+  /**
+   * Runs a change of leader, and returns its milliseconds under the contender's name. etcd has a
+   * second entry, which ends at the first commit instead of the votes.
+   */
+  Map<String, Double> time(Callable<Double> change) throws Exception {
+    if (!contender.name().equals(ClusterKind.ETCD)) {
+      return Map.of(contender.name(), change.call());
+    }
+    FutureTask<Double> commit = new FutureTask<>(new FirstCommit(cluster, contender.leads()));
+    new Thread(commit, "first-commit").start();
+    double untilVotes = change.call();
+    Map<String, Double> millis = new LinkedHashMap<>();
+    millis.put(contender.name(), untilVotes);
+    millis.put(contender.name() + ", first commit", untilVotes + commit.get());
+    return millis;
+  }
+
   /** Sends a signal to the leader, and returns the milliseconds until another led. */
   double failOver(String signal) throws Exception {
     findLeader();
@@ -95,10 +117,14 @@ final class LoggedCluster implements AutoCloseable {
     if (signal.equals("KILL")) {
       restartKilled();
     } else {
-      cluster.signal("CONT", signalled);
+      thaw();
     }
     settle();
     return millis;
+  }
+
+  void thaw() {
+    cluster.signal("CONT", signalled);
   }
 
   void restartKilled() {
@@ -112,9 +138,7 @@ final class LoggedCluster implements AutoCloseable {
     Instant begin = Instant.now();
     contender.transfer().run(cluster, former, ProcessCluster.after(former));
     awaitLeader(begin);
-    double gap = gapAfter(former, begin);
-    settle();
-    return gap;
+    return gapAfter(former, begin);
   }
 
   /** Stops the leader with SIGTERM, and returns the milliseconds in which nobody led. */
@@ -136,12 +160,15 @@ final class LoggedCluster implements AutoCloseable {
 
   /** The times of the lines of a node's log that have these words. */
   private List<Instant> logged(int node, String words) throws IOException {
-    return Files.readAllLines(cluster.log(node)).stream()
+    return times(Files.readAllLines(cluster.log(node)).stream(), words).toList();
+  }
+
+  static Stream<Instant> times(Stream<String> lines, String words) {
+    return lines
         .filter(line -> line.contains(words))
         .map(TIME::matcher)
         .filter(Matcher::find)
-        .map(time -> LocalDateTime.parse(time.group().replace(' ', 'T')).toInstant(ZoneOffset.UTC))
-        .toList();
+        .map(time -> LocalDateTime.parse(time.group().replace(' ', 'T')).toInstant(ZoneOffset.UTC));
   }
 
   /** The time of the last such line, or the epoch. */
@@ -212,6 +239,17 @@ final class LoggedCluster implements AutoCloseable {
 
   /** Waits until two nodes follow, and for longer than a restarted node may not vote. */
   void settle() throws Exception {
+    awaitFollowers();
+    Thread.sleep(MILLIS_TO_SETTLE);
+    awaitRandomPhase();
+  }
+
+  /** Lets the next fault come at any time between two heartbeats. */
+  void awaitRandomPhase() throws InterruptedException {
+    Thread.sleep(random.nextInt(100));
+  }
+
+  void awaitFollowers() throws Exception {
     cluster.awaitAny(
         "two nodes follow",
         List.of(leader),
@@ -221,7 +259,6 @@ final class LoggedCluster implements AutoCloseable {
           return ProcessCluster.beside(leader).stream()
               .allMatch(node -> contender.follows().test(cluster, node));
         });
-    Thread.sleep(600 + random.nextInt(100));
   }
 
   @Override

@@ -50,6 +50,7 @@ final class SteadinessBenchmark {
       for (int i = 0; i < clusters.size(); i++) {
         // A cluster that has lost its nodes holds no elections either. This fails for it.
         clusters.get(i).transfer();
+        clusters.get(i).settle();
         Markdown.row("%s | %d", contenders.get(i).name(), after.get(i) - before.get(i));
       }
     } finally {
