@@ -86,8 +86,7 @@ final class KnownLeader {
     hasFailed = false;
     Leader other = holder == null || wasOwn(holder) ? null : holder;
     if (other != null && other.term() != termOf(reported)) {
-      // Only the difference counts, by which a cluster tells the age of a grant.
-      reportedSinceNanos = nowNanos - Duration.between(other.since(), Instant.now()).toNanos();
+      reportedSinceNanos = nowNanos - ageNanos(other.since());
     }
     reported = other != null && other.term() == termOf(reported) ? reported : other;
     if (other == null || mayBeOwn(other, askedNanos)) {
@@ -95,6 +94,16 @@ final class KnownLeader {
     } else {
       show(reported, "this client was told so");
     }
+  }
+
+  /**
+   * A cluster tells the age of a grant by this time. A user's backend may give any placeholder
+   * instead, and its grant then counts as new.
+   */
+  private static long ageNanos(@Nullable Instant since) {
+    Instant now = Instant.now();
+    boolean isPlausible = since != null && since.isAfter(Instant.EPOCH) && since.isBefore(now);
+    return isPlausible ? Duration.between(since, now).toNanos() : 0;
   }
 
   private boolean wasOwn(Leader holder) {
