@@ -53,14 +53,14 @@ class RehearsalIT {
   @MethodSource("ways")
   void holdersKeepTheirNamesThroughEveryChange(Way way) {
     try (SecuredCluster cluster = new SecuredCluster(directory, way);
-        Monitoring monitoring = new Monitoring(directory, cluster, RehearsalIT::isOfReleasedNode)) {
+        Monitoring monitoring = new Monitoring(directory, cluster, RehearsalIT::isStaleSeries)) {
       new Rehearsal(cluster, monitoring, way).run();
     }
   }
 
-  /** Up to 0.5.0, a node's series of peers do not follow changes of the members. */
-  private static boolean isOfReleasedNode(String finding) {
-    return !RELEASED.equals(NodeJar.PATH) && finding.matches(".* node=1 peer=[245]\\b.*");
+  /** {@code -Dstale.peers} excuses a node up to 0.5.0, whose series ignore changes of members. */
+  private static boolean isStaleSeries(String finding) {
+    return Boolean.getBoolean("stale.peers") && finding.matches(".* node=1 peer=[245]\\b.*");
   }
 
   /** The procedures that {@link #holdersKeepTheirNamesThroughEveryChange} leaves out. */
