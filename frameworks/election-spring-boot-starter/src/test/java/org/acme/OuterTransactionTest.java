@@ -1,13 +1,17 @@
 package org.acme;
 
+import static org.acme.Contexts.await;
 import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
 
+import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderOnly;
 import io.election.layers.JobBackend;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +34,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 
-/** The warnings about a lock inside a transaction. */
+/** A lock inside a transaction: its warnings, and its end. */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
 class OuterTransactionTest {
@@ -111,6 +115,31 @@ class OuterTransactionTest {
 
   private void sellInTransaction() {
     transaction.executeWithoutResult(open -> shop.sell(() -> {}));
+  }
+
+  /** A {@code @TransactionalEventListener} is such a callback. */
+  @Test
+  void callbackBetweenTwoLocksRunsBetweenTheirEnds() {
+    Election earlier = elections.watch("earlier");
+    Election later = elections.watch("later");
+    List<Boolean> held = new ArrayList<>();
+
+    transaction.executeWithoutResult(
+        open -> {
+          assertThat(elections.runExclusively("earlier", () -> {})).isTrue();
+          registerSynchronization(
+              new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                  await("the earlier lock has ended", () -> !earlier.isLeader());
+                  held.add(later.isLeader());
+                }
+              });
+          assertThat(elections.runExclusively("later", () -> {})).isTrue();
+        });
+
+    assertThat(held).containsExactly(true);
+    await("the later lock has ended", () -> !later.isLeader());
   }
 
   @Test

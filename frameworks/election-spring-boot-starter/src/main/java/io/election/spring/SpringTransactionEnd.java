@@ -1,6 +1,7 @@
 package io.election.spring;
 
 import io.election.tasks.TransactionEnd;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,11 +16,11 @@ record SpringTransactionEnd(CompletableFuture<Void> end, TransactionEnd ofLocks)
         || !TransactionSynchronizationManager.isSynchronizationActive()) {
       return Optional.empty();
     }
-    for (TransactionSynchronization each :
-        TransactionSynchronizationManager.getSynchronizations()) {
-      if (each instanceof SpringTransactionEnd known) {
-        return Optional.of(known.ofLocks);
-      }
+    // Only adjacent locks share an end. Spring runs callbacks in this order, and one that was
+    // registered between two locks may rely on the first being free and the second being held.
+    List<TransactionSynchronization> all = TransactionSynchronizationManager.getSynchronizations();
+    if (!all.isEmpty() && all.get(all.size() - 1) instanceof SpringTransactionEnd last) {
+      return Optional.of(last.ofLocks);
     }
     CompletableFuture<Void> end = new CompletableFuture<>();
     TransactionEnd ofLocks = TransactionEnd.after(end);
