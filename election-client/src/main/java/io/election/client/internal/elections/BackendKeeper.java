@@ -80,6 +80,7 @@ public final class BackendKeeper extends LeaseKeeper {
       if (election != null) {
         election.known.refused(askedNanos);
         Optional<Leader> holder = holders.get(name);
+        election.needsOwnLookups = holder == null;
         if (holder != null && (election.isEntered || election.isFollowed())) {
           election.heardOf(holder, askedNanos);
         }

@@ -60,6 +60,9 @@ public final class LeasedElection
   /** The latest token that has ended for another reason than its expiry. */
   volatile long givenUpToken = Numbered.NONE;
 
+  /** K18: whether the backend has refused this candidate without naming the holder. */
+  volatile boolean needsOwnLookups;
+
   final KnownLeader known;
 
   private final AtomicInteger subscribers = new AtomicInteger();
@@ -135,6 +138,9 @@ public final class LeasedElection
       isAsked = true;
       keeper.followed.add(this);
     }
+    if (needsOwnLookups && !isLeader()) {
+      lookUpIfStale();
+    }
     return leader;
   }
 
@@ -150,14 +156,19 @@ public final class LeasedElection
     if (own.isPresent()) {
       return own;
     }
+    if (!isFollowed()) {
+      lookUpIfStale();
+    }
+    return Optional.ofNullable(known.lastSeen());
+  }
+
+  private void lookUpIfStale() {
     long now = keeper.clock.getAsLong();
-    if (!isFollowed()
-        && now >= Math.max(lookedUpNanos, known.confirmedNanos()) + KNOWLEDGE_NANOS
+    if (now >= Math.max(lookedUpNanos, known.confirmedNanos()) + KNOWLEDGE_NANOS
         && keeper.follows(this)) {
       lookedUpNanos = now;
       keeper.lookUp(this);
     }
-    return Optional.ofNullable(known.lastSeen());
   }
 
   /** This client, if it leads. For any thread. */

@@ -6,6 +6,7 @@ import io.election.api.Leader;
 import io.election.api.LeaderChanged;
 import io.election.api.Registration;
 import io.election.api.internal.StoredTexts;
+import io.election.api.lease.LeaseBackend;
 import io.election.api.lease.LeaseException;
 import io.election.api.lease.Owner;
 import io.election.api.named.Client;
@@ -18,12 +19,15 @@ import io.election.engine.loop.Container;
 import io.election.fixtures.Awaiting;
 import io.election.fixtures.LogLines;
 import io.election.tasks.ApplicationThreads;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,9 +59,15 @@ class FollowedNamesTest {
     long wakeUpNanos;
 
     Replica(String name) {
+      this(name, UnaryOperator.identity());
+    }
+
+    Replica(String name, UnaryOperator<LeaseBackend> wrap) {
       client = new Client(name, "");
       LeaseSession session = new LeaseSession(new Owner(name, "", "" + replicas.size()), ttl, 0.05);
-      keeper = new BackendKeeper(session, client, ttl, () -> nowNanos, backend, Runnable::run);
+      keeper =
+          new BackendKeeper(
+              session, client, ttl, () -> nowNanos, wrap.apply(backend), Runnable::run);
       replicas.add(this);
     }
 
@@ -193,6 +203,34 @@ class FollowedNamesTest {
 
     assertThat(watcher.reads).isBetween(1000, 1200);
     assertThat(told(first)).containsExactly("ada");
+  }
+
+  @Test
+  void candidateOnAMinimalBackendKnowsAHundredLeadersSoonAfterItAsks() {
+    List<LeasedElection> led = names(100).stream().map(new Replica("ada")::enter).toList();
+    timeUntil(() -> led.stream().allMatch(LeasedElection::isLeader));
+    Replica follower = new Replica("bob", FollowedNamesTest::withoutOptionalMethods);
+    List<LeasedElection> asked = names(100).stream().map(follower::enter).toList();
+    pass(Duration.ofSeconds(1));
+
+    asked.forEach(LeasedElection::leader);
+    pass(STEP.multipliedBy(2));
+
+    assertThat(asked).extracting(FollowedNamesTest::idOf).containsOnly("ada");
+    int reads = follower.reads;
+    asked.forEach(LeasedElection::leader);
+    assertThat(follower.reads).isEqualTo(reads);
+  }
+
+  private static LeaseBackend withoutOptionalMethods(LeaseBackend backend) {
+    return (LeaseBackend)
+        Proxy.newProxyInstance(
+            LeaseBackend.class.getClassLoader(),
+            new Class<?>[] {LeaseBackend.class},
+            (proxy, method, arguments) ->
+                method.isDefault()
+                    ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                    : method.invoke(backend, arguments));
   }
 
   @Test
