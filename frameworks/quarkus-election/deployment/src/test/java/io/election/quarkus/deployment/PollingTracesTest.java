@@ -73,18 +73,21 @@ class PollingTracesTest {
     void invoices() throws SQLException {
       try (Connection connection = database.getConnection();
           Statement statement = connection.createStatement()) {
-        statement.execute("SELECT 1");
+        statement.execute("SELECT 1 AS billed");
       }
       runs.incrementAndGet();
     }
   }
 
-  /** The start checks the table of fences, which is in the traced data source. */
+  /**
+   * The start creates the table of fences, which is in the traced data source. That can outlast a
+   * firing, but precedes the job's own statement.
+   */
   private static void eachLaterTraceIsOfARun(List<LogRecord> lines) {
     Map<String, List<String>> traces =
         lines.stream()
             .map(LogRecord::getMessage)
-            .dropWhile(span -> !span.contains("election.job="))
+            .dropWhile(span -> !span.contains("AS billed"))
             .collect(
                 Collectors.groupingBy(span -> span.replaceFirst("(?s).*?' : (\\w+) .*", "$1")));
 
