@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 final class LoggedCluster implements AutoCloseable {
 
+  /** A restarted node does not vote for {@code timeout.min}, which is at most 500 ms here. */
   static final int MILLIS_TO_SETTLE = 600;
 
   private static final int PAUSE_MILLIS = 200;
