@@ -110,11 +110,11 @@ public final class BackendKeeper extends LeaseKeeper {
   }
 
   @Override
-  Optional<Leader> leaderOf(String name) {
+  Lookup leaderOf(String name) {
     try {
-      return backend.observe(name);
+      return new Lookup(backend.observe(name), false);
     } catch (LeaseException unknown) {
-      return Optional.empty();
+      return new Lookup(Optional.empty(), true);
     }
   }
 

@@ -139,10 +139,13 @@ abstract class LeaseKeeper {
   /** The session's lease of this name. The caller holds the session's lock. */
   abstract Glance lease(String name, long nowNanos);
 
-  /** Who leads this name, if that can be found out. Blocks. */
-  abstract Optional<Leader> leaderOf(String name);
+  /** The result of a look-up. One that may have failed has no leader. */
+  record Lookup(Optional<Leader> leader, boolean mayHaveFailed) {}
 
-  /** Like {@link #leaderOf}, but tells a failure from a free name. */
+  /** Asks the server for the leader of a name. Blocks. */
+  abstract Lookup leaderOf(String name);
+
+  /** Like {@link #leaderOf}, but always tells a failure from a free name. */
   abstract Optional<Leader> holder(String name) throws LeaseException;
 
   /**
@@ -473,15 +476,16 @@ abstract class LeaseKeeper {
 
   private void findLeader(LeasedElection election) {
     long askedNanos = clock.getAsLong();
-    Optional<Leader> leader = leaderOf(election.name());
+    Lookup lookup = leaderOf(election.name());
+    Optional<Leader> leader = lookup.leader();
     DemandedNames.Demanded name = election.demanded;
     if (name != null) {
       name.saw(leader, askedNanos);
     }
     leader.ifPresent(
         holder -> step(now -> participation.sawHolder(election.name(), holder.term(), now)));
-    // This look-up cannot tell a free name from a failure, which must not end a followed leader.
-    if (leader.isPresent() || !election.isFollowed()) {
+    // A failure must not end a followed leader (rule K19).
+    if (!lookup.mayHaveFailed() || !election.isFollowed()) {
       execute(() -> election.heardOf(leader, askedNanos));
     }
   }

@@ -110,8 +110,9 @@ public final class SessionKeeper extends LeaseKeeper {
   }
 
   @Override
-  Optional<Leader> leaderOf(String name) {
-    return line.leaderOf(name);
+  Lookup leaderOf(String name) {
+    Optional<Leader> leader = line.leaderOf(name);
+    return new Lookup(leader, leader.isEmpty());
   }
 
   @Override

@@ -20,6 +20,7 @@ import io.election.fixtures.Awaiting;
 import io.election.fixtures.LogLines;
 import io.election.tasks.ApplicationThreads;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -222,15 +223,53 @@ class FollowedNamesTest {
     assertThat(follower.reads).isEqualTo(reads);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"cy", "nobody"})
+  void candidateOnAMinimalBackendSeesAHundredChangesButNoFailure(String successor) {
+    // The follower's own campaign must not take the free names meanwhile.
+    ttl = Duration.ofMinutes(1);
+    names(100).forEach(name -> store(name, "ada", 1));
+    Replica follower = new Replica("bob", FollowedNamesTest::withoutOptionalMethods);
+    List<LeasedElection> asked = names(100).stream().map(follower::enter).toList();
+    assertThat(leadersAfterASecond(asked)).containsOnly("ada");
+
+    follower.failsReads = true;
+    assertThat(leadersAfterASecond(asked)).containsOnly("ada");
+
+    follower.failsReads = false;
+    names(100).forEach(name -> store(name, successor, 2));
+    assertThat(leadersAfterASecond(asked)).containsOnly(successor);
+  }
+
+  private void store(String name, String holder, long token) {
+    LeaseRecords.Stored before = server.read(List.of(name)).get(name);
+    Owner owner = holder.equals("nobody") ? null : new Owner(holder, "", holder);
+    server.write(
+        new LeaseRecord(name, owner, token, ttl, ""),
+        before == null ? LeaseRecords.NO_VERSION : before.version());
+  }
+
+  private List<String> leadersAfterASecond(List<LeasedElection> elections) {
+    pass(Duration.ofSeconds(1));
+    elections.forEach(LeasedElection::leader);
+    pass(STEP.multipliedBy(2));
+    return elections.stream().map(FollowedNamesTest::idOf).toList();
+  }
+
   private static LeaseBackend withoutOptionalMethods(LeaseBackend backend) {
     return (LeaseBackend)
         Proxy.newProxyInstance(
             LeaseBackend.class.getClassLoader(),
             new Class<?>[] {LeaseBackend.class},
-            (proxy, method, arguments) ->
-                method.isDefault()
+            (proxy, method, arguments) -> {
+              try {
+                return method.isDefault()
                     ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                    : method.invoke(backend, arguments));
+                    : method.invoke(backend, arguments);
+              } catch (InvocationTargetException failure) {
+                throw failure.getCause();
+              }
+            });
   }
 
   @Test
