@@ -3,7 +3,6 @@ package org.acme;
 import static org.acme.Contexts.await;
 import static org.acme.Contexts.logged;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
 
 import io.election.api.Election;
 import io.election.api.Elections;
@@ -21,11 +20,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.event.TransactionalEventListenerFactory;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
@@ -47,8 +49,16 @@ class OuterTransactionTest {
   private final TransactionalOperator reactive = TransactionalOperator.create(new NoResource());
   private Shop shop;
   private Elections elections;
+  private ApplicationEventPublisher events;
+
+  record Sold(Runnable afterCommit) {}
 
   static class Shop {
+    @TransactionalEventListener
+    void committed(Sold event) {
+      event.afterCommit().run();
+    }
+
     @LeaderOnly("stock")
     void sell(Runnable work) {
       work.run();
@@ -106,9 +116,14 @@ class OuterTransactionTest {
   void start() {
     var context =
         contexts.start(
-            List.of(Contexts.Real.class, JobBackend.class, Shop.class),
+            List.of(
+                Contexts.Real.class,
+                JobBackend.class,
+                TransactionalEventListenerFactory.class,
+                Shop.class),
             "election.engine=own-jobs",
             "election.campaign=on-demand");
+    events = context;
     shop = context.getBean(Shop.class);
     elections = context.getBean(Elections.class);
   }
@@ -117,9 +132,8 @@ class OuterTransactionTest {
     transaction.executeWithoutResult(open -> shop.sell(() -> {}));
   }
 
-  /** A {@code @TransactionalEventListener} is such a callback. */
   @Test
-  void callbackBetweenTwoLocksRunsBetweenTheirEnds() {
+  void listenerOfAnEventBetweenTwoLocksRunsBetweenTheirEnds() {
     Election earlier = elections.watch("earlier");
     Election later = elections.watch("later");
     List<Boolean> held = new ArrayList<>();
@@ -127,14 +141,12 @@ class OuterTransactionTest {
     transaction.executeWithoutResult(
         open -> {
           assertThat(elections.runExclusively("earlier", () -> {})).isTrue();
-          registerSynchronization(
-              new TransactionSynchronization() {
-                @Override
-                public void afterCompletion(int status) {
-                  await("the earlier lock has ended", () -> !earlier.isLeader());
-                  held.add(later.isLeader());
-                }
-              });
+          events.publishEvent(
+              new Sold(
+                  () -> {
+                    await("the earlier lock has ended", () -> !earlier.isLeader());
+                    held.add(later.isLeader());
+                  }));
           assertThat(elections.runExclusively("later", () -> {})).isTrue();
         });
 
