@@ -142,23 +142,16 @@ final class BesideEtcdBenchmark {
       time(STOP, cluster, () -> cluster.failOver("STOP"));
     }
     clusters.forEach(LoggedCluster::thaw);
-    settle(clusters);
+    LoggedCluster.settleAll(clusters);
     for (LoggedCluster cluster : clusters) {
       time(TRANSFER, cluster, cluster::transfer);
     }
-    settle(clusters);
+    LoggedCluster.settleAll(clusters);
     for (LoggedCluster cluster : clusters) {
       time(KILL, cluster, () -> cluster.failOver("KILL"));
     }
     clusters.forEach(LoggedCluster::restartKilled);
-    settle(clusters);
-  }
-
-  private static void settle(Collection<LoggedCluster> clusters) throws Exception {
-    for (LoggedCluster cluster : clusters) {
-      cluster.awaitFollowers();
-    }
-    Thread.sleep(LoggedCluster.MILLIS_TO_SETTLE);
+    LoggedCluster.settleAll(clusters);
   }
 
   private void time(String row, LoggedCluster cluster, Callable<Double> change) throws Exception {

@@ -69,6 +69,11 @@ record ClusterKind(
         (cluster, from, to) -> cluster.ask(from, "/election/transfer", "{\"to\":" + to + "}"));
   }
 
+  /** Whether its log names a leader at the votes, before a majority has confirmed that leader. */
+  boolean logsVotesOnly() {
+    return name.equals(ETCD);
+  }
+
   /** The same cluster, with all of its processes on one core. */
   ClusterKind pinnedTo(int core) {
     return launchedBy((cluster, node) -> Programs.pinned(core, launcher.command(cluster, node)));

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 final class LoggedCluster implements AutoCloseable {
 
   /** A restarted node does not vote for {@code timeout.min}, which is at most 500 ms here. */
-  static final int MILLIS_TO_SETTLE = 600;
+  private static final int MILLIS_TO_SETTLE = 600;
 
   private static final int PAUSE_MILLIS = 200;
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T][\\d:]{8}\\.\\d{3}");
@@ -91,7 +92,7 @@ final class LoggedCluster implements AutoCloseable {
    * second entry, which ends at the first commit instead of the votes.
    */
   Map<String, Double> time(Callable<Double> change) throws Exception {
-    if (!contender.name().equals(ClusterKind.ETCD)) {
+    if (!contender.logsVotesOnly()) {
       return Map.of(contender.name(), change.call());
     }
     FutureTask<Double> commit = new FutureTask<>(new FirstCommit(cluster, contender.leads()));
@@ -238,10 +239,17 @@ final class LoggedCluster implements AutoCloseable {
     return (double) Duration.between(since, led(leader)).toMillis();
   }
 
-  /** Waits until two nodes follow, and for longer than a restarted node may not vote. */
-  void settle() throws Exception {
-    awaitFollowers();
+  /** Waits until two nodes of each follow, and for longer than a restarted node may not vote. */
+  static void settleAll(Collection<LoggedCluster> clusters) throws Exception {
+    for (LoggedCluster each : clusters) {
+      each.awaitFollowers();
+    }
     Thread.sleep(MILLIS_TO_SETTLE);
+  }
+
+  /** Makes this cluster ready for the next fault. */
+  void settle() throws Exception {
+    settleAll(List.of(this));
     awaitRandomPhase();
   }
 
@@ -250,7 +258,7 @@ final class LoggedCluster implements AutoCloseable {
     Thread.sleep(random.nextInt(100));
   }
 
-  void awaitFollowers() throws Exception {
+  private void awaitFollowers() throws Exception {
     cluster.awaitAny(
         "two nodes follow",
         List.of(leader),
