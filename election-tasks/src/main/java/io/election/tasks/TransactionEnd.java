@@ -4,26 +4,44 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The end of one transaction, which all its holds share. It ends them all before its thread waits
- * for their releases (rule O7). Safe for use by any thread.
+ * The end of a transaction for some of its holds. The transaction's thread waits for their releases
+ * only after this end and all its siblings have come (rule O7). Safe for use by any thread.
  */
 public final class TransactionEnd extends CompletableFuture<Void> {
-  private final Queue<NameHold> holds = new ConcurrentLinkedQueue<>();
+  // Siblings share both.
+  private final Queue<NameHold> holds;
+  private final AtomicInteger pendingEnds;
 
-  private TransactionEnd() {}
+  private TransactionEnd(Queue<NameHold> holds, AtomicInteger pendingEnds) {
+    this.holds = holds;
+    this.pendingEnds = pendingEnds;
+  }
 
   /** Follows a stage that completes or fails when the transaction has ended. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The action does not fail.
   public static TransactionEnd after(CompletionStage<Void> transaction) {
-    TransactionEnd end = new TransactionEnd();
+    return new TransactionEnd(new ConcurrentLinkedQueue<>(), new AtomicInteger())
+        .follow(transaction);
+  }
+
+  /** Follows another such stage of the same transaction, which may come earlier or later. */
+  public TransactionEnd siblingAfter(CompletionStage<Void> transaction) {
+    return new TransactionEnd(holds, pendingEnds).follow(transaction);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The action does not fail.
+  private TransactionEnd follow(CompletionStage<Void> transaction) {
+    pendingEnds.incrementAndGet();
     transaction.whenComplete(
         (committed, failure) -> {
-          end.complete(null);
-          DirectCall.awaitReleases(end.holds);
+          complete(null);
+          if (pendingEnds.decrementAndGet() == 0) {
+            DirectCall.awaitReleases(holds);
+          }
         });
-    return end;
+    return this;
   }
 
   /**

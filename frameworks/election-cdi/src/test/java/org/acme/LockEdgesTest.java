@@ -6,6 +6,7 @@ import io.election.api.Election;
 import io.election.api.Elections;
 import io.election.api.LeaderCall;
 import io.election.api.LeaderOnly;
+import io.election.fixtures.Awaiting;
 import io.election.fixtures.LogLines;
 import io.election.layers.JobBackend;
 import io.election.layers.OnDemandWork;
@@ -20,6 +21,7 @@ import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
+import jakarta.transaction.Synchronization;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -140,6 +142,46 @@ class LockEdgesTest {
       assertThat(Thread.interrupted()).isFalse();
       assertThat(calls).hasSize(100).noneMatch(LeaderCall::mayWork);
       backend.goAway(false);
+    } finally {
+      deployments.stopAll();
+      System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
+    }
+  }
+
+  /** A JPA provider updates its shared cache in such a synchronization. */
+  @Test
+  void interposedSynchronizationBetweenTwoLocksRunsBetweenTheirEnds() {
+    System.setProperty(Context.INITIAL_CONTEXT_FACTORY, EjbServer.class.getName());
+    try {
+      Elections elections =
+          deployments
+              .start(List.of(Work.class, JobBackend.class), "election.engine=own-jobs", ON_DEMAND)
+              .select(Elections.class)
+              .get();
+      Election earlier = elections.watch("earlier");
+      Election later = elections.watch("later");
+      List<Boolean> held = new CopyOnWriteArrayList<>();
+      Synchronization between =
+          new Synchronization() {
+            @Override
+            public void beforeCompletion() {}
+
+            @Override
+            public void afterCompletion(int status) {
+              Awaiting.await("the earlier lock has ended", () -> !earlier.isLeader());
+              held.add(later.isLeader());
+            }
+          };
+
+      ThreadTransactions.run(
+          () -> {
+            assertThat(elections.runExclusively("earlier", () -> {})).isTrue();
+            new ThreadTransactions().registerInterposedSynchronization(between);
+            assertThat(elections.runExclusively("later", () -> {})).isTrue();
+          });
+
+      assertThat(held).containsExactly(true);
+      Awaiting.await("the later lock has ended", () -> !later.isLeader());
     } finally {
       deployments.stopAll();
       System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);

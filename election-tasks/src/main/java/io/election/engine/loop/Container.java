@@ -68,7 +68,8 @@ public interface Container {
 
   /**
    * Returns a stage that ends with the calling thread's transaction, if it has one. The end waits
-   * only once for the release of all locks if they get the same {@code TransactionEnd}.
+   * only once for the release of all locks if they get the same {@code TransactionEnd} or its
+   * siblings.
    */
   default Optional<CompletionStage<Void>> transactionEnd() {
     return Optional.empty();

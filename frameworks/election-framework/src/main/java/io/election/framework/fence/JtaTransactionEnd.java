@@ -23,14 +23,18 @@ public final class JtaTransactionEnd implements Synchronization {
         .flatMap(JtaTransactionEnd::ofLocks);
   }
 
-  /** The same with a known registry. All locks of a transaction get one stage. */
+  /**
+   * The same with a known registry. Each lock has its own place among the synchronizations, since
+   * one that was registered between two locks may rely on their order. They share the wait for
+   * their releases.
+   */
   public static Optional<CompletionStage<Void>> ofLocks(
       TransactionSynchronizationRegistry registry) {
     try {
       if (registry.getTransactionStatus() == Status.STATUS_NO_TRANSACTION) {
         return Optional.empty();
-      } else if (registry.getResource(TransactionEnd.class) instanceof TransactionEnd known) {
-        return Optional.of(known);
+      } else if (registry.getResource(TransactionEnd.class) instanceof TransactionEnd first) {
+        return in(registry).map(first::siblingAfter);
       }
       Optional<CompletionStage<Void>> end = in(registry).map(TransactionEnd::after);
       end.ifPresent(shared -> registry.putResource(TransactionEnd.class, shared));
