@@ -70,8 +70,8 @@ public interface LeaseBackend extends AutoCloseable {
 
   /**
    * Returns the leaders that the latest {@link #acquire} of these names has read, which saves
-   * candidates a request. A name may be missing; each {@code leader()} then observes it, at most
-   * once a second. Never blocks.
+   * candidates a request. A name may be missing. Without this method and {@link #observeSeveral},
+   * each {@code leader()} observes its name, at most once a second. Never blocks.
    */
   default Map<String, Optional<Leader>> lastSeen(Collection<String> names) {
     return Map.of();

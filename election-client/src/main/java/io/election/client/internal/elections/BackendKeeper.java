@@ -67,6 +67,8 @@ public final class BackendKeeper extends LeaseKeeper {
     this.session = session;
     this.backend = backend;
     this.pollNanos = session.pollNanos();
+    // Only our own backends carry marks, and they all have the optional methods.
+    this.looksUpOnRequest = !(backend instanceof LeaderMarks);
     backend.onChange(() -> execute(this::look));
     session.onRefusal(this::refused);
   }
@@ -75,12 +77,14 @@ public final class BackendKeeper extends LeaseKeeper {
   private void refused(Set<String> names, long askedNanos) {
     demanded.refused(names, askedNanos);
     Map<String, Optional<Leader>> holders = backend.lastSeen(names);
+    if (!holders.isEmpty()) {
+      looksUpOnRequest = false;
+    }
     for (String name : names) {
       LeasedElection election = entered(name).orElse(null);
       if (election != null) {
         election.known.refused(askedNanos);
         Optional<Leader> holder = holders.get(name);
-        election.needsOwnLookups = holder == null;
         if (holder != null && (election.isEntered || election.isFollowed())) {
           election.heardOf(holder, askedNanos);
         }
@@ -125,7 +129,11 @@ public final class BackendKeeper extends LeaseKeeper {
 
   @Override
   Map<String, Optional<Leader>> holdersOf(List<String> names) throws LeaseException {
-    return backend.observeSeveral(names);
+    Map<String, Optional<Leader>> holders = backend.observeSeveral(names);
+    if (holders.size() > 1) {
+      looksUpOnRequest = false;
+    }
+    return holders;
   }
 
   @Override

@@ -96,6 +96,12 @@ abstract class LeaseKeeper {
   /** A replica that campaigns on demand does not poll the elections that it only shows. */
   volatile boolean pollsWatched = true;
 
+  /**
+   * K18: whether {@code leader()} causes a look-up outside the budget. That holds on a user's
+   * backend until it reports its reads or observes several names, since many names would lag.
+   */
+  volatile boolean looksUpOnRequest;
+
   /** The requests whose outcomes are neither in the news nor lost. */
   private final AtomicInteger openRequests = new AtomicInteger();
 

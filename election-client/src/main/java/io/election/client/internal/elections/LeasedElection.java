@@ -60,9 +60,6 @@ public final class LeasedElection
   /** The latest token that has ended for another reason than its expiry. */
   volatile long givenUpToken = Numbered.NONE;
 
-  /** K18: whether the backend has refused this candidate without naming the holder. */
-  volatile boolean needsOwnLookups;
-
   final KnownLeader known;
 
   private final AtomicInteger subscribers = new AtomicInteger();
@@ -138,15 +135,15 @@ public final class LeasedElection
       isAsked = true;
       keeper.followed.add(this);
     }
-    if (needsOwnLookups && !isLeader()) {
-      lookUpIfStale();
-    }
     return leader;
   }
 
   /** The same for a subscriber, whose interest ends with its subscription. */
   Optional<Leader> followedLeader() {
     keeper.followed.expire(this, keeper.clock.getAsLong());
+    if (keeper.looksUpOnRequest && !isLeader()) {
+      lookUpIfStale();
+    }
     return asOwnLeader().or(() -> Optional.ofNullable(hasEnded ? null : known.shown()));
   }
 

@@ -2,6 +2,7 @@ package io.election.client.internal.elections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.LeaderChanged;
 import io.election.api.Registration;
@@ -55,6 +56,7 @@ class FollowedNamesTest {
     final RecordBackend backend = new RecordBackend(this, () -> nowNanos);
     final BackendKeeper keeper;
     int reads;
+    boolean readsInOneRequest;
     boolean failsReads;
     boolean losesAnswers;
     long wakeUpNanos;
@@ -84,6 +86,15 @@ class FollowedNamesTest {
       LeasedElection election = show(name);
       election.leader();
       return election;
+    }
+
+    Election openWatch(String name) {
+      return keeper.watches.open(name, () -> new LeasedElection(name, client, keeper, threads));
+    }
+
+    @Override
+    public boolean readsInOneRequest() {
+      return readsInOneRequest;
     }
 
     @Override
@@ -149,7 +160,7 @@ class FollowedNamesTest {
         });
   }
 
-  private static String idOf(LeasedElection election) {
+  private static String idOf(Election election) {
     return election.leader().map(Leader::id).orElse("nobody");
   }
 
@@ -241,6 +252,49 @@ class FollowedNamesTest {
     assertThat(leadersAfterASecond(asked)).containsOnly(successor);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void veryFirstQuestionsOnAMinimalBackendAreAllLookedUp(boolean onlyWatches) {
+    names(100).forEach(name -> store(name, "ada", 1));
+    Replica follower = new Replica("bob", FollowedNamesTest::withoutOptionalMethods);
+    List<Election> asked =
+        names(100).stream()
+            .map(name -> onlyWatches ? follower.openWatch(name) : follower.enter(name))
+            .toList();
+
+    asked.forEach(Election::leader);
+    pass(STEP.multipliedBy(2));
+
+    assertThat(asked).extracting(FollowedNamesTest::idOf).containsOnly("ada");
+  }
+
+  @Test
+  void usersBackendThatReportsItsReadsKeepsToTheBudget() {
+    leader(new Replica("ada"));
+    Replica follower = new Replica("bob", backend -> withOptionalMethods(backend, "lastSeen"));
+    follower.enter(NAME);
+    pass(STEP.multipliedBy(2));
+    int reads = follower.reads;
+
+    names(100).forEach(name -> follower.openWatch(name).leader());
+
+    assertThat(follower.reads).isEqualTo(reads);
+  }
+
+  @Test
+  void usersBackendThatObservesSeveralKeepsToTheBudget() {
+    Replica watcher = new Replica("bob", backend -> withOptionalMethods(backend, "observeSeveral"));
+    watcher.readsInOneRequest = true;
+    List<Election> watched = names(100).stream().map(watcher::openWatch).toList();
+
+    for (int step = 0; step < 300; step++) {
+      pass(STEP.multipliedBy(2));
+      watched.forEach(Election::leader);
+    }
+
+    assertThat(watcher.reads).isEqualTo(6);
+  }
+
   private void store(String name, String holder, long token) {
     LeaseRecords.Stored before = server.read(List.of(name)).get(name);
     Owner owner = holder.equals("nobody") ? null : new Owner(holder, "", holder);
@@ -257,13 +311,17 @@ class FollowedNamesTest {
   }
 
   private static LeaseBackend withoutOptionalMethods(LeaseBackend backend) {
+    return withOptionalMethods(backend);
+  }
+
+  private static LeaseBackend withOptionalMethods(LeaseBackend backend, String... names) {
     return (LeaseBackend)
         Proxy.newProxyInstance(
             LeaseBackend.class.getClassLoader(),
             new Class<?>[] {LeaseBackend.class},
             (proxy, method, arguments) -> {
               try {
-                return method.isDefault()
+                return method.isDefault() && !List.of(names).contains(method.getName())
                     ? InvocationHandler.invokeDefault(proxy, method, arguments)
                     : method.invoke(backend, arguments);
               } catch (InvocationTargetException failure) {
@@ -333,10 +391,7 @@ class FollowedNamesTest {
     Replica watcher = new Replica("gateway");
     watcher.failsReads = true;
     try (LogLines log = LogLines.open()) {
-      for (String name : names(2)) {
-        watcher.keeper.watches.open(
-            name, () -> new LeasedElection(name, watcher.client, watcher.keeper, threads));
-      }
+      names(2).forEach(watcher::openWatch);
 
       pass(Duration.ofSeconds(10));
 
