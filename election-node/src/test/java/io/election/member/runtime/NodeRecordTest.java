@@ -46,6 +46,8 @@ import org.junit.jupiter.api.Test;
 /** From the record of the last start to the first word of this one. */
 class NodeRecordTest {
 
+  private static final Path DIRECTORY = Path.of("data", "node-1");
+
   private static final PersistentState THIRD_START =
       new PersistentState(77, 3, listing(3), 9, new Vote(2, new Incarnation(5, 6, 7)), 512);
 
@@ -72,7 +74,9 @@ class NodeRecordTest {
     assertThat(story())
         .containsExactly(
             "save",
-            "INFO node 1 starts fresh in store memory in data/node-1: term 0, no vote, start 1",
+            "INFO node 1 starts fresh in store memory in "
+                + DIRECTORY
+                + ": term 0, no vote, start 1",
             "ready",
             "close transport",
             "close store");
@@ -90,7 +94,9 @@ class NodeRecordTest {
     assertThat(story())
         .startsWith(
             "save",
-            "INFO node 1 restored term 9, vote for node 2 from store memory in data/node-1; this is start 4",
+            "INFO node 1 restored term 9, vote for node 2 from store memory in "
+                + DIRECTORY
+                + "; this is start 4",
             "ready");
     assertThat(record).isEqualTo(THIRD_START.nextStart());
   }
@@ -104,7 +110,9 @@ class NodeRecordTest {
     assertThat(story())
         .containsExactly(
             "save",
-            "INFO node 1 restored term 3, vote for node 2 from store memory in data/node-1; this is start 2",
+            "INFO node 1 restored term 3, vote for node 2 from store memory in "
+                + DIRECTORY
+                + "; this is start 2",
             "ready",
             "close transport",
             "close store");
@@ -141,7 +149,9 @@ class NodeRecordTest {
     assertThatThrownBy(() -> start(3))
         .isInstanceOf(StartRefusedException.class)
         .hasMessage(
-            "election: cannot start: node 1 cannot count another start in data/node-1: a member reported a start count that is too high; once all other members follow one leader, move the directory away and start the node again");
+            "election: cannot start: node 1 cannot count another start in "
+                + DIRECTORY
+                + ": a member reported a start count that is too high; once all other members follow one leader, move the directory away and start the node again");
 
     assertThat(story()).containsExactly("close transport", "close store");
   }
@@ -155,7 +165,9 @@ class NodeRecordTest {
     assertThat(record.configuration()).isEqualTo(listing(3));
     assertThat(story())
         .contains(
-            "WARNING configuration 0 on record in data/node-1 has the members 1, 2, 3; the files of node 1 list 1, 2, 3, 4, 5 and are ignored except for their addresses: change the members with `election members`");
+            "WARNING configuration 0 on record in "
+                + DIRECTORY
+                + " has the members 1, 2, 3; the files of node 1 list 1, 2, 3, 4, 5 and are ignored except for their addresses: change the members with `election members`");
   }
 
   @Test
@@ -167,7 +179,9 @@ class NodeRecordTest {
     assertThatThrownBy(() -> start(3))
         .isInstanceOf(StartRefusedException.class)
         .hasMessage(
-            "election: cannot start: node 1 was removed in configuration 7; to bring it back, empty data/node-1 and add it");
+            "election: cannot start: node 1 was removed in configuration 7; to bring it back, empty "
+                + DIRECTORY
+                + " and add it");
 
     assertThat(story()).containsExactly("close transport", "close store");
   }
@@ -213,7 +227,9 @@ class NodeRecordTest {
     assertThatThrownBy(() -> start(1))
         .isInstanceOf(StartRefusedException.class)
         .hasMessage(
-            "election: cannot start: node 1 has the members 1, 2, 3 on record in data/node-1: in dev mode a node is alone; give it a directory of its own with election.data-dir");
+            "election: cannot start: node 1 has the members 1, 2, 3 on record in "
+                + DIRECTORY
+                + ": in dev mode a node is alone; give it a directory of its own with election.data-dir");
     assertThat(record).isEqualTo(THIRD_START);
   }
 
@@ -289,7 +305,7 @@ class NodeRecordTest {
             PeerSecurity.NONE,
             false,
             LastWords.OFF,
-            Path.of("data", "node-1"),
+            DIRECTORY,
             Duration.ofSeconds(15),
             floor.floor(),
             mode,
