@@ -20,6 +20,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import io.smallrye.config.SysPropConfigSource;
 import io.smallrye.config.common.MapBackedConfigSource;
+import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -54,6 +56,11 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
   /** Two names of one key. */
   private static final List<String> LOCATIONS =
       List.of("quarkus.config.locations", SmallRyeConfig.SMALLRYE_CONFIG_LOCATIONS);
+
+  private static final boolean IS_WINDOWS = File.separatorChar == '\\';
+
+  /** In a path of Windows it is a separator, which the syntax of lists would drop. */
+  private static final Pattern LONE_BACKSLASH = Pattern.compile("(?<!\\\\)\\\\(?![\\\\, ])");
 
   private static final int DOT_ENV_ORDINAL = 295;
   private static final int MAIN_FILE_ORDINAL = 260;
@@ -202,7 +209,7 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
   private static List<URI> asUris(String list) {
     String[] locations =
         Converters.newArrayConverter(Converters.getImplicitConverter(String.class), String[].class)
-            .convert(list);
+            .convert(IS_WINDOWS ? LONE_BACKSLASH.matcher(list).replaceAll("$0$0") : list);
     return Stream.ofNullable(locations)
         .flatMap(Stream::of)
         .map(each -> asUri(each.strip()))
@@ -225,6 +232,10 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
   }
 
   private static URI asUri(String location) {
+    if (IS_WINDOWS && location.matches("[A-Za-z]:.*")) {
+      // A drive letter is no scheme.
+      return Path.of(location).toUri();
+    }
     try {
       return new URI(location.startsWith("file:") ? location.replace(" ", "%20") : location);
     } catch (URISyntaxException pathWithBlanks) {

@@ -20,6 +20,7 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SysPropConfigSource;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
@@ -85,9 +86,13 @@ class AsSavedTest {
     return String.join(
         " ",
         storage.location().clusterId(),
-        storage.location().directory().toString(),
+        withSlashes(storage.location().directory()),
         storage.stores().name(),
         String.valueOf(NodeStorage.addressesIn(config).size()));
+  }
+
+  private static String withSlashes(Path path) {
+    return path.toString().replace(File.separatorChar, '/');
   }
 
   private void assertRefused(String cause) {
@@ -255,6 +260,18 @@ class AsSavedTest {
             location, inFolder, profile, mainFile);
   }
 
+  /** On Windows each begins with a drive letter. */
+  @Test
+  void anAbsoluteLocationMayHaveEitherSeparator() throws IOException {
+    Path file = Files.writeString(directory.resolve("node.properties"), "election.cluster-id=shop");
+    String escaped = file.toString().replace("\\", "\\\\");
+
+    for (String written : List.of(file.toString(), withSlashes(file), escaped)) {
+      arguments.put("quarkus.config.locations", written);
+      assertThat(node()).as(written).startsWith("shop");
+    }
+  }
+
   /** Quarkus converts this key too, and refuses what is no URI. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -311,15 +328,22 @@ class AsSavedTest {
     Path misread = Files.createDirectories(directory.resolve("former/node-1"));
     Files.writeString(
         directory.resolve(".env"),
-        "ELECTION_DATA_DIR=" + misread.getParent() + "\nexport ELECTION_DATA_DIR=" + state);
-    assertThat(node()).contains(misread.toString());
+        "ELECTION_DATA_DIR="
+            + withSlashes(misread.getParent())
+            + "\nexport ELECTION_DATA_DIR="
+            + withSlashes(state));
+    assertThat(node()).contains(withSlashes(misread));
     assertThat(StartChecks.warnings(config()))
         .singleElement()
         .asString()
-        .endsWith("stays in " + misread.getParent() + "; stop the node and move it to " + state);
+        .endsWith(
+            "stays in "
+                + withSlashes(misread.getParent())
+                + "; stop the node and move it to "
+                + withSlashes(state));
 
     Files.move(misread, Files.createDirectory(state).resolve("node-1"));
-    assertThat(node()).contains(state.toString());
+    assertThat(node()).contains(withSlashes(state));
     assertThat(StartChecks.warnings(config())).isEmpty();
   }
 
