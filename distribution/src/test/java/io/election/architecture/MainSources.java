@@ -1,5 +1,6 @@
 package io.election.architecture;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -18,6 +19,10 @@ final class MainSources {
 
   private MainSources() {}
 
+  static String withSlashes(Path file) {
+    return file.toString().replace(File.separatorChar, '/');
+  }
+
   static List<Path> all() throws IOException {
     List<Path> sources = new ArrayList<>();
     Files.walkFileTree(
@@ -32,7 +37,7 @@ final class MainSources {
 
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (file.toString().matches(".*/src/main/java/.*\\.java")) {
+            if (withSlashes(file).matches(".*/src/main/java/.*\\.java")) {
               sources.add(file);
             }
             return FileVisitResult.CONTINUE;

@@ -34,7 +34,9 @@ class QueuedLoggingTest {
   @Test
   void noModuleWritesPastTheQueue() throws IOException {
     List<Path> sources =
-        MainSources.all().stream().filter(file -> !EXEMPT.matcher(file.toString()).find()).toList();
+        MainSources.all().stream()
+            .filter(file -> !EXEMPT.matcher(MainSources.withSlashes(file)).find())
+            .toList();
     List<Path> offenders = new ArrayList<>();
     for (Path source : sources) {
       if (DIRECT_OUTPUT.matcher(Files.readString(source)).find()) {

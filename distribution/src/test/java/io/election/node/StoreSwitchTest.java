@@ -29,6 +29,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -111,6 +113,9 @@ class StoreSwitchTest {
   }
 
   @Test
+  @DisabledOnOs(
+      value = OS.WINDOWS,
+      disabledReason = "H2 keeps the file open, so the directory cannot be deleted there")
   void aDamagedDatabaseBesideAnOlderRecordIsReportedAsDamaged() throws Exception {
     save(FILE, EARLIER, 0);
     save(H2, STATE, 60_000);

@@ -8,6 +8,7 @@ import io.election.cli.option.NodeAddresses;
 import io.election.cli.output.ExitCode;
 import io.election.fixtures.release.Baseline;
 import io.election.fixtures.release.Internals;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,9 @@ class ReleasedSurfaceTest {
     election.setCaseInsensitiveEnumValuesAllowed(true).parseArgs("cluster");
     lines.add(
         "election cluster --data-dir="
-            + Internals.field(Internals.call(cluster.getCommand(), "plan"), "dataDirectory"));
+            + Internals.field(Internals.call(cluster.getCommand(), "plan"), "dataDirectory")
+                .toString()
+                .replace(File.separatorChar, '/'));
   }
 
   private static void describe(CommandSpec command, List<String> lines) {
