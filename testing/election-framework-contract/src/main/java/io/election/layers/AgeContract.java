@@ -93,6 +93,8 @@ public abstract class AgeContract {
         .schedule(standingRuns::incrementAndGet);
 
     live(TENANTS);
+    // The first reading may load the test's HTTP client, which would count as growth.
+    meters();
     Level young = level();
     live(9 * TENANTS);
     Level old = level();
