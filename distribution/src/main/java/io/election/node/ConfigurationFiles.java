@@ -1,6 +1,7 @@
 package io.election.node;
 
 import io.election.api.file.TextFile;
+import io.election.api.internal.OperatingSystem;
 import io.election.quarkus.MovedDataDirectory;
 import io.election.quarkus.PropertiesFile;
 import io.election.quarkus.StartRefused;
@@ -20,7 +21,6 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import io.smallrye.config.SysPropConfigSource;
 import io.smallrye.config.common.MapBackedConfigSource;
-import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,8 +56,6 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
   /** Two names of one key. */
   private static final List<String> LOCATIONS =
       List.of("quarkus.config.locations", SmallRyeConfig.SMALLRYE_CONFIG_LOCATIONS);
-
-  private static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
   /** In a path of Windows it is a separator, which the syntax of lists would drop. */
   private static final Pattern LONE_BACKSLASH = Pattern.compile("(?<!\\\\)\\\\(?![\\\\, ])");
@@ -209,7 +207,10 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
   private static List<URI> asUris(String list) {
     String[] locations =
         Converters.newArrayConverter(Converters.getImplicitConverter(String.class), String[].class)
-            .convert(IS_WINDOWS ? LONE_BACKSLASH.matcher(list).replaceAll("$0$0") : list);
+            .convert(
+                OperatingSystem.isWindows()
+                    ? LONE_BACKSLASH.matcher(list).replaceAll("$0$0")
+                    : list);
     return Stream.ofNullable(locations)
         .flatMap(Stream::of)
         .map(each -> asUri(each.strip()))
@@ -232,7 +233,7 @@ public final class ConfigurationFiles implements SmallRyeConfigBuilderCustomizer
   }
 
   private static URI asUri(String location) {
-    if (IS_WINDOWS && location.matches("[A-Za-z]:.*")) {
+    if (OperatingSystem.isWindows() && location.matches("[A-Za-z]:.*")) {
       // A drive letter is no scheme.
       return Path.of(location).toUri();
     }
