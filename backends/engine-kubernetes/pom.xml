@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>engine.kubernetes</module.name>
-    <slow.tests>JobObjectsTest,KubernetesElectionsTest,KubernetesGuestTest</slow.tests>
+    <slow.tests>JobObjectsTest,KubernetesElectionsTest,KubernetesGuestTest,ReleasedGatewayTest</slow.tests>
   </properties>
 
   <dependencies>
