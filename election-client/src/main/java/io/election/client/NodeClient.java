@@ -1,36 +1,26 @@
 package io.election.client;
 
 import io.election.api.Role;
-import io.election.api.internal.HostAddress;
-import io.election.api.internal.OperatorSignature;
 import io.election.api.json.JsonValue;
 import io.election.api.thread.DaemonThreads;
-import io.election.api.transport.SharedSecret;
 import io.election.client.NodeException.Problem;
+import io.election.client.NodeHttp.Answer;
 import io.election.client.NodeReply.Answered;
 import io.election.client.NodeReply.Unanswered;
 import io.election.client.internal.http.JacksonTrees;
 import io.election.client.internal.http.NodeJson;
 import io.election.client.internal.http.StandIn;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,36 +43,11 @@ public final class NodeClient {
   /** Bounds the wait for a node that hangs. */
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Far more than a status needs; a stranger on the port cannot fill the memory. */
-  private static final int LONGEST_ANSWER_BYTES = 1 << 20;
-
-  /** An overview has about a kilobyte for each job. */
-  private static final int LONGEST_OVERVIEW_BYTES = 16 << 20;
-
-  /** A balancer that takes turns reaches each member of a large cluster within so many. */
-  private static final int MOST_CONNECTIONS = 7;
-
-  private static final String NO_NODE = "not an election node";
-
-  /** Where a node says how long its election clock has run; a clock that never goes back. */
-  private static final String UPTIME_HEADER = "X-Election-Uptime-Nanos";
-
   private final URI url;
   private final NodeAccess access;
   private final Duration timeout;
 
-  /** Whether another connection to the URL may reach another node. */
-  private final boolean mayBeBalancer;
-
-  /** Replaces the host name in all but streams; null if that is looked up. */
-  private final @Nullable StandIn standIn;
-
-  record Answer(int httpStatus, byte[] body, @Nullable Long uptimeNanos) {
-
-    boolean isDone() {
-      return httpStatus == HttpURLConnection.HTTP_OK;
-    }
-  }
+  private final NodeHttp http;
 
   /**
    * @param url of the node, such as {@code http://127.0.0.1:7101}
@@ -109,8 +74,7 @@ public final class NodeClient {
       Duration timeout,
       boolean mayBeBalancer,
       @Nullable StandIn standIn) {
-    this.standIn = standIn;
-    this.mayBeBalancer = mayBeBalancer;
+    this.http = new NodeHttp(url, access, mayBeBalancer, standIn);
     this.url = url;
     this.access = access;
     this.timeout = timeout;
@@ -155,14 +119,14 @@ public final class NodeClient {
   }
 
   Status askForStatus() throws NodeException {
-    Answer answer = exchange("GET", "/election", null, timeout, this::isStatusOfFollower);
+    Answer answer = http.exchange("GET", "/election", null, timeout, this::isStatusOfFollower);
     JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       HttpRefusal refusal = new HttpRefusal(url, "/election", answer.httpStatus(), json);
       throw refusal.isOfLogin() && refusal.hasWords()
           ? refusal.explained(access)
-          : noAnswer(
-              NO_NODE
+          : http.noAnswer(
+              NodeHttp.NO_NODE
                   + " (HTTP "
                   + answer.httpStatus()
                   + ")"
@@ -177,7 +141,7 @@ public final class NodeClient {
           NodeJson.numberOrZero(json.get("configuration"), "term"),
           NodeJson.numberOrZero(json.get("configuration"), "version"));
     } catch (IllegalArgumentException noStatus) {
-      throw noAnswer(NO_NODE);
+      throw http.noAnswer(NodeHttp.NO_NODE);
     }
   }
 
@@ -227,7 +191,7 @@ public final class NodeClient {
         throw new IllegalStateException(failed);
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
-        throw noAnswer("the wait for the hand-over was interrupted");
+        throw http.noAnswer("the wait for the hand-over was interrupted");
       }
     }
   }
@@ -286,7 +250,7 @@ public final class NodeClient {
 
   private void changeMembers(String method, String path, @Nullable JsonValue order)
       throws NodeException {
-    Answer answer = askLeader(method, path, order, HAND_OVER_TIMEOUT);
+    Answer answer = http.askLeader(method, path, order, HAND_OVER_TIMEOUT);
     if (!answer.isDone()) {
       throw new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()))
           .explainedForMember(access);
@@ -294,7 +258,7 @@ public final class NodeClient {
   }
 
   private JsonValue order(String path, JsonValue order, Duration patience) throws NodeException {
-    Answer answer = askLeader("POST", path, order, patience);
+    Answer answer = http.askLeader("POST", path, order, patience);
     JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       HttpRefusal refusal = new HttpRefusal(url, path, answer.httpStatus(), json);
@@ -303,7 +267,7 @@ public final class NodeClient {
           : refusal.explained(access);
     }
     if (json.members().isEmpty()) {
-      throw noAnswer(NO_NODE);
+      throw http.noAnswer(NodeHttp.NO_NODE);
     }
     return json;
   }
@@ -358,11 +322,11 @@ public final class NodeClient {
    */
   public JsonValue overview() throws NodeException {
     String path = "/election/overview";
-    Answer answer = exchange("GET", path, null, timeout);
+    Answer answer = http.exchange("GET", path, null, timeout);
     JsonValue json = NodeJson.object(answer.body());
     if (answer.isDone() && json.get("jobs").isArray()) {
       return json;
-    } else if (answer.body().length == LONGEST_OVERVIEW_BYTES) {
+    } else if (answer.body().length == NodeHttp.LONGEST_OVERVIEW_BYTES) {
       throw new NodeException(url, Problem.FAILED, "the overview is larger than 16 MiB");
     } else if (answer.isDone()) {
       throw new NodeException(url, Problem.NOT_OFFERED, "does not offer " + path);
@@ -373,7 +337,7 @@ public final class NodeClient {
   /** Reads the latest events of a job: {@code GET /election/overview?history=ID}. */
   public JsonValue history(String job) throws NodeException {
     String path = "/election/overview?history=" + encoded(job);
-    Answer answer = exchange("GET", path, null, timeout);
+    Answer answer = http.exchange("GET", path, null, timeout);
     JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       HttpRefusal reply = new HttpRefusal(url, path, answer.httpStatus(), json);
@@ -396,23 +360,14 @@ public final class NodeClient {
   public String act(JsonValue action) throws NodeException {
     String path = "/election/actions";
     Answer answer =
-        exchangeOnce("POST", path, action, HAND_OVER_TIMEOUT.plus(timeout), csrfHeaders());
+        http.exchangeOnce(
+            "POST", path, action, HAND_OVER_TIMEOUT.plus(timeout), http.csrfHeaders(timeout));
     HttpRefusal reply =
         new HttpRefusal(url, path, answer.httpStatus(), NodeJson.object(answer.body()));
     if (answer.isDone() && reply.hasWords()) {
       return reply.words();
     }
     throw reply.explainedForAction(access);
-  }
-
-  private Map<String, String> csrfHeaders() throws NodeException {
-    try {
-      HttpURLConnection connection = connect("/election/csrf", timeout);
-      Answer offer = receive(connection, answer -> false);
-      return CsrfHeaders.of(NodeJson.object(offer.body()), connection);
-    } catch (IOException exception) {
-      throw noAnswer(ConnectionFailure.inWords(exception, url, access, timeout));
-    }
   }
 
   private static String pathOf(String name) {
@@ -425,7 +380,7 @@ public final class NodeClient {
 
   private JsonValue ask(String method, String path, @Nullable JsonValue order)
       throws NodeException {
-    Answer answer = askLeader(method, path, order, timeout);
+    Answer answer = http.askLeader(method, path, order, timeout);
     JsonValue json = NodeJson.object(answer.body());
     if (!answer.isDone()) {
       throw new HttpRefusal(url, path, answer.httpStatus(), json).explained(access);
@@ -460,163 +415,15 @@ public final class NodeClient {
 
   private void acknowledgeStop(String workId, String query) {
     try {
-      exchange("DELETE", "/election/work/" + encoded(workId) + query, null, timeout);
+      http.exchange("DELETE", "/election/work/" + encoded(workId) + query, null, timeout);
     } catch (NodeException unheard) {
       // The node waits until the lease has run out.
     }
   }
 
-  /** Sends a request that takes effect at most once, whatever happens to the connection. */
-  private Answer askLeader(String method, String path, @Nullable JsonValue order, Duration patience)
-      throws NodeException {
-    for (int connections = 1; ; connections++) {
-      Answer answer =
-          method.equals("GET")
-              ? exchange(method, path, order, patience)
-              : exchangeOnce(method, path, order, patience, Map.of());
-      if (!mayBeBalancer || !isRefusalOfFollower(answer) || connections == MOST_CONNECTIONS) {
-        return answer;
-      }
-    }
-  }
-
-  private boolean isRefusalOfFollower(Answer answer) {
-    return !answer.isDone()
-        && new HttpRefusal(url, "", answer.httpStatus(), NodeJson.object(answer.body()))
-            .isOfFollower();
-  }
-
-  /**
-   * K11: the JDK repeats a request whose connection ends without an answer, unless its body is
-   * streamed. A second {@code resign} would depose the next leader, too.
-   */
-  private Answer exchangeOnce(
-      String method,
-      String path,
-      @Nullable JsonValue order,
-      Duration patience,
-      Map<String, String> headers)
-      throws NodeException {
-    try {
-      byte[] body = bytesOf(order);
-      HttpURLConnection connection = prepare(method, path, order, patience);
-      headers.forEach(connection::setRequestProperty);
-      connection.setFixedLengthStreamingMode(body.length);
-      send(connection, body);
-      if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
-        return receive(connection, this::isRefusalOfFollower);
-      }
-    } catch (HttpRetryException loginRefused) {
-      if (loginRefused.responseCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
-        throw noAnswer(NO_NODE + " (HTTP " + loginRefused.responseCode() + ")");
-      }
-    } catch (IOException exception) {
-      throw noAnswer(ConnectionFailure.inWords(exception, url, access, patience));
-    }
-    // The JDK drops the text of a 401 to a streamed request. The node has done nothing, and says
-    // why once more.
-    return exchange(method, path, order, patience);
-  }
-
-  /**
-   * Sends a request that is safe to repeat.
-   *
-   * @param order what is sent; null for nothing
-   */
+  /** Sends a request that is safe to repeat. */
   Answer exchange(String method, String path, @Nullable JsonValue order, Duration patience)
       throws NodeException {
-    return exchange(method, path, order, patience, this::isRefusalOfFollower);
-  }
-
-  private Answer exchange(
-      String method,
-      String path,
-      @Nullable JsonValue order,
-      Duration patience,
-      Predicate<Answer> isOfFollower)
-      throws NodeException {
-    try {
-      HttpURLConnection connection = prepare(method, path, order, patience);
-      if (order != null) {
-        send(connection, bytesOf(order));
-      }
-      return receive(connection, isOfFollower);
-    } catch (IOException exception) {
-      throw noAnswer(ConnectionFailure.inWords(exception, url, access, patience));
-    }
-  }
-
-  private static void send(HttpURLConnection connection, byte[] body) throws IOException {
-    connection.setRequestProperty("Content-Type", "application/json");
-    connection.setDoOutput(true);
-    try (OutputStream out = connection.getOutputStream()) {
-      out.write(body);
-    }
-  }
-
-  /** Reads to the end, so that the connection can be used again. */
-  private Answer receive(HttpURLConnection connection, Predicate<Answer> isOfFollower)
-      throws IOException {
-    int httpStatus = connection.getResponseCode();
-    long uptimeNanos = connection.getHeaderFieldLong(UPTIME_HEADER, -1);
-    boolean isOverview = connection.getURL().getPath().endsWith("/election/overview");
-    boolean isError = httpStatus >= HttpURLConnection.HTTP_BAD_REQUEST;
-    try (InputStream body = isError ? connection.getErrorStream() : connection.getInputStream()) {
-      Answer answer =
-          new Answer(
-              httpStatus,
-              body == null
-                  ? new byte[0]
-                  : body.readNBytes(isOverview ? LONGEST_OVERVIEW_BYTES : LONGEST_ANSWER_BYTES),
-              uptimeNanos < 0 ? null : uptimeNanos);
-      if (mayBeBalancer && isOfFollower.test(answer)) {
-        // K8: a kept connection would reach this follower again. No effect once the body is closed.
-        connection.disconnect();
-      }
-      return answer;
-    }
-  }
-
-  private static byte[] bytesOf(@Nullable JsonValue order) {
-    return order == null ? new byte[0] : order.toString().getBytes(StandardCharsets.UTF_8);
-  }
-
-  /** Signs the request if there is a secret, and the node offers a challenge. */
-  private HttpURLConnection prepare(
-      String method, String path, @Nullable JsonValue order, Duration patience) throws IOException {
-    HttpURLConnection connection = connect(path, patience);
-    connection.setRequestMethod(method);
-    SharedSecret secret = access.operatorSecret();
-    if (secret != null) {
-      Duration wait = patience.compareTo(HAND_OVER_TIMEOUT) < 0 ? patience : HAND_OVER_TIMEOUT;
-      Answer offer = receive(connect(OperatorSignature.CHALLENGE_PATH, wait), answer -> false);
-      String challenge = NodeJson.object(offer.body()).get("challenge").text();
-      if (challenge.matches("[0-9a-f]{32}")) {
-        connection.setRequestProperty(
-            OperatorSignature.HEADER,
-            OperatorSignature.of(secret.bytes().get(0), challenge, method, path, bytesOf(order)));
-      }
-    }
-    return connection;
-  }
-
-  private HttpURLConnection connect(String path, Duration patience) throws IOException {
-    URI base = standIn == null ? url : HostAddress.at(standIn.address(), url);
-    // A node is asked directly: a proxy meant for the Internet does not know it.
-    HttpURLConnection connection =
-        (HttpURLConnection) URI.create(base + path).toURL().openConnection(Proxy.NO_PROXY);
-    connection.setConnectTimeout((int) patience.toMillis());
-    connection.setReadTimeout((int) patience.toMillis());
-    connection.setInstanceFollowRedirects(false);
-    access.applyTo(connection, url);
-    if (standIn != null && connection instanceof HttpsURLConnection https) {
-      https.setSSLSocketFactory(standIn.naming(access.sockets()));
-    }
-    connection.setRequestProperty("Accept", "application/json, application/problem+json");
-    return connection;
-  }
-
-  private NodeException noAnswer(String reason) {
-    return new NodeException(url, Problem.NO_ANSWER, reason);
+    return http.exchange(method, path, order, patience);
   }
 }

@@ -60,7 +60,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
   private Outcome<Reply> sendAsRequest(
       URI url, NodeAccess access, long waitNanos, Duration patience) throws NodeException {
     String path = SessionJson.path(request);
-    NodeClient.Answer answer =
+    NodeHttp.Answer answer =
         driver
             .clientAt(url, access, patience)
             .exchange(
@@ -110,7 +110,7 @@ record SessionCall(NamedRequest request, SearchDriver driver, KeepAliveStream st
         : new Done<>(() -> response, true);
   }
 
-  private NamedResponse read(URI url, NodeClient.Answer answer) throws NodeException {
+  private NamedResponse read(URI url, NodeHttp.Answer answer) throws NodeException {
     try {
       return SessionJson.read(request, answer.body());
     } catch (IllegalArgumentException notUnderstood) {
