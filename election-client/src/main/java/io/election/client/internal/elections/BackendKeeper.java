@@ -68,28 +68,14 @@ public final class BackendKeeper extends LeaseKeeper {
     this.backend = backend;
     this.pollNanos = session.pollNanos();
     // Only our own backends carry marks, and they all have the optional methods.
-    this.looksUpOnRequest = !(backend instanceof LeaderMarks);
+    followed.looksUpOnRequest = !(backend instanceof LeaderMarks);
     backend.onChange(() -> execute(this::look));
     session.onRefusal(this::refused);
   }
 
-  /** K18: a candidate learns the holders from the read that has refused it. */
   private void refused(Set<String> names, long askedNanos) {
     demanded.refused(names, askedNanos);
-    Map<String, Optional<Leader>> holders = backend.lastSeen(names);
-    if (!holders.isEmpty()) {
-      looksUpOnRequest = false;
-    }
-    for (String name : names) {
-      LeasedElection election = entered(name).orElse(null);
-      if (election != null) {
-        election.known.refused(askedNanos);
-        Optional<Leader> holder = holders.get(name);
-        if (holder != null && (election.isEntered || election.isFollowed())) {
-          election.heardOf(holder, askedNanos);
-        }
-      }
-    }
+    followed.refused(names, backend.lastSeen(names), askedNanos);
   }
 
   @Override
@@ -114,26 +100,11 @@ public final class BackendKeeper extends LeaseKeeper {
   }
 
   @Override
-  Lookup leaderOf(String name) {
-    try {
-      return new Lookup(backend.observe(name), false);
-    } catch (LeaseException unknown) {
-      return new Lookup(Optional.empty(), true);
-    }
-  }
-
-  @Override
-  Optional<Leader> holder(String name) throws LeaseException {
-    return backend.observe(name);
-  }
-
-  @Override
-  Map<String, Optional<Leader>> holdersOf(List<String> names) throws LeaseException {
-    Map<String, Optional<Leader>> holders = backend.observeSeveral(names);
-    if (holders.size() > 1) {
-      looksUpOnRequest = false;
-    }
-    return holders;
+  Map<String, Optional<Leader>> holdersOf(List<String> names, boolean searches)
+      throws LeaseException {
+    return names.size() == 1
+        ? Map.of(names.get(0), backend.observe(names.get(0)))
+        : backend.observeSeveral(names);
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.election.tasks.ApplicationWork;
 import io.election.tasks.DirectCall;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -103,7 +104,7 @@ public final class ClientElections implements LeaseControl {
   @Override
   public Election onDemand(String name) {
     lookalikes.check(ElectionName.check(name));
-    keeper.pollsWatched = false;
+    keeper.followed.pollsWatched = false;
     return demand(name).election;
   }
 
@@ -139,7 +140,7 @@ public final class ClientElections implements LeaseControl {
 
   @Override
   public Optional<Leader> holder(String name) throws LeaseException {
-    return keeper.holder(name);
+    return keeper.holdersOf(List.of(name), true).getOrDefault(name, Optional.empty());
   }
 
   @Override

@@ -140,7 +140,7 @@ final class DemandedNames {
 
     @Override
     public void lookUp() {
-      keeper.lookUp(election);
+      keeper.followed.lookUp(election);
     }
 
     @Override

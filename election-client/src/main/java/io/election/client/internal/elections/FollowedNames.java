@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the leaders up to date that the application follows (rules K18, K19). All names of a client
- * share one look-up at a time and ten in a second, and the name that has waited longest goes first.
- * For the keeper's thread, unless a method says otherwise.
+ * Learns the leaders of a client's elections (rules K18, K19). The names that the application
+ * follows share a budget of one look-up at a time and ten in a second, and the name that has waited
+ * longest goes first. Locks, metrics and jobs request single look-ups outside that budget. For the
+ * keeper's thread, unless a method says otherwise.
  */
 final class FollowedNames {
 
@@ -28,7 +31,20 @@ final class FollowedNames {
   /** Outlasts one failed look-up, also with the shortest ttl. */
   private static final long SHORTEST_LIFE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** A question causes no look-up for so long after the last one. */
+  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A replica that campaigns on demand does not poll the elections that it only shows. */
+  volatile boolean pollsWatched = true;
+
+  /**
+   * K18: whether {@code leader()} causes a look-up outside the budget. That holds on a user's
+   * backend until it reports its reads or observes several names, since many names would lag.
+   */
+  volatile boolean looksUpOnRequest;
+
   private final LeaseKeeper keeper;
+  private final LeaderLookups requested;
 
   /** Each election, with the time of its latest look-up. */
   private final Map<LeasedElection, Long> tried = new ConcurrentHashMap<>();
@@ -40,8 +56,9 @@ final class FollowedNames {
   private boolean isAsking;
   private boolean hasWarned;
 
-  FollowedNames(LeaseKeeper keeper) {
+  FollowedNames(LeaseKeeper keeper, Executor asking) {
     this.keeper = keeper;
+    this.requested = new LeaderLookups(asking, this::readAlone);
   }
 
   /** Follows an election whenever it {@linkplain LeasedElection#isFollowed asks}. Any thread. */
@@ -55,6 +72,71 @@ final class FollowedNames {
   void expire(LeasedElection election, long nowNanos) {
     long beforeNanos = nowNanos - Math.max(SHORTEST_LIFE_NANOS, keeper.leaseNanos());
     election.known.expire(beforeNanos, election.isFollowed() && answeredNanos >= beforeNanos);
+  }
+
+  /** Prepares an answer of {@code leader()}. For any thread. */
+  void refresh(LeasedElection election) {
+    expire(election, keeper.clock.getAsLong());
+    if (looksUpOnRequest && !election.isLeader()) {
+      lookUpIfStale(election);
+    }
+  }
+
+  /** Like {@link #lookUp}, unless the leader is known well enough. */
+  void lookUpIfStale(LeasedElection election) {
+    long now = keeper.clock.getAsLong();
+    if (now >= Math.max(election.lookedUpNanos, election.known.confirmedNanos()) + FRESH_NANOS
+        && keeper.follows(election)) {
+      election.lookedUpNanos = now;
+      lookUp(election);
+    }
+  }
+
+  /** Looks a leader up in the background, outside the budget. For any thread. */
+  void lookUp(LeasedElection election) {
+    requested.add(election);
+  }
+
+  /** Blocks, on another thread. */
+  private void readAlone(LeasedElection election) {
+    String name = election.name();
+    long askedNanos = keeper.clock.getAsLong();
+    Map<String, Optional<Leader>> holders;
+    try {
+      // Thousands of names may fail here, and must not disturb the session's search.
+      holders = keeper.holdersOf(List.of(name), false);
+    } catch (LeaseException unknown) {
+      holders = Map.of();
+    }
+    Optional<Leader> leader = holders.getOrDefault(name, Optional.empty());
+    Optional.ofNullable(election.demanded).ifPresent(lock -> lock.saw(leader, askedNanos));
+    leader.ifPresent(holder -> keeper.sawHolder(name, holder.term()));
+    // K19: a failure must not end a followed leader.
+    if (holders.containsKey(name) || !election.isFollowed()) {
+      keeper.execute(() -> election.heardOf(leader, askedNanos));
+    }
+  }
+
+  /** K18: a candidate learns the holders from the read that has refused it. */
+  void refused(Set<String> names, Map<String, Optional<Leader>> holders, long askedNanos) {
+    if (!holders.isEmpty()) {
+      looksUpOnRequest = false;
+    }
+    for (String name : names) {
+      LeasedElection election = keeper.entered(name).orElse(null);
+      if (election != null) {
+        election.known.refused(askedNanos);
+        Optional<Leader> holder = holders.get(name);
+        if (holder != null && (election.isEntered || election.isFollowed())) {
+          election.heardOf(holder, askedNanos);
+        }
+      }
+    }
+  }
+
+  /** Drops the requested look-ups that have not begun. For any thread. */
+  void close() {
+    requested.clear();
   }
 
   /** No answer to an earlier look-up will come (rule S5). */
@@ -106,7 +188,10 @@ final class FollowedNames {
   private Runnable outcome(List<LeasedElection> waiting, long askedNanos) {
     try {
       Map<String, Optional<Leader>> holders =
-          keeper.holdersOf(waiting.stream().map(LeasedElection::name).toList());
+          keeper.holdersOf(waiting.stream().map(LeasedElection::name).toList(), true);
+      if (holders.size() > 1) {
+        looksUpOnRequest = false;
+      }
       return () -> answered(waiting, holders, askedNanos);
     } catch (LeaseException | RuntimeException failure) {
       return () -> {

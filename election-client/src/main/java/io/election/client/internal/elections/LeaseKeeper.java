@@ -62,8 +62,7 @@ abstract class LeaseKeeper {
 
   final PartitionGroups partitions = new PartitionGroups(this);
 
-  final FollowedNames followed = new FollowedNames(this);
-
+  final FollowedNames followed;
   final DemandedNames demanded;
   final Watches watches;
 
@@ -86,21 +85,11 @@ abstract class LeaseKeeper {
 
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
   private final Set<String> announced = ConcurrentHashMap.newKeySet();
-  private final LeaderLookups lookups;
   private final Thread thread;
   private volatile Consumer<? super String> troubleListener = cause -> {};
   private volatile boolean closed;
   private volatile boolean isClosing;
   private volatile boolean grantsOnlyLocks;
-
-  /** A replica that campaigns on demand does not poll the elections that it only shows. */
-  volatile boolean pollsWatched = true;
-
-  /**
-   * K18: whether {@code leader()} causes a look-up outside the budget. That holds on a user's
-   * backend until it reports its reads or observes several names, since many names would lag.
-   */
-  volatile boolean looksUpOnRequest;
 
   /** The requests whose outcomes are neither in the news nor lost. */
   private final AtomicInteger openRequests = new AtomicInteger();
@@ -133,7 +122,7 @@ abstract class LeaseKeeper {
     this.client = client;
     this.clock = clock;
     this.asking = asking;
-    this.lookups = new LeaderLookups(asking, this::findLeader);
+    this.followed = new FollowedNames(this, asking);
     this.thread = DaemonThreads.named("election-client", Survival.ofLoop(LOG, this::run));
   }
 
@@ -145,21 +134,14 @@ abstract class LeaseKeeper {
   /** The session's lease of this name. The caller holds the session's lock. */
   abstract Glance lease(String name, long nowNanos);
 
-  /** The result of a look-up. One that may have failed has no leader. */
-  record Lookup(Optional<Leader> leader, boolean mayHaveFailed) {}
-
-  /** Asks the server for the leader of a name. Blocks. */
-  abstract Lookup leaderOf(String name);
-
-  /** Like {@link #leaderOf}, but always tells a failure from a free name. */
-  abstract Optional<Leader> holder(String name) throws LeaseException;
-
   /**
    * Reads the first name, and as many of the others as the server gives with it. Blocks.
    *
-   * @return the holder of each name that was read; empty for a free one
+   * @param searches whether it may search a cluster for its leader, instead of asking one node
+   * @return the holder of each name, which is empty for a free one; an unknown name is missing
    */
-  abstract Map<String, Optional<Leader>> holdersOf(List<String> names) throws LeaseException;
+  abstract Map<String, Optional<Leader>> holdersOf(List<String> names, boolean searches)
+      throws LeaseException;
 
   /** The holders of the names that begin with a prefix. Blocks. */
   abstract HolderList holders(String prefix) throws LeaseException;
@@ -260,7 +242,7 @@ abstract class LeaseKeeper {
   /** Ends the thread. Nothing is renewed any more. */
   public void close() {
     closed = true;
-    lookups.clear();
+    followed.close();
     LockSupport.unpark(thread);
   }
 
@@ -475,25 +457,9 @@ abstract class LeaseKeeper {
     }
   }
 
-  /** Finds out in the background who leads a name. */
-  void lookUp(LeasedElection election) {
-    lookups.add(election);
-  }
-
-  private void findLeader(LeasedElection election) {
-    long askedNanos = clock.getAsLong();
-    Lookup lookup = leaderOf(election.name());
-    Optional<Leader> leader = lookup.leader();
-    DemandedNames.Demanded name = election.demanded;
-    if (name != null) {
-      name.saw(leader, askedNanos);
-    }
-    leader.ifPresent(
-        holder -> step(now -> participation.sawHolder(election.name(), holder.term(), now)));
-    // A failure must not end a followed leader (rule K19).
-    if (!lookup.mayHaveFailed() || !election.isFollowed()) {
-      execute(() -> election.heardOf(leader, askedNanos));
-    }
+  /** See {@link ClientStates#sawHolder}. */
+  final void sawHolder(String name, long token) {
+    step(now -> participation.sawHolder(name, token, now));
   }
 
   /**
@@ -655,7 +621,7 @@ abstract class LeaseKeeper {
               + offer.cause()
               + "; it has recently offered the name for the same reason");
     } else if (effect instanceof ClientEffect.LookUp<LeasedElection> look) {
-      lookUp(look.election());
+      followed.lookUp(look.election());
     } else if (effect instanceof ClientEffect.OnlyLocksLeft) {
       drainedAllButLocks.complete(null);
     } else if (effect instanceof ClientEffect.Closed) {

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -45,9 +44,6 @@ import org.jspecify.annotations.Nullable;
 public final class LeasedElection
     implements Election, LeadershipView, LeaderCalls.Awaited, GivesWay, QuietElection {
 
-  /** For so long it is good enough to know who else leads. */
-  private static final long KNOWLEDGE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
   /** Null until its name is asked for on demand. */
   volatile DemandedNames.@Nullable Demanded demanded;
 
@@ -59,6 +55,9 @@ public final class LeasedElection
 
   /** The latest token that has ended for another reason than its expiry. */
   volatile long givenUpToken = Numbered.NONE;
+
+  /** The time of the latest look-up that a question has caused. */
+  volatile long lookedUpNanos = Long.MIN_VALUE;
 
   final KnownLeader known;
 
@@ -77,7 +76,6 @@ public final class LeasedElection
   private volatile boolean hasOffered;
   private volatile Runnable onAcquired = () -> {};
   private volatile boolean isAsked;
-  private volatile long lookedUpNanos = Long.MIN_VALUE;
   private volatile @Nullable Leader self;
   private long lastSequence;
   private long toldToken = Numbered.NONE;
@@ -140,10 +138,7 @@ public final class LeasedElection
 
   /** The same for a subscriber, whose interest ends with its subscription. */
   Optional<Leader> followedLeader() {
-    keeper.followed.expire(this, keeper.clock.getAsLong());
-    if (keeper.looksUpOnRequest && !isLeader()) {
-      lookUpIfStale();
-    }
+    keeper.followed.refresh(this);
     return asOwnLeader().or(() -> Optional.ofNullable(hasEnded ? null : known.shown()));
   }
 
@@ -154,18 +149,9 @@ public final class LeasedElection
       return own;
     }
     if (!isFollowed()) {
-      lookUpIfStale();
+      keeper.followed.lookUpIfStale(this);
     }
     return Optional.ofNullable(known.lastSeen());
-  }
-
-  private void lookUpIfStale() {
-    long now = keeper.clock.getAsLong();
-    if (now >= Math.max(lookedUpNanos, known.confirmedNanos()) + KNOWLEDGE_NANOS
-        && keeper.follows(this)) {
-      lookedUpNanos = now;
-      keeper.lookUp(this);
-    }
   }
 
   /** This client, if it leads. For any thread. */
@@ -222,7 +208,9 @@ public final class LeasedElection
 
   /** K18: whether the client keeps the leader up to date. For any thread. */
   boolean isFollowed() {
-    return isAsked || subscribers.get() > 0 || (isObserved && (isEntered || keeper.pollsWatched));
+    return isAsked
+        || subscribers.get() > 0
+        || (isObserved && (isEntered || keeper.followed.pollsWatched));
   }
 
   private Leader asLeader(long token) {

@@ -109,23 +109,15 @@ public final class SessionKeeper extends LeaseKeeper {
         : new Glance(hold.token(), session.leaseEndNanos(name), true, nowNanos);
   }
 
-  @Override
-  Lookup leaderOf(String name) {
-    Optional<Leader> leader = line.leaderOf(name);
-    return new Lookup(leader, leader.isEmpty());
-  }
-
-  @Override
-  Optional<Leader> holder(String name) throws LeaseException {
-    // A name comes first among those that begin with it.
-    NamedResponse.Elections page = browse(new Browse(name, "", 1));
-    return Optional.ofNullable(HolderList.of(List.of(page), Instant.now()).holders().get(name));
-  }
-
   /** Reads the first name alone, since a page can only begin after a name, and then one page. */
   @Override
-  Map<String, Optional<Leader>> holdersOf(List<String> names) throws LeaseException {
+  Map<String, Optional<Leader>> holdersOf(List<String> names, boolean searches)
+      throws LeaseException {
     String first = names.get(0);
+    if (!searches) {
+      Optional<Leader> leader = line.leaderOf(first);
+      return leader.isPresent() ? Map.of(first, leader) : Map.of();
+    }
     Map<String, Optional<Leader>> holders = new HashMap<>();
     Browse alone = new Browse(first, "", 1);
     holders.putAll(HolderList.among(List.of(first), alone, browse(alone), Instant.now()));
