@@ -179,7 +179,9 @@ public sealed interface NamedRequest {
   record Show(String name) implements NamedRequest {}
 
   /**
-   * Which names there are, in the order of their characters.
+   * Which names there are, in the order of their characters. A follower lists further names in an
+   * {@code after} that sorts before the prefix, and the answer then has exactly those, up to 50. So
+   * a transport must pass both on unchanged.
    *
    * @param prefix how they begin
    * @param after they come after this one

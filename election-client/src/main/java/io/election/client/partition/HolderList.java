@@ -1,6 +1,7 @@
 package io.election.client.partition;
 
 import io.election.api.Leader;
+import io.election.api.internal.NameSelection;
 import io.election.api.named.NamedRequest.Browse;
 import io.election.api.named.NamedResponse;
 import java.time.Instant;
@@ -43,6 +44,22 @@ public record HolderList(Map<String, Leader> holders, boolean isComplete) {
       boolean isCovered = last.isEmpty() || name.compareTo(last.get()) <= 0;
       if (holder != null || (isCovered && list.isComplete())) {
         known.put(name, Optional.ofNullable(holder));
+      }
+    }
+    return known;
+  }
+
+  /**
+   * Returns the holders in the answer to a {@link NameSelection}. An older node omits a free first
+   * name. Any other name that the answer omits is unknown.
+   */
+  public static Map<String, Optional<Leader>> selected(
+      Browse asked, NamedResponse.Elections answer, Instant now) {
+    Map<String, Optional<Leader>> known = among(List.of(asked.prefix()), asked, answer, now);
+    Map<String, Leader> holders = of(List.of(answer), now).holders();
+    for (NamedResponse.Election election : answer.elections()) {
+      if (election.state() != NamedResponse.Election.State.UNKNOWN) {
+        known.put(election.name(), Optional.ofNullable(holders.get(election.name())));
       }
     }
     return known;

@@ -1,10 +1,12 @@
 package io.election.engine.named;
 
+import io.election.api.internal.NameSelection;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
 import io.election.api.named.NamedResponse.Election.State;
 import io.election.api.named.Numbered;
 import io.election.api.named.SessionEvent;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,18 +24,25 @@ final class QuestionRule {
   }
 
   NamedResponse browse(NamedRequest.Browse request) {
+    List<String> selected = NameSelection.namesIn(request);
+    return new NamedResponse.Elections(
+        selected.isEmpty() ? page(request) : selected.stream().map(this::show).toList(),
+        reign.elections.size(),
+        reign.inheritsForMillis());
+  }
+
+  private List<NamedResponse.Election> page(NamedRequest.Browse request) {
     boolean isFirstPage = request.after().compareTo(request.prefix()) < 0;
-    List<NamedResponse.Election> page =
-        reign
-            .elections
-            .tailMap(isFirstPage ? request.prefix() : request.after(), isFirstPage)
-            .entrySet()
-            .stream()
-            .takeWhile(each -> each.getKey().startsWith(request.prefix()))
-            .limit(request.limit())
-            .map(each -> show(each.getKey(), each.getValue()))
-            .toList();
-    return new NamedResponse.Elections(page, reign.elections.size(), reign.inheritsForMillis());
+    String from = isFirstPage ? request.prefix() : request.after();
+    List<NamedResponse.Election> page = new ArrayList<>();
+    // A stream would first count the whole rest of the table.
+    for (var each : reign.elections.tailMap(from, isFirstPage).entrySet()) {
+      if (page.size() == request.limit() || !each.getKey().startsWith(request.prefix())) {
+        break;
+      }
+      page.add(show(each.getKey(), each.getValue()));
+    }
+    return List.copyOf(page);
   }
 
   private NamedResponse.Election show(String name, @Nullable NamedElection election) {

@@ -8,6 +8,7 @@ import static io.election.engine.named.Leading.granted;
 import static io.election.engine.named.Leading.want;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.election.api.internal.NameSelection;
 import io.election.api.named.Hold;
 import io.election.api.named.NamedRequest;
 import io.election.api.named.NamedResponse;
@@ -18,6 +19,7 @@ import io.election.api.named.Operation;
 import io.election.api.named.SessionEvent;
 import io.election.api.named.Wish;
 import io.election.engine.Mandate;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the leader decides about named elections, rule by rule. */
@@ -478,5 +480,21 @@ class NamedElectionsTest {
     page = leader.ask(new NamedRequest.Browse("", "", 9));
     assertThat(((NamedResponse.Elections) page).names()).isZero();
     assertThat(((NamedResponse.Elections) page).inheritingMillis()).isEqualTo(5_000);
+  }
+
+  @Test
+  void selectionNamesEachNameWithItsState() {
+    leader.attach(ALICE);
+    leader.say(ALICE, want(1, "a"), want(2, "b/1"), want(3, "c"));
+    NamedRequest selection = NameSelection.request(List.of("c", "b", "a"));
+
+    assertThat(((NamedResponse.Elections) leader.ask(selection)).elections())
+        .extracting(each -> each.name() + " " + each.state())
+        .containsExactly("c HELD", "b FREE", "a HELD");
+
+    leader.replaced(8, 5_000);
+    assertThat(((NamedResponse.Elections) leader.ask(selection)).elections())
+        .extracting(each -> each.name() + " " + each.state())
+        .containsExactly("c UNKNOWN", "b UNKNOWN", "a UNKNOWN");
   }
 }

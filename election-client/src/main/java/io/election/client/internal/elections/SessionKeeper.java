@@ -1,6 +1,7 @@
 package io.election.client.internal.elections;
 
 import io.election.api.Leader;
+import io.election.api.internal.NameSelection;
 import io.election.api.lease.LeaseException;
 import io.election.api.named.Client;
 import io.election.api.named.ElectionName;
@@ -18,7 +19,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,7 +109,6 @@ public final class SessionKeeper extends LeaseKeeper {
         : new Glance(hold.token(), session.leaseEndNanos(name), true, nowNanos);
   }
 
-  /** Reads the first name alone, since a page can only begin after a name, and then one page. */
   @Override
   Map<String, Optional<Leader>> holdersOf(List<String> names, boolean searches)
       throws LeaseException {
@@ -118,12 +117,16 @@ public final class SessionKeeper extends LeaseKeeper {
       Optional<Leader> leader = line.leaderOf(first);
       return leader.isPresent() ? Map.of(first, leader) : Map.of();
     }
-    Map<String, Optional<Leader>> holders = new HashMap<>();
-    Browse alone = new Browse(first, "", 1);
-    holders.putAll(HolderList.among(List.of(first), alone, browse(alone), Instant.now()));
-    List<String> later = names.stream().filter(name -> name.compareTo(first) > 0).sorted().toList();
-    if (!later.isEmpty() && !holders.isEmpty()) {
-      Browse next = HolderList.pageAfter(first, later);
+    Browse selection = NameSelection.request(names);
+    NamedResponse.Elections answer = browse(selection);
+    Map<String, Optional<Leader>> holders = HolderList.selected(selection, answer, Instant.now());
+    // An older node answers for the first name alone, and few long names fit. A page adds more.
+    int answered = Math.max(1, Math.min(names.size(), answer.elections().size()));
+    String last = names.get(answered - 1);
+    List<String> later =
+        names.stream().skip(answered).filter(name -> name.compareTo(last) > 0).sorted().toList();
+    if (answered < NameSelection.MOST && !later.isEmpty() && !holders.isEmpty()) {
+      Browse next = HolderList.pageAfter(last, later);
       holders.putAll(HolderList.among(later, next, browse(next), Instant.now()));
     }
     return holders;
