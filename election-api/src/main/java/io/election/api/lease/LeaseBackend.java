@@ -59,7 +59,7 @@ public interface LeaseBackend extends AutoCloseable {
 
   /**
    * Observes the first name, and as many of the others as one request can read. A client calls it
-   * at most ten times a second, for the names whose leaders the application follows.
+   * at most ten times a second, if the application follows the leaders of several names.
    *
    * @param names one at least
    * @return the leader of each name that was read, as {@link #observe} would report it
@@ -70,11 +70,22 @@ public interface LeaseBackend extends AutoCloseable {
 
   /**
    * Returns the leaders that the latest {@link #acquire} of these names has read, which saves
-   * candidates a request. A name may be missing. Without this method and {@link #observeSeveral},
-   * each {@code leader()} observes its name, at most once a second. Never blocks.
+   * candidates a request. A name may be missing. Never blocks.
    */
   default Map<String, Optional<Leader>> lastSeen(Collection<String> names) {
     return Map.of();
+  }
+
+  /**
+   * Returns whether {@link #lastSeen} and ten look-ups a second keep this backend's followers up to
+   * date. Otherwise each {@code leader()} also observes its name, at most once a second, until
+   * {@link #lastSeen} has returned a name or {@link #observeSeveral} several. Asked once, and never
+   * blocks.
+   *
+   * @since 0.8.0
+   */
+  default boolean supportsFollowing() {
+    return false;
   }
 
   /**

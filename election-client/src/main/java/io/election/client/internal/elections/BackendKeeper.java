@@ -67,8 +67,7 @@ public final class BackendKeeper extends LeaseKeeper {
     this.session = session;
     this.backend = backend;
     this.pollNanos = session.pollNanos();
-    // Only our own backends carry marks, and they all have the optional methods.
-    followed.looksUpOnRequest = !(backend instanceof LeaderMarks);
+    followed.looksUpOnRequest = !backend.supportsFollowing();
     backend.onChange(() -> execute(this::look));
     session.onRefusal(this::refused);
   }

@@ -38,8 +38,9 @@ final class FollowedNames {
   volatile boolean pollsWatched = true;
 
   /**
-   * K18: whether {@code leader()} causes a look-up outside the budget. That holds on a user's
-   * backend until it reports its reads or observes several names, since many names would lag.
+   * K18: whether {@code leader()} causes a look-up outside the budget. That holds on a backend that
+   * does not declare its support, until it reports its reads or observes several names, since many
+   * names would lag.
    */
   volatile boolean looksUpOnRequest;
 

@@ -282,6 +282,17 @@ class FollowedNamesTest {
   }
 
   @Test
+  void usersBackendThatSaysSoKeepsToTheBudgetFromTheStart() {
+    Replica watcher =
+        new Replica("bob", backend -> withOptionalMethods(backend, "supportsFollowing"));
+
+    names(100).forEach(name -> watcher.openWatch(name).leader());
+    pass(Duration.ofSeconds(1));
+
+    assertThat(watcher.reads).isEqualTo(10);
+  }
+
+  @Test
   void usersBackendThatObservesSeveralKeepsToTheBudget() {
     Replica watcher = new Replica("bob", backend -> withOptionalMethods(backend, "observeSeveral"));
     watcher.readsInOneRequest = true;
