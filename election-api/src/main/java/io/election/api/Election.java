@@ -1,6 +1,7 @@
 package io.election.api;
 
 import io.election.api.LeaderTask.OnFailure;
+import io.election.api.internal.wait.LeaderWait;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -11,7 +12,8 @@ import java.util.function.Consumer;
  * every engine.
  *
  * <p>Every method may be called by any thread at any time, from before the first election until
- * after the node has stopped. All but {@link #awaitLeadership} answer from memory and never block.
+ * after the node has stopped. All but {@link #awaitLeader} and {@link #awaitLeadership} answer from
+ * memory and never block.
  */
 public interface Election {
 
@@ -38,16 +40,35 @@ public interface Election {
   Optional<Leadership> leadership();
 
   /**
-   * The leader that this node knows. It is the node itself only while {@link #isLeader} is true.
+   * The leader that this node knows. Only {@link #isLeader} decides whether this node may act: do
+   * not compare ids. For up to a ttl, a replica that has restarted after a crash can see its own id
+   * here, and a new follower a holder that died long ago.
    *
    * <p>After the first call or {@link #subscribe}, a follower keeps this up to date in the
-   * background, and usually knows a new leader within 1.5 s. So the first call may find none. The
-   * follower forgets a leader that the server has not confirmed for a ttl, or for 3 s if that is
-   * longer. The leader may have crashed meanwhile, so it must check {@link #isLeader} itself.
+   * background, and usually knows a new leader within 1.5 s. So the first call may find none;
+   * {@link #awaitLeader} waits for it. The follower forgets a leader that the server has not
+   * confirmed for a ttl, or for 3 s if that is longer. The leader may have crashed meanwhile, so it
+   * must check {@link #isLeader} itself.
    *
    * @return the known leader of the current term, or empty while none is known
    */
   Optional<Leader> leader();
+
+  /**
+   * Waits until {@link #leader} knows a leader, which may be this node. The default polls that
+   * method, and notices neither a stop nor a thread that must not wait, so a wrapper should pass
+   * the call on.
+   *
+   * @param timeout the longest wait; zero or less only looks
+   * @return the leader, or empty if none became known within the timeout or this node has stopped.
+   *     That does not prove that nobody leads: the server may be out of reach
+   * @throws InterruptedException if the thread is interrupted while it waits
+   * @throws IllegalStateException if the thread must not wait, as in {@link #awaitLeadership}
+   * @since 0.8.0
+   */
+  default Optional<Leader> awaitLeader(Duration timeout) throws InterruptedException {
+    return LeaderWait.await(this::leader, timeout, () -> false);
+  }
 
   /**
    * Waits until this node leads.

@@ -9,9 +9,10 @@ import java.time.Instant;
  *     election.client.name}
  * @param address where a member listens, as {@code host:port}; in any other election, the holder's
  *     {@code election.client.address}, which is empty unless the holder sets it or is a member
- * @param term the term in which it leads, at least 1
- * @param since when this node came to know it, by this node's wall clock; for people to read, never
- *     to decide by (rule M3)
+ * @param term the term in which it leads; at least 1, but another elector that shares a Lease of
+ *     Kubernetes may begin with 0
+ * @param since roughly when it began to lead, or when this node came to know it, by a wall clock.
+ *     No lease depends on it (rule M3)
  */
 public record Leader(String id, String address, long term, Instant since) {
 

@@ -1,6 +1,8 @@
 package io.election.tasks;
 
+import io.election.api.Election;
 import io.election.api.ElectionEvent;
+import io.election.api.Leader;
 import io.election.api.LeaderChanged;
 import io.election.api.LeaderTask;
 import io.election.api.LeaderTask.OnFailure;
@@ -8,12 +10,14 @@ import io.election.api.Leadership;
 import io.election.api.LeadershipAcquired;
 import io.election.api.LeadershipLost;
 import io.election.api.Registration;
+import io.election.api.internal.wait.LeaderWait;
 import io.election.api.named.ElectionName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -141,6 +145,20 @@ public final class ApplicationWork {
       threads.container.requireMayWait();
     }
     return waits.await(timeout);
+  }
+
+  /** See {@link Election#awaitLeader}. */
+  public Optional<Leader> awaitLeader(Election shown, Duration timeout, BooleanSupplier hasStopped)
+      throws InterruptedException {
+    if (timeout.compareTo(Duration.ZERO) > 0) {
+      LeaderWait.requireMayWait(threads.container::requireMayWait);
+    }
+    return LeaderWait.await(shown::leader, timeout, hasStopped);
+  }
+
+  /** Returns whether there will be no leadership any more. */
+  public boolean hasStopped() {
+    return waits.hasStopped();
   }
 
   /** See {@link io.election.api.Election#whenLeader}. */

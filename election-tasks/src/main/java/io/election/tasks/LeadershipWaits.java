@@ -75,6 +75,10 @@ final class LeadershipWaits {
     return stage;
   }
 
+  boolean hasStopped() {
+    return stopped;
+  }
+
   /** How many stages are neither complete nor cancelled. */
   int openStages() {
     return stages.size();

@@ -158,6 +158,8 @@ class LifecycleTest {
       assertThat(election.isLeader()).isFalse();
       assertThatThrownBy(() -> election.awaitLeadership(Duration.ofSeconds(1)))
           .hasMessageContaining("would wait in vain");
+      assertThatThrownBy(() -> election.awaitLeader(Duration.ofSeconds(1)))
+          .hasMessageStartingWith("awaitLeader must not block");
       election.whenLeader().thenRun(() -> log.add("stage"));
       elections.election("named").runAsLeader(leadership -> log.add("task " + leadership.term()));
     }

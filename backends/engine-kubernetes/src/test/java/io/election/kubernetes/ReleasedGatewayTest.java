@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.election.api.Election;
 import io.election.api.Leader;
 import io.election.api.lease.Grant;
 import io.election.api.lease.Owner;
@@ -54,6 +55,18 @@ class ReleasedGatewayTest {
         .isEqualTo(
             "first=Optional.empty heard=[ada:8080, bob:8080] rises=true lock=true leadsOn=true"
                 + " watcherLeads=false");
+  }
+
+  @Test
+  void itsWrapperAwaitsALeaderByTheDefaultMethod() throws Exception {
+    storeLeases();
+    try (LeasedElections elections = KubernetesElections.connect(server.access()).open()) {
+      Election wrapped =
+          (Election)
+              gateway().getMethod("wrap", Election.class).invoke(null, elections.watch("orders"));
+
+      assertThat(wrapped.awaitLeader(Duration.ofMinutes(1)).map(Leader::id)).hasValue("bob");
+    }
   }
 
   @Test

@@ -64,6 +64,11 @@ final class LiveElection implements Election, ElectionMonitor, LeaderCalls.Await
   }
 
   @Override
+  public Optional<Leader> awaitLeader(Duration timeout) throws InterruptedException {
+    return work.awaitLeader(this, timeout, work::hasStopped);
+  }
+
+  @Override
   public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
     return work.awaitLeadership(timeout);
   }

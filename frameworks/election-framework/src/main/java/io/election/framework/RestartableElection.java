@@ -8,6 +8,7 @@ import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.internal.QuietElection;
+import io.election.api.internal.wait.LeaderWait;
 import io.election.engine.loop.Container;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
@@ -129,11 +130,28 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
   }
 
   @Override
+  public Optional<Leader> awaitLeader(Duration timeout) throws InterruptedException {
+    isAsked = true;
+    return await(
+        timeout, () -> LeaderWait.requireMayWait(container::requireMayWait), Election::awaitLeader);
+  }
+
+  @Override
   public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
+    return await(timeout, container::requireMayWait, Election::awaitLeadership);
+  }
+
+  private interface Wait<T> {
+    Optional<T> at(Election election, Duration timeout) throws InterruptedException;
+  }
+
+  /** Waits for the start, and for the rest of the time at the real election. */
+  private <T> Optional<T> await(Duration timeout, Runnable requireMayWait, Wait<T> wait)
+      throws InterruptedException {
     candidacy.begin();
     long beganNanos = System.nanoTime();
     if (!nextStart.isDone() && timeout.compareTo(Duration.ZERO) > 0) {
-      container.requireMayWait();
+      requireMayWait.run();
       try {
         nextStart.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
       } catch (ExecutionException | TimeoutException | CancellationException notStarted) {
@@ -143,7 +161,7 @@ final class RestartableElection implements Election, LeaderCalls.Awaited, GivesW
     Election election = real;
     return election == null
         ? Optional.empty()
-        : election.awaitLeadership(timeout.minusNanos(System.nanoTime() - beganNanos));
+        : wait.at(election, timeout.minusNanos(System.nanoTime() - beganNanos));
   }
 
   @Override

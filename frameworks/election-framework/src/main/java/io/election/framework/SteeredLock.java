@@ -8,10 +8,12 @@ import io.election.api.LeaderTask.OnFailure;
 import io.election.api.Leadership;
 import io.election.api.Registration;
 import io.election.api.internal.QuietElection;
+import io.election.api.internal.wait.LeaderWait;
 import io.election.tasks.LeaderCalls;
 import io.election.tasks.NameLock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -62,6 +64,17 @@ record SteeredLock(Election fake, Supplier<Optional<Election>> lock)
   @Override
   public @Nullable NameLock nameLock() {
     return NameLock.of(deciding());
+  }
+
+  /** Asks both elections, since the test can occupy a free lock during the wait. */
+  @Override
+  public Optional<Leader> awaitLeader(Duration timeout) throws InterruptedException {
+    CompletableFuture<Leadership> cancelledAtStop = fake.whenLeader().toCompletableFuture();
+    try {
+      return LeaderWait.await(this::leader, timeout, cancelledAtStop::isCancelled);
+    } finally {
+      cancelledAtStop.cancel(false);
+    }
   }
 
   @Override

@@ -141,6 +141,18 @@ class EmbeddedNodeTest {
   }
 
   @Test
+  void waitForAnyLeaderIsRefusedOnlyOnAnEventLoop() throws Exception {
+    CompletableFuture<Throwable> refusal = new CompletableFuture<>();
+    vertx.runOnContext(
+        begun -> refusal.complete(catchThrowable(() -> election.awaitLeader(HANG_GUARD))));
+
+    assertThat(refusal.get(HANG_GUARD.toSeconds(), SECONDS))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageStartingWith("awaitLeader must not block");
+    assertThat(election.awaitLeader(HANG_GUARD)).isPresent();
+  }
+
+  @Test
   void nobodyIsThereToHandOverTo() throws Exception {
     election.awaitLeadership(HANG_GUARD);
 

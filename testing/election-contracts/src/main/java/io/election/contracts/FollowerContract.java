@@ -114,7 +114,8 @@ public abstract class FollowerContract {
             heard.add(change);
           }
         });
-    await("the first answer", () -> asked.leader().isPresent());
+    assertThat(watched.awaitLeader(PATIENCE)).as("the watcher's first answer").isPresent();
+    assertThat(asked.awaitLeader(PATIENCE)).as("the first answer").isPresent();
     awaitKnowledge("at the start", asked, watched);
 
     Replica stopped = replaceLeader();

@@ -14,6 +14,7 @@ import io.election.api.LeadershipAcquired;
 import io.election.api.LossReason;
 import io.election.api.Registration;
 import io.election.api.internal.TestKit;
+import io.election.api.internal.wait.LeaderWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -248,6 +249,11 @@ public class FakeElection implements Election, ElectionControl, ElectionMonitor,
   @Override
   public Optional<Leader> leader() {
     return standing.leader();
+  }
+
+  @Override
+  public Optional<Leader> awaitLeader(Duration timeout) throws InterruptedException {
+    return LeaderWait.await(this::leader, timeout, standing::hasStopped);
   }
 
   @Override

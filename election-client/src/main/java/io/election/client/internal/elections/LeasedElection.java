@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -215,6 +216,17 @@ public final class LeasedElection
 
   private Leader asLeader(long token) {
     return new Leader(client.name(), client.address(), token, Instant.now());
+  }
+
+  @Override
+  public Optional<Leader> awaitLeader(Duration timeout) throws InterruptedException {
+    return awaitLeader(this, timeout, this::hasEnded);
+  }
+
+  /** The same for a watch, which can outlast this election. For any thread. */
+  Optional<Leader> awaitLeader(Election shown, Duration timeout, BooleanSupplier isLeft)
+      throws InterruptedException {
+    return work.awaitLeader(shown, timeout, () -> isLeft.getAsBoolean() || keeper.drained.isDone());
   }
 
   @Override

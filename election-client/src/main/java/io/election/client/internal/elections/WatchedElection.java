@@ -74,6 +74,17 @@ final class WatchedElection implements Election {
   }
 
   @Override
+  public Optional<Leader> awaitLeader(Duration timeout) throws InterruptedException {
+    return election.awaitLeader(this, timeout, this::isLeft);
+  }
+
+  /** The end of a partition's election only moves the watch on. */
+  private boolean isLeft() {
+    LeasedElection present = election;
+    return hasEnded || (present.hasEnded() && !present.servesOtherWork());
+  }
+
+  @Override
   public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
     return election.awaitLeadership(timeout);
   }

@@ -1,5 +1,7 @@
 package io.election.engine.driver;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.election.api.Configuration;
 import io.election.api.Election;
 import io.election.api.ElectionMonitor;
@@ -31,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /**
  * A member keeps the contract of elections. It is node 1 of 3, and only the test turns its clock.
@@ -105,6 +108,16 @@ class RunningElectionContractTest extends ElectionContract {
         loop.close();
       }
     };
+  }
+
+  @Test
+  void waitForALeaderEndsWithOneAndAtTheStop() throws InterruptedException {
+    assertThat(loop.election().awaitLeader(Duration.ofMillis(1))).isEmpty();
+    advanceAndAwaitChange(Timings.DEFAULT.timeoutMax());
+    assertThat(loop.election().awaitLeader(Duration.ofDays(1)).orElseThrow().id()).isEqualTo("1");
+
+    loop.close();
+    assertThat(loop.election().awaitLeader(Duration.ofDays(1))).isEmpty();
   }
 
   private void advanceAndAwaitChange(Duration duration) {
