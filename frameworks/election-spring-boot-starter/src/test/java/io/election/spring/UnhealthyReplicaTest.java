@@ -109,6 +109,18 @@ class UnhealthyReplicaTest {
   }
 
   @Test
+  void leaderThatYieldsDoesNotWaitForTheClockSkewEither() throws InterruptedException {
+    var first = replica(Shop.class, Reports.class);
+    assertThat(first.getBean(Reports.class).awaitRun()).isTrue();
+    awaitLeads(elections(first));
+    List<Election> ofSecond = elections(replica(Shop.class));
+
+    elections(first).forEach(Election::yieldLeadership);
+
+    awaitLeads(ofSecond);
+  }
+
+  @Test
   void ourOwnCheckDoesNotCount() {
     var replica = replica(Shop.class, FailingElectionCheck.class);
     var health = replica.getBean(RuntimeHolder.ApplicationHealth.class);
