@@ -43,7 +43,11 @@ public class Latches {
   static void exitInAListener(String way) throws InterruptedException {
     Duration drain = way.equals("directly") ? Duration.ofSeconds(5) : Duration.ofHours(1);
     ElectionClient client = client("ada").drainTimeout(drain).open();
-    Runtime.getRuntime().addShutdownHook(new Thread(client::close));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+      long began = System.nanoTime();
+      client.close();
+      System.out.println("waited for the drain timeout: " + (System.nanoTime() - began >= drain.toNanos()));
+    }));
     client.election(way).subscribe(event -> {
       if (event instanceof LeadershipAcquired && way.equals("directly")) {
         System.exit(0);
@@ -78,8 +82,7 @@ END
   java -cp distribution/node.jar /run/Latches.java
   # This one would wait for an hour if its listener held up the drain.
   java -cp distribution/node.jar /run/Latches.java on-a-thread
-  # The JVM has closed its log by then, so only the wait shows that this listener holds up the drain.
-  local began=$SECONDS
-  java -cp distribution/node.jar /run/Latches.java directly
-  ((SECONDS - began >= 5))
+  java -cp distribution/node.jar /run/Latches.java directly 2>&1 | tee /run/directly.txt
+  grep 'waited for the drain timeout: true' /run/directly.txt
+  grep 'the lease of .* a listener$' /run/directly.txt
 }

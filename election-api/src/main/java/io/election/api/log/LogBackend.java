@@ -18,7 +18,10 @@ final class LogBackend {
   LogBackend(String name) {
     logger = System.getLogger(name);
     String type = logger.getClass().getName();
-    isOfJdk = type.startsWith("sun.util.logging.");
+    // A program with node.jar on its class path reaches the JDK's log through that jar's finder.
+    isOfJdk =
+        type.startsWith("sun.util.logging.")
+            || type.startsWith("io.election.node.NodeLoggerFinder$");
     takesRecords = isOfJdk || type.startsWith("org.jboss.logmanager.");
     rememberOutput();
   }
