@@ -259,15 +259,24 @@ public abstract class ElectionStoreContract extends StoreTrial {
 
   @Test
   void aRefusedRecordStaysWhatItWas() throws Exception {
-    StoreLocation owner = location;
+    saveAndClose(OLD);
+    for (StoreLocation stranger :
+        List.of(
+            new StoreLocation("other", 2, location.directory()),
+            new StoreLocation("local", 3, location.directory()),
+            new StoreLocation("other", 3, location.directory()))) {
+      try (ElectionStore store = configuredFactory().open(stranger)) {
+        assertThat(store.load()).as("a store must not load the record of another node").isEmpty();
+      } catch (StoreException refused) {
+        // Only a server with a row for each cluster and node has nothing to refuse.
+      }
+      assertThatCode(() -> assertLoads(OLD))
+          .as("open and load must not change the record of another node")
+          .doesNotThrowAnyException();
+    }
     meetRecordOfAnother("other", 3);
     assertRefused(Problem.FOREIGN);
-    if (hasRecordFile()) {
-      location = owner;
-      assertLoads(OLD);
-    } else {
-      assertRefused(Problem.FOREIGN);
-    }
+    assertRefused(Problem.FOREIGN);
   }
 
   /** A server may have a row for each cluster and node, so there the text changes its owner. */
