@@ -9,7 +9,6 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,9 +20,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A database that can never work fails the start, or else turns health down. */
 class UnusableDatabaseTest {
-
-  /** A start waits so long for the database's first answer. */
-  private static final Duration START_WAIT = Duration.ofSeconds(2);
 
   @RegisterExtension final Contexts contexts = new Contexts();
 
@@ -72,18 +68,20 @@ class UnusableDatabaseTest {
   }
 
   @Test
-  void unsupportedDatabaseFailsTheStartUnlessThatHasWaitedInVain() {
-    long began = System.nanoTime();
-    ConfigurableApplicationContext context;
-    try {
-      context = contexts.start(List.of(Contexts.Real.class, Unsupported.class));
+  void unsupportedDatabaseFailsTheStart() {
+    // On a busy machine, a start may stop waiting for the answer. It then proves nothing.
+    await("a start is refused", this::isStartRefused);
+  }
+
+  private boolean isStartRefused() {
+    try (ConfigurableApplicationContext context =
+        contexts.start(List.of(Contexts.Real.class, Unsupported.class))) {
+      awaitDown(context.getBean(ElectionMonitor.class));
+      return false;
     } catch (RuntimeException refused) {
       assertThat(refused).hasStackTraceContaining("cannot start: the database is SQLite");
-      return;
+      return true;
     }
-    // A busy machine can only make it longer.
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(START_WAIT);
-    awaitDown(context.getBean(ElectionMonitor.class));
   }
 
   @Test

@@ -38,6 +38,7 @@ public final class WorkersTrial {
               Map.entry("flickering", WorkersTrial::flickeringFitness),
               Map.entry("relapse", WorkersTrial::faultAfterRecovery),
               Map.entry("sick", WorkersTrial::sickWorker),
+              Map.entry("late", WorkersTrial::recoveryAroundARest),
               Map.entry("lone", WorkersTrial::loneWorker),
               Map.entry("common", WorkersTrial::commonFault),
               Map.entry("poison", WorkersTrial::poisonPartition),
@@ -137,26 +138,32 @@ public final class WorkersTrial {
     SimulatedWorker sick = startSick();
     await("Q9: healthy workers read all partitions", 10 * SECOND, this::areAllRead);
     require(sick.planner.failing().size() == 4, "Q8: %s fail", sick.planner.failing());
-    long[] failedAt = {group.agenda.now()};
-    sick.fails =
-        partition -> {
-          failedAt[0] = group.agenda.now();
-          return true;
-        };
-    int unread = secondsWithout(7, this::areAllRead);
-    require(unread <= 20, "Q9: partitions are unread for %d s", unread);
-    if (seed % 4 >= 2) {
-      // It recovers around the start of its fourth rest.
-      cluster.run(random.nextLong(MINUTE));
-    }
+    // This ends within its third rest.
+    int unread = secondsWithout(6, this::areAllRead);
+    require(unread <= 15, "Q9: partitions are unread for %d s", unread);
 
     sick.fails = partition -> false;
-    // A failure after the third rest may begin the fourth, which lasts eight minutes.
-    boolean hasFailedAgain = group.agenda.now() - failedAt[0] < 2 * MINUTE;
-    await(
-        "Q9: a worker that has recovered has its share",
-        (hasFailedAgain ? 10 : 2) * MINUTE,
-        () -> group.isEven(COUNT) && sick.planner.trouble().isEmpty());
+    await("Q9: a worker that has recovered has its share", 2 * MINUTE, () -> isBack(sick));
+  }
+
+  /** The worker recovers around the start of its fourth rest, which lasts eight minutes. */
+  private void recoveryAroundARest() {
+    startTwoOfAnyVersion();
+    SimulatedWorker sick = startSick();
+    cluster.run(6 * MINUTE);
+    await("Q9: the third rest ends", 2 * MINUTE, () -> sick.mine().size() > 1);
+    group.runUntil(() -> sick.mine().isEmpty(), random.nextLong(2 * TTL));
+
+    sick.fails = partition -> false;
+    group.runUntil(() -> sick.mine().isEmpty(), TTL);
+    if (sick.mine().isEmpty()) {
+      await("Q9: the fourth rest ends", 8 * MINUTE + 2 * TTL, () -> !sick.mine().isEmpty());
+    }
+    await("Q9: a worker that has recovered has its share", 2 * MINUTE, () -> isBack(sick));
+  }
+
+  private boolean isBack(SimulatedWorker worker) {
+    return group.isEven(COUNT) && worker.planner.trouble().isEmpty();
   }
 
   /** The group objects if partitions of two counts have owners at one time. */

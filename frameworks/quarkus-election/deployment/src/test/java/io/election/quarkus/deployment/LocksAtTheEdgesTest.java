@@ -10,6 +10,7 @@ import io.election.layers.WaitingWork;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
+import io.quarkus.scheduler.SchedulerPaused;
 import io.quarkus.test.QuarkusUnitTest;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -52,7 +53,9 @@ class LocksAtTheEdgesTest {
   @Singleton
   static class Work extends WaitingWork {
     final CountDownLatch begun = new CountDownLatch(1);
-    final CountDownLatch lastPhase = new CountDownLatch(1);
+
+    /** Opens when the task has ended and the scheduler is paused. */
+    final CountDownLatch lastPhase = new CountDownLatch(2);
 
     @Inject Elections elections;
 
@@ -66,8 +69,12 @@ class LocksAtTheEdgesTest {
         String done = Integer.toString(customer);
         elections.runExclusively("customer-" + customer, () -> note(done));
         begun.countDown();
-        lastPhase.await();
+        assertThat(lastPhase.await(1, TimeUnit.MINUTES)).isTrue();
       }
+    }
+
+    void paused(@Observes SchedulerPaused event) {
+      lastPhase.countDown();
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -82,7 +89,8 @@ class LocksAtTheEdgesTest {
   @Inject Work work;
 
   @Test
-  void stopDrainsTasksAndThenGrantsLocksToAScheduledMethodAndObservers() throws Exception {
+  void stopDrainsTasksPausesTheSchedulerAndThenGrantsLocksToAScheduledMethodAndObservers()
+      throws Exception {
     CountDownLatch leads = new CountDownLatch(1);
     work.injected.runAsLeader(
         leadership -> {
