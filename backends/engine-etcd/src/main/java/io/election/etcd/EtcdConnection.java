@@ -225,6 +225,12 @@ final class EtcdConnection implements Etcd {
       threads = null;
       List.copyOf(members.values()).forEach(this::drop);
     }
+    for (EtcdMember member : List.copyOf(members.values())) {
+      if (member.hasMoved(System.nanoTime())) {
+        members.values().remove(member);
+        member.close();
+      }
+    }
     for (Map.Entry<Integer, EtcdMember> member : members.entrySet()) {
       if (member.getValue().isReady()) {
         current = member.getKey();
@@ -271,6 +277,7 @@ final class EtcdConnection implements Etcd {
     }
     members.values().stream().filter(other -> !other.equals(member)).forEach(EtcdMember::close);
     members.values().retainAll(List.of(member));
+    member.learnIdentity(System.nanoTime());
     if (hint != null) {
       member.watch(hint);
     }

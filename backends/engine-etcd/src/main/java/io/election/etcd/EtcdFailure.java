@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 record EtcdFailure(Status status, Throwable thrown) {
 
   private static final String NO_ANSWER = "etcd does not answer";
+  private static final String STRANGER =
+      "the host name of a member of etcd cannot be looked up, and its last address may belong to another cluster; check the name servers (DNS)";
 
   static EtcdFailure of(Throwable thrown) {
     return new EtcdFailure(
@@ -18,6 +20,11 @@ record EtcdFailure(Status status, Throwable thrown) {
             ? Status.DEADLINE_EXCEEDED
             : Status.fromThrowable(thrown),
         thrown);
+  }
+
+  /** The server at a remembered address has not proved to be ours. That counts as silence. */
+  static RuntimeException ofStranger() {
+    return Status.UNAVAILABLE.withDescription(STRANGER).asRuntimeException();
   }
 
   /** Whether etcd has answered a request with this code. */
@@ -72,7 +79,7 @@ record EtcdFailure(Status status, Throwable thrown) {
       }
     }
     if (isSilence()) {
-      return NO_ANSWER;
+      return STRANGER.equals(status.getDescription()) ? STRANGER : NO_ANSWER;
     }
     if (String.valueOf(status.getDescription()).contains("database space exceeded")) {
       return "etcd refuses: "

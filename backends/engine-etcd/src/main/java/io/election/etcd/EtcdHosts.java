@@ -3,10 +3,8 @@ package io.election.etcd;
 import io.election.api.internal.HostAddress;
 import io.election.api.internal.HostAddress.BlockingResolver;
 import io.election.api.thread.DaemonThreads;
-import io.grpc.Status;
 import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +20,8 @@ final class EtcdHosts {
 
   private final Map<String, HostAddress> hosts = new HashMap<>();
   private final Duration patience;
+  private final EtcdIdentity identity = new EtcdIdentity();
+  private final boolean needsIdentity;
   private volatile @Nullable Long clusterId;
 
   /**
@@ -29,11 +29,38 @@ final class EtcdHosts {
    */
   EtcdHosts(List<URI> members, BlockingResolver resolver, Duration patience) {
     this.patience = patience;
+    this.needsIdentity =
+        members.stream().anyMatch(member -> member.getHost() != null && isPlainName(member));
     Executor threads = task -> DaemonThreads.named("election-etcd-look-up", task).start();
     members.stream()
-        .map(URI::getHost)
+        .map(EtcdHosts::nameOf)
         .filter(HostAddress::needsDns)
         .forEach(host -> hosts.put(host, HostAddress.of(host, resolver, threads)));
+  }
+
+  private static String nameOf(URI member) {
+    return member.getHost() == null
+        ? EtcdCluster.withUnderscore(member).getHostString()
+        : member.getHost();
+  }
+
+  /** Whether only DNS says which server this member is. */
+  static boolean isPlainName(URI member) {
+    return member.getScheme().equals("http") && HostAddress.needsDns(nameOf(member));
+  }
+
+  /** Returns null if the member has no host name. */
+  @Nullable HostAddress hostOf(URI member) {
+    return hosts.get(nameOf(member));
+  }
+
+  EtcdIdentity identity() {
+    return identity;
+  }
+
+  /** Whether any member may have to show the identity. */
+  boolean needsIdentity() {
+    return needsIdentity;
   }
 
   /** Returns null if the name is to be used. Looks all members up, since any may be the next. */
@@ -41,7 +68,9 @@ final class EtcdHosts {
   @Nullable InetAddress standInFor(URI member) {
     hosts.values().forEach(HostAddress::lookUp);
     HostAddress host = hosts.get(member.getHost());
-    return host == null ? null : host.standIn(patience);
+    return host == null || (isPlainName(member) && !identity.isKnown())
+        ? null
+        : host.standIn(patience);
   }
 
   /** Refuses another cluster that has taken over an old address: it would grant the same names. */
@@ -50,9 +79,7 @@ final class EtcdHosts {
     if (!isAtStandIn || known == null) {
       clusterId = cluster;
     } else if (known != cluster) {
-      throw Status.UNAVAILABLE
-          .withCause(new UnknownHostException("its last address belongs to another cluster"))
-          .asRuntimeException();
+      throw EtcdFailure.ofStranger();
     }
   }
 }

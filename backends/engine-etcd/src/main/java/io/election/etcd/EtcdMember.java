@@ -35,7 +35,6 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
@@ -66,13 +65,19 @@ final class EtcdMember {
   /** The list of the keys on a lease grows with the number of names. */
   private static final int LONGEST_ANSWER_BYTES = 64 << 20;
 
+  /** A user who may only read waits for another one to write the identity. */
+  private static final long RELEARN_NANOS = SECONDS.toNanos(5);
+
   private final Duration stepTimeout;
+  private final boolean isPlainName;
+  private final EtcdSockets sockets;
   private final EtcdHosts hosts;
   private final CompletableFuture<ManagedChannel> channel;
   private final CompletableFuture<Channel> ready;
   private final AtomicBoolean isWatching = new AtomicBoolean();
   private volatile @Nullable EtcdVersion version;
   private volatile boolean isAtStandIn;
+  private volatile long learnAtNanos = Long.MIN_VALUE;
 
   /**
    * Begins to connect.
@@ -91,10 +96,17 @@ final class EtcdMember {
       int attempt) {
     this.stepTimeout = stepTimeout;
     this.hosts = hosts;
+    this.isPlainName = EtcdHosts.isPlainName(address);
+    this.sockets = new EtcdSockets(hosts.hostOf(address), stepTimeout);
     this.channel =
         CompletableFuture.supplyAsync(
             () -> open(address, tls, threads, attempt), threads.blocking());
-    this.ready = channel.thenCompose(open -> logIn(open, cluster)).thenCompose(this::askVersion);
+    this.ready =
+        channel
+            .thenCompose(open -> logIn(open, cluster))
+            .thenCompose(this::askVersion)
+            .thenCompose(this::identify)
+            .exceptionallyCompose(this::unprepared);
   }
 
   private ManagedChannel open(
@@ -103,7 +115,7 @@ final class EtcdMember {
     NettyChannelBuilder builder =
         builder(address, attempt)
             .eventLoopGroup(threads.network())
-            .channelType(NioSocketChannel.class)
+            .channelFactory(sockets, InetSocketAddress.class)
             .directExecutor()
             .offloadExecutor(threads.blocking())
             .maxInboundMessageSize(LONGEST_ANSWER_BYTES);
@@ -205,6 +217,45 @@ final class EtcdMember {
               }
               return entered;
             });
+  }
+
+  /** K21: the proof holds for one TCP connection, so that is pinned first. */
+  private CompletableFuture<Channel> identify(Channel entered) {
+    if (isPlainName || isAtStandIn) {
+      sockets.pin();
+    }
+    return isPlainName && isAtStandIn
+        ? hosts.identity().require(transactions(entered)).thenApply(shown -> entered)
+        : CompletableFuture.completedFuture(entered);
+  }
+
+  /** A refusal by an unproven server says nothing about our login. */
+  private CompletableFuture<Channel> unprepared(Throwable failure) {
+    boolean mayBeOfStranger = isPlainName && isAtStandIn && !EtcdFailure.of(failure).isSilence();
+    return CompletableFuture.failedFuture(mayBeOfStranger ? EtcdFailure.ofStranger() : failure);
+  }
+
+  /** Reads etcd's identity in the background, if that is due. The member must be ready. */
+  @SuppressWarnings("FutureReturnValueIgnored") // It never fails.
+  void learnIdentity(long nowNanos) {
+    if (hosts.needsIdentity() && !isAtStandIn && nowNanos >= learnAtNanos) {
+      boolean isFirst = learnAtNanos == Long.MIN_VALUE;
+      learnAtNanos = Long.MAX_VALUE;
+      hosts
+          .identity()
+          .learn(transactions(ready.join()), isFirst)
+          .thenAccept(
+              isSettled -> learnAtNanos = isSettled ? Long.MAX_VALUE : nowNanos + RELEARN_NANOS);
+    }
+  }
+
+  private EtcdIdentity.Transactions transactions(Channel entered) {
+    return request -> call(entered, KVGrpc.getTxnMethod(), request, stepDeadline());
+  }
+
+  /** See {@link EtcdSockets#hasMoved}. */
+  boolean hasMoved(long nowNanos) {
+    return sockets.hasMoved(nowNanos);
   }
 
   private Deadline stepDeadline() {

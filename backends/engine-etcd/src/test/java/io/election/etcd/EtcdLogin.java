@@ -23,12 +23,19 @@ final class EtcdLogin {
   /** Requires a login. The user may use all our keys but those of the name {@code secret}. */
   static void require(EtcdServers servers, String user, String password)
       throws InterruptedException {
+    require(servers, user, password, Permission.Type.READWRITE, "/election/");
+  }
+
+  /** The same with another permission, which begins at this key. */
+  static void require(
+      EtcdServers servers, String user, String password, Permission.Type type, String firstKey)
+      throws InterruptedException {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", servers.ports().get(0)).usePlaintext().build();
     try {
       AuthGrpc.AuthBlockingStub etcd = AuthGrpc.newBlockingStub(channel);
       etcd.roleAdd(AuthRoleAddRequest.newBuilder().setName(user).build());
-      Map.of("/election/", "/election/leader/secret", "/election/leader/secreu", "/election0")
+      Map.of(firstKey, "/election/leader/secret", "/election/leader/secreu", "/election0")
           .forEach(
               (from, to) ->
                   etcd.roleGrantPermission(
@@ -36,7 +43,7 @@ final class EtcdLogin {
                           .setName(user)
                           .setPerm(
                               Permission.newBuilder()
-                                  .setPermType(Permission.Type.READWRITE)
+                                  .setPermType(type)
                                   .setKey(ByteString.copyFromUtf8(from))
                                   .setRangeEnd(ByteString.copyFromUtf8(to)))
                           .build()));

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -21,13 +22,17 @@ public final class HostAddress {
 
   private static final Pattern WITHOUT_DNS = Pattern.compile("(?i)[0-9.]+|.*:.*|localhost");
 
+  /** The time between the look-ups of {@link #hasLeft}. */
+  private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private final String host;
-  private final Supplier<CompletableFuture<InetAddress>> resolver;
-  private volatile @Nullable InetAddress lastGood;
+  private final Supplier<CompletableFuture<List<InetAddress>>> resolver;
+  private volatile List<InetAddress> lastGood = List.of();
 
   // Guarded by this.
   private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
   private CompletableFuture<Found> found = new CompletableFuture<>();
+  private long recheckAtNanos = Long.MIN_VALUE;
 
   /**
    * The result of a look-up.
@@ -45,6 +50,10 @@ public final class HostAddress {
    * @param resolver begins a look-up, and does not block
    */
   public HostAddress(String host, Supplier<CompletableFuture<InetAddress>> resolver) {
+    this(() -> resolver.get().thenApply(List::of), host);
+  }
+
+  private HostAddress(Supplier<CompletableFuture<List<InetAddress>>> resolver, String host) {
     this.host = host;
     this.resolver = resolver;
   }
@@ -52,19 +61,19 @@ public final class HostAddress {
   /** Creates one whose look-ups block one of these threads. */
   public static HostAddress of(String host, BlockingResolver resolver, Executor threads) {
     return new HostAddress(
-        host,
         () -> {
-          CompletableFuture<InetAddress> address = new CompletableFuture<>();
+          CompletableFuture<List<InetAddress>> address = new CompletableFuture<>();
           threads.execute(
               () -> {
                 try {
-                  address.complete(resolver.resolve(host)[0]);
+                  address.complete(List.of(resolver.resolve(host)));
                 } catch (UnknownHostException | RuntimeException | Error failure) {
                   address.completeExceptionally(failure);
                 }
               });
           return address;
-        });
+        },
+        host);
   }
 
   /** Returns false for an IP address and for {@code localhost}. */
@@ -92,10 +101,10 @@ public final class HostAddress {
           resolver
               .get()
               .whenComplete(
-                  (address, failure) -> {
+                  (addresses, failure) -> {
                     if (failure == null) {
-                      lastGood = address;
-                      next.complete(new Found(address, true));
+                      lastGood = addresses;
+                      next.complete(new Found(addresses.get(0), true));
                     } else {
                       fallBack(next, failure);
                     }
@@ -111,17 +120,35 @@ public final class HostAddress {
   }
 
   private void fallBack(CompletableFuture<Found> lookup, Throwable failure) {
-    InetAddress known = lastGood;
-    if (known == null) {
+    List<InetAddress> known = lastGood;
+    if (known.isEmpty()) {
       lookup.completeExceptionally(failure);
     } else {
-      lookup.complete(new Found(known, false));
+      lookup.complete(new Found(known.get(0), false));
     }
   }
 
   /** Whether any look-up has succeeded. */
   public boolean isKnown() {
-    return lastGood != null;
+    return !lastGood.isEmpty();
+  }
+
+  /** Returns all addresses of the latest successful look-up. */
+  public List<InetAddress> addresses() {
+    return lastGood;
+  }
+
+  /**
+   * Whether the latest successful look-up lacks this address. Begins another look-up now and then,
+   * and never waits for it.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // A later call sees its result.
+  public synchronized boolean hasLeft(InetAddress address, long nowNanos) {
+    if (nowNanos >= recheckAtNanos) {
+      recheckAtNanos = nowNanos + RECHECK_NANOS;
+      lookUp();
+    }
+    return isKnown() && !lastGood.contains(address);
   }
 
   /** Whether a look-up is running, and no caller has fallen back on the last good address. */
@@ -147,6 +174,6 @@ public final class HostAddress {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    return lastGood;
+    return lastGood.get(0);
   }
 }
